@@ -52,8 +52,18 @@ public final class ClusterStateTracker {
     /// @param unhealthy Directors that fail the gateway's health checks
     public DrainResult hold(
             DirectorName director, HoldReason reason, Duration timeout, boolean force, Set<DirectorName> unhealthy) {
-        return changeHolds(state -> state.hold(
-                new ClusterStates.Hold(director, reason), deadlineAfter(timeout), force, unhealthy, ticker.nanos()));
+        return holdUntil(director, reason, deadlineAfter(timeout), force, unhealthy);
+    }
+
+    /// Like [#hold], with a deadline that was set earlier.
+    DrainResult holdUntil(
+            DirectorName director,
+            HoldReason reason,
+            DrainDeadline deadline,
+            boolean force,
+            Set<DirectorName> unhealthy) {
+        return changeHolds(state ->
+                state.hold(new ClusterStates.Hold(director, reason), deadline, force, unhealthy, ticker.nanos()));
     }
 
     /// The result that [#hold] would have now for an operator, without a change.
@@ -67,7 +77,7 @@ public final class ClusterStateTracker {
         return new ClusterStates.Hold(director, HoldReason.OPERATOR);
     }
 
-    private DrainDeadline deadlineAfter(Duration timeout) {
+    DrainDeadline deadlineAfter(Duration timeout) {
         return new DrainDeadline(monotonicDeadline(ticker.nanos(), timeout), ticker.epochMillis() + timeout.toMillis());
     }
 

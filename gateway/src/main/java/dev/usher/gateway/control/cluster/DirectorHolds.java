@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Holds Directors out of rotation for operators: at this gateway at once, and through the store at all others
+/// Holds Directors out of rotation for operators: at this gateway, and through the store at all others
 /// and after a restart. *Thread-safe.*
 public final class DirectorHolds {
 
@@ -29,6 +29,9 @@ public final class DirectorHolds {
 
     /// The latest undrain of each Director that the store does not have yet.
     private final Map<DirectorName, PendingUndrain> pendingUndrains = new ConcurrentHashMap<>();
+
+    /// For each Director, completes when its drains that wait for the store's majority check are decided.
+    private final Map<DirectorName, CompletableFuture<?>> undecidedDrains = new ConcurrentHashMap<>();
 
     /// Compared by identity: a new drain or undrain replaces an older one.
     private static final class PendingUndrain {}
@@ -60,24 +63,72 @@ public final class DirectorHolds {
     /// @param unhealthy Directors that fail the gateway's health checks
     public CompletableFuture<Outcome> drain(
             ChangeAuthor author, DirectorName director, Duration timeout, boolean force, Set<DirectorName> unhealthy) {
-        pendingUndrains.remove(director);
-        boolean wasHeld = states.isHeld(director);
-        var result = states.hold(director, HoldReason.OPERATOR, timeout, force, unhealthy);
+        var deadline = states.deadlineAfter(timeout);
+        if (store == null || force || states.isHeld(director)) {
+            return holdThenSave(author, director, deadline, force, unhealthy);
+        }
+        var preview = states.previewDrain(director, timeout, false, unhealthy);
+        if (!(preview instanceof DrainResult.Draining)) {
+            return CompletableFuture.completedFuture(new Outcome(preview, Saving.NONE));
+        }
+        var decided = new CompletableFuture<Boolean>();
+        var allDecided = undecidedDrains.merge(director, decided, CompletableFuture::allOf);
+        allDecided.thenRun(() -> undecidedDrains.remove(director, allDecided));
+        return saveThenHold(store, author, director, deadline, unhealthy)
+                .whenComplete((_, _) -> decided.complete(true));
+    }
+
+    /// For a drain that the store cannot refuse.
+    private CompletableFuture<Outcome> holdThenSave(
+            ChangeAuthor author,
+            DirectorName director,
+            DrainDeadline requested,
+            boolean force,
+            Set<DirectorName> unhealthy) {
+        var result = hold(director, requested, force, unhealthy);
         var deadline = states.deadline(director, HoldReason.OPERATOR).orElse(null);
         if (store == null || deadline == null || !(result instanceof DrainResult.Draining)) {
             return CompletableFuture.completedFuture(new Outcome(result, Saving.NONE));
         }
         var row = new DrainRow(director, author.user(), deadline.untilEpochMillis(), force, ticker.epochMillis());
-        return save(store, author, row, force || wasHeld ? null : unhealthy).handle((tooFew, problem) -> {
-            if (problem != null) {
-                LOG.log(Level.WARNING, "the drain of {0} is not saved yet: {1}", director, problem.getMessage());
-                retrySaving(store, author, row);
-                return new Outcome(result, Saving.PENDING);
+        return save(store, author, row, null)
+                .handle((_, problem) ->
+                        new Outcome(result, problem == null ? Saving.DONE : saveLater(store, author, row, problem)));
+    }
+
+    /// For a drain that the store may refuse because of drains at other gateways. The hold comes last, as it closes
+    /// connections, which cannot be undone. If the store fails, this gateway checks the majority alone.
+    private CompletableFuture<Outcome> saveThenHold(
+            Store target,
+            ChangeAuthor author,
+            DirectorName director,
+            DrainDeadline deadline,
+            Set<DirectorName> unhealthy) {
+        var row = new DrainRow(director, author.user(), deadline.untilEpochMillis(), false, ticker.epochMillis());
+        return save(target, author, row, unhealthy).handle((tooFew, problem) -> {
+            if (problem == null) {
+                return new Outcome(tooFew.orElseGet(() -> hold(director, deadline, true, unhealthy)), Saving.DONE);
             }
-            // Another gateway has drained a Director of the same cluster at the same time.
-            tooFew.ifPresent(_ -> states.release(director, HoldReason.OPERATOR));
-            return new Outcome(tooFew.orElse(result), Saving.DONE);
+            var result = hold(director, deadline, false, unhealthy);
+            return new Outcome(
+                    result,
+                    result instanceof DrainResult.Draining ? saveLater(target, author, row, problem) : Saving.NONE);
         });
+    }
+
+    private DrainResult hold(
+            DirectorName director, DrainDeadline deadline, boolean force, Set<DirectorName> unhealthy) {
+        var result = states.holdUntil(director, HoldReason.OPERATOR, deadline, force, unhealthy);
+        if (result instanceof DrainResult.Draining) {
+            pendingUndrains.remove(director);
+        }
+        return result;
+    }
+
+    private Saving saveLater(Store target, ChangeAuthor author, DrainRow row, Throwable problem) {
+        LOG.log(Level.WARNING, "the drain of {0} is not saved yet: {1}", row.director(), problem.getMessage());
+        retrySaving(target, author, row);
+        return Saving.PENDING;
     }
 
     /// Stores a drain, unless the store has one of that Director with the same or an earlier deadline.
@@ -134,6 +185,12 @@ public final class DirectorHolds {
     /// Ends an operator's drain: the Director can be picked again, unless its sidecar shuts down. While the
     /// store is unavailable, its drain is removed there as soon as it answers.
     public CompletableFuture<Outcome> undrain(ChangeAuthor author, DirectorName director) {
+        // An undecided drain would otherwise hold the Director after this undrain.
+        var undecided = undecidedDrains.get(director);
+        return undecided == null ? release(author, director) : undecided.thenCompose(_ -> release(author, director));
+    }
+
+    private CompletableFuture<Outcome> release(ChangeAuthor author, DirectorName director) {
         var result = states.release(director, HoldReason.OPERATOR);
         return store == null || !(result instanceof DrainResult.NotDraining)
                 ? CompletableFuture.completedFuture(new Outcome(result, Saving.NONE))
@@ -161,7 +218,10 @@ public final class DirectorHolds {
 
     private void retryRemoving(Store target, ChangeAuthor author, DirectorName director, PendingUndrain undrain) {
         retryLater.accept(() -> {
-            if (pendingUndrains.get(director) == undrain) {
+            if (undecidedDrains.containsKey(director)) {
+                // A removal now could delete the row of the newer drain.
+                retryRemoving(target, author, director, undrain);
+            } else if (pendingUndrains.get(director) == undrain) {
                 remove(target, author, director).whenComplete((_, problem) -> {
                     if (problem != null) {
                         retryRemoving(target, author, director, undrain);

@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class MemoryStore implements Store {
 
     private Rows rows = new Rows();
+    private CompletableFuture<?> changesAllowed = CompletableFuture.completedFuture(true);
     private boolean available = true;
 
     @Override
@@ -44,6 +45,9 @@ public final class MemoryStore implements Store {
 
     @Override
     public synchronized <T> CompletableFuture<T> change(Function<ChangeTransaction, T> work) {
+        if (!changesAllowed.isDone()) {
+            return changesAllowed.thenCompose(_ -> change(work));
+        }
         if (!available) {
             return CompletableFuture.failedFuture(
                     new StoreUnavailableException(StoreUnavailableException.Reason.STORE_UNREACHABLE, "for the test"));
@@ -56,6 +60,11 @@ public final class MemoryStore implements Store {
         }
         rows = next;
         return CompletableFuture.completedFuture(result);
+    }
+
+    /// Changes wait until `allowed` completes, and then run in any order.
+    public synchronized void delayChangesUntil(CompletableFuture<?> allowed) {
+        changesAllowed = allowed;
     }
 
     /// While it is not available, changes fail.

@@ -13,9 +13,11 @@ import dev.usher.membership.time.FakeTicker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class DirectorHoldsTest {
@@ -118,6 +120,75 @@ class DirectorHoldsTest {
 
         assertThat(drain(other, 2, TIMEOUT, true).result()).isInstanceOf(DrainResult.Draining.class);
         assertThat(storedDrains()).extracting(DrainRow::director).containsExactly(director(1), director(2));
+    }
+
+    /// Even the shortest hold closes the Director's WebSockets.
+    @Test
+    void aDrainThatTheStoreRefusesNeverHoldsTheDirector() {
+        drain(holds(new ClusterStateTracker(List.of(ClusterFixtures.cluster(3)), time)), 1, TIMEOUT, false);
+        var held = new ArrayList<Boolean>();
+        states.onChanged(() -> held.add(states.isHeld(director(2))));
+
+        var outcome = drain(holds, 2, Duration.ZERO, false);
+
+        assertThat(outcome.result()).isInstanceOf(DrainResult.TooFewRemaining.class);
+        assertThat(held).doesNotContain(true);
+    }
+
+    @Test
+    void aRefusedDrainKeepsAnUndrainThatIsNotSavedYet() {
+        drain(holds, 1, TIMEOUT, false);
+        store.setAvailable(false);
+        holds.undrain(AUTHOR, director(1)).join();
+
+        var outcome = holds.drain(AUTHOR, director(1), TIMEOUT, false, Set.of(director(2)))
+                .join();
+        store.setAvailable(true);
+        retries.remove().run();
+
+        assertThat(outcome.result()).isInstanceOf(DrainResult.TooFewRemaining.class);
+        assertThat(storedDrains()).isEmpty();
+    }
+
+    @Test
+    void ofTwoDrainsThatWaitForAFailingStoreOneHoldsAndIsSavedLater() {
+        var answer = new CompletableFuture<Boolean>();
+        store.delayChangesUntil(answer);
+        store.setAvailable(false);
+        var first = holds.drain(AUTHOR, director(1), TIMEOUT, false, Set.of());
+        var second = holds.drain(AUTHOR, director(2), TIMEOUT, false, Set.of());
+
+        answer.complete(true);
+        assertThat(List.of(first.join().saving(), second.join().saving())).containsOnlyOnce(Saving.PENDING);
+        assertThat(states.isHeld(director(1))).isNotEqualTo(states.isHeld(director(2)));
+
+        store.setAvailable(true);
+        retries.remove().run();
+        assertThat(storedDrains()).hasSize(1);
+    }
+
+    @Test
+    void anUndrainEndsADrainThatStillWaitsForTheStore() {
+        var answer = new CompletableFuture<Boolean>();
+        store.delayChangesUntil(answer);
+        var drain = holds.drain(AUTHOR, director(1), TIMEOUT, false, Set.of());
+        var undrain = holds.undrain(AUTHOR, director(1));
+
+        answer.complete(true);
+        CompletableFuture.allOf(drain, undrain).join();
+
+        assertThat(states.isHeld(director(1))).isFalse();
+        assertThat(storedDrains()).isEmpty();
+    }
+
+    @Test
+    void aForcedDrainHoldsBeforeTheStoreAnswers() {
+        store.delayChangesUntil(new CompletableFuture<>());
+
+        var drain = holds.drain(AUTHOR, director(1), TIMEOUT, true, Set.of());
+
+        assertThat(drain).isNotDone();
+        assertThat(states.isHeld(director(1))).isTrue();
     }
 
     /// It is out of rotation already, so its drain takes nothing from the cluster.
