@@ -18,6 +18,7 @@ public final class BreakableTcpProxy implements AutoCloseable {
     private final int target;
     private final ServerSocket server;
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
+    private final List<Socket> silenced = new CopyOnWriteArrayList<>();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition resumed = lock.newCondition();
     private boolean stalled;
@@ -49,6 +50,11 @@ public final class BreakableTcpProxy implements AutoCloseable {
     /// Continues forwarding after [#stall].
     public void resume() {
         stalled(false);
+    }
+
+    /// Drops all further data of the open connections, like a NAT that lost its state. New connections work.
+    public void silenceConnections() {
+        silenced.addAll(sockets);
     }
 
     /// Resets all connections.
@@ -106,7 +112,9 @@ public final class BreakableTcpProxy implements AutoCloseable {
                 } finally {
                     lock.unlock();
                 }
-                to.getOutputStream().write(buffer, 0, read);
+                if (!silenced.contains(from)) {
+                    to.getOutputStream().write(buffer, 0, read);
+                }
             }
         } catch (IOException _) {
             // One end has closed; the try block closes the other.

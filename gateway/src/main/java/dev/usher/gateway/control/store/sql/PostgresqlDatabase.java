@@ -3,6 +3,7 @@ package dev.usher.gateway.control.store.sql;
 import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /// A PostgreSQL database that several gateways can share.
@@ -108,6 +109,11 @@ final class PostgresqlDatabase implements SqlDatabase {
     @Override
     public boolean isUsable(Connection connection) throws SQLException {
         return connection.isValid(CHECK_SECONDS);
+    }
+
+    @Override
+    public void setNetworkTimeout(Connection connection, Duration timeout) throws SQLException {
+        connection.setNetworkTimeout(Runnable::run, Math.toIntExact(timeout.toMillis()));
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.usher.membership.time.Ticker;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +70,17 @@ final class ReconnectingDatabaseConnection {
             database.rollback(open);
         } catch (SQLException _) {
             disconnect();
+        }
+    }
+
+    boolean isConnected() {
+        return connection != null;
+    }
+
+    /// Applies to the open connection only, not to the next one.
+    void setNetworkTimeout(Duration timeout) throws SQLException {
+        if (connection != null) {
+            database.setNetworkTimeout(connection, timeout);
         }
     }
 

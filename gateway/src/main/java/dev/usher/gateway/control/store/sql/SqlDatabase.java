@@ -3,6 +3,7 @@ package dev.usher.gateway.control.store.sql;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 
 /// What differs between SQLite and PostgreSQL: connections, locking, error codes. *Thread-safe;* each
 /// connection is used by one thread at a time.
@@ -46,6 +47,9 @@ interface SqlDatabase extends AutoCloseable {
 
     /// Whether an idle connection still works.
     boolean isUsable(Connection connection) throws SQLException;
+
+    /// Makes later calls fail with a [java.net.SocketTimeoutException] as cause if the server is silent for so long.
+    void setNetworkTimeout(Connection connection, Duration timeout) throws SQLException;
 
     /// SQL expression for the milliseconds since the epoch, by the database's clock, which gateways share.
     String currentMillisSql();

@@ -15,6 +15,7 @@ import dev.usher.membership.time.Timers;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.SocketTimeoutException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -44,6 +45,7 @@ public final class SqlStore implements Store {
     private static final int ATTEMPTS_MAX = 8;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
     private static final Duration POLL_INTERVAL_MAX = Duration.ofSeconds(2);
+    private static final Duration POLL_SILENCE_MAX = Duration.ofSeconds(2);
     private static final int CLOSE_SECONDS = 30;
 
     /// Different problems logged during one outage at most.
@@ -243,9 +245,7 @@ public final class SqlStore implements Store {
     private boolean poll() {
         long ownChanges = notifier.ownChangeCount();
         try {
-            var counters = pollConnection.transaction(
-                    connection -> new SqlReadTransaction(new SqlStatementRunner(connection, database, (_, _) -> {}))
-                            .changeCounters());
+            var counters = pollCounters();
             long expectedStoreId = notifier.latest().storeId();
             if (expectedStoreId != 0 && expectedStoreId != counters.storeId()) {
                 // The tables were replaced while this connection was open.
@@ -256,14 +256,40 @@ public final class SqlStore implements Store {
             updateAvailability(true, ticker.nanos(), "");
             notifier.onPolled(counters, ownChanges);
             return true;
-        } catch (SqlStatementRunner.StatementFailure failure) {
-            return pollFailed(failure.sqlException());
         } catch (SQLException | IOException problem) {
             return pollFailed(problem);
         } catch (RuntimeException | Error bug) {
             // The next poll has to run in any case: nothing else detects changes by other gateways.
             LOG.log(Level.ERROR, "store: the poll for changes failed", bug);
             return pollFailed(bug);
+        }
+    }
+
+    /// Replaces a connection that has become silent, as after a NAT lost its state. That is no outage: the database
+    /// may only be slow, so the first query of a new connection has the same timeouts as any other transaction.
+    private StoreChangeCounters pollCounters() throws SQLException, IOException {
+        boolean wasConnected = pollConnection.isConnected();
+        try {
+            return readCounters();
+        } catch (SQLException problem) {
+            if (wasConnected && problem.getCause() instanceof SocketTimeoutException) {
+                LOG.log(Level.INFO, "store: {0} did not answer the poll in time; reconnecting", database.name());
+                pollConnection.disconnect();
+                return readCounters();
+            }
+            throw problem;
+        }
+    }
+
+    private StoreChangeCounters readCounters() throws SQLException, IOException {
+        try {
+            var counters = pollConnection.transaction(
+                    connection -> new SqlReadTransaction(new SqlStatementRunner(connection, database, (_, _) -> {}))
+                            .changeCounters());
+            pollConnection.setNetworkTimeout(POLL_SILENCE_MAX);
+            return counters;
+        } catch (SqlStatementRunner.StatementFailure failure) {
+            throw failure.sqlException();
         }
     }
 

@@ -12,6 +12,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteDataSource;
@@ -167,6 +168,11 @@ final class SqliteDatabase implements SqlDatabase {
     @Override
     public boolean isUsable(Connection connection) {
         return true;
+    }
+
+    @Override
+    public void setNetworkTimeout(Connection connection, Duration timeout) {
+        // A file has no network connection.
     }
 
     @Override

@@ -12,6 +12,7 @@ import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.testkit.BreakableTcpProxy;
 import dev.usher.gateway.testkit.TestPostgresql;
 import dev.usher.membership.time.Eventually;
 import dev.usher.membership.time.Ticker;
@@ -102,6 +103,59 @@ class PostgresqlStoreIT extends AnyStoreIT {
             assertThat(get(other.read(ReadTransaction::directors))).hasSize(20);
             assertThat(notifications.get()).isPositive();
             LOG.log(Level.INFO, "a change was seen by the other gateway after at most {0}", slowest);
+        }
+    }
+
+    /// It takes about 2 s. The limit leaves room for a busy machine, but is below the 15 s of other connections.
+    @Test
+    void thePollReplacesASilentConnectionWithoutAnOutage() throws Exception {
+        change(changes -> changes.put(director("a")));
+        try (var proxy = BreakableTcpProxy.to(location().port());
+                var other = openThrough(proxy)) {
+            long reachableSince = other.availability().sinceNanos();
+
+            proxy.silenceConnections();
+            change(changes -> changes.put(director("b")));
+
+            Eventually.holds(
+                    "the other gateway sees the change",
+                    Duration.ofSeconds(12),
+                    () -> other.changeCounters().directors() == 2);
+            assertThat(other.availability().sinceNanos()).isEqualTo(reachableSince);
+        }
+    }
+
+    private Store openThrough(BreakableTcpProxy proxy) throws SQLException {
+        var direct = location();
+        var proxied = new DatabaseLocation.Postgresql(
+                direct.host(), proxy.port(), direct.database(), direct.user(), direct.password(), direct.parameters());
+        return SqlStore.open(proxied, Ticker.system());
+    }
+
+    @Test
+    void aSlowDatabaseIsNoOutage() throws Exception {
+        long reachableSince = store().availability().sinceNanos();
+        try (var connection = server().connect(location());
+                var statement = connection.createStatement()) {
+            statement.execute("begin; lock table counter in access exclusive mode");
+            var slowRead = store().read(ReadTransaction::changeCounters);
+
+            Eventually.holds("a query has waited for 3 s", LIMIT, this::hasSlowQuery);
+            statement.execute("commit");
+
+            assertThat(get(slowRead)).isEqualTo(store().changeCounters());
+            assertThat(store().availability().sinceNanos()).isEqualTo(reachableSince);
+        }
+    }
+
+    private boolean hasSlowQuery() {
+        var query = "select 1 from pg_stat_activity where wait_event_type = 'Lock' and now() - query_start > '3s'";
+        try (var connection = server().connect(location());
+                var statement = connection.createStatement();
+                var result = statement.executeQuery(query)) {
+            return result.next();
+        } catch (SQLException problem) {
+            throw new IllegalStateException(problem);
         }
     }
 
