@@ -296,7 +296,8 @@ clusters:
         protocol: h2
         # If left out, TLS is used with protocol h2 only.
         tls:
-          # Needed with protocol h2; with false, the other settings of tls are ignored.
+          # Always true with protocol h2. With other protocols it must be written if ca or server_name is; with false,
+          # those are ignored.
           enabled: true
           # PEM, at most 10 certificates. The authorities that signed the Directors' certificates. If left out, those that
           # the operating system's Java trusts.

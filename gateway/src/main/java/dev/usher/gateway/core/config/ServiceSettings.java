@@ -67,7 +67,7 @@ public record ServiceSettings(Protocol protocol, @Nullable Tls tls) {
         return settings.get();
     }
 
-    /// Reads the section `tls` of a service. While `enabled` is false, the other keys are ignored.
+    /// Reads the section `tls` of a service. The other keys are ignored only with an explicit `enabled: false`.
     private static ServiceSettings readTls(ConfigSection section, Protocol protocol) {
         boolean enabled = section.bool("enabled", protocol == Protocol.H2);
         if (enabled && protocol == Protocol.H2C) {
@@ -75,6 +75,11 @@ public record ServiceSettings(Protocol protocol, @Nullable Tls tls) {
         }
         if (!enabled && protocol == Protocol.H2) {
             section.addMistake("enabled", "false (expected: true with protocol: h2; h2c is HTTP/2 without TLS)");
+        }
+        if (!enabled && !section.hasValue("enabled") && TLS_KEYS.stream().anyMatch(section::hasValue)) {
+            var forTls = protocol == Protocol.H2C ? "protocol: h2" : "true";
+            section.addMistake(
+                    "enabled", "missing (expected: " + forTls + " to use ca and server_name, or false for plaintext)");
         }
         if (!enabled) {
             TLS_KEYS.forEach(section::containsKey);

@@ -1203,7 +1203,7 @@ components:
             type: object
             additionalProperties: false
             properties:
-              enabled: {type: boolean, description: "Default: true with protocol h2, else false"}
+              enabled: {type: boolean, description: "Default: true with protocol h2, else false. Required with ca or server_name, unless the protocol is h2"}
               ca: {type: [string, "null"], description: "PEM of at most 10 authorities that signed the Directors' certificates. Default: those that the gateway's Java trusts"}
               server_name: {type: [string, "null"], description: "The name that each Director's certificate must have. Default: the Director's address"}
     Cluster:

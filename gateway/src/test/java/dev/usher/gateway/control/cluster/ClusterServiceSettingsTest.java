@@ -84,6 +84,17 @@ class ClusterServiceSettingsTest {
                         + " (expected: http)");
     }
 
+    @Test
+    void tlsSettingsWithoutEnabledAreRefused() {
+        var service = new JsonObject().put("tls", new JsonObject().put("ca", authority));
+
+        assertThat(refused(update(service)))
+                .singleElement()
+                .asString()
+                .startsWith("/services/http/tls/enabled ")
+                .contains("missing (expected: true");
+    }
+
     /// Sidecars check the same service as gateways.
     @Test
     void sidecarsGetANewConfigurationWhenTheirChecksNeedTls() {

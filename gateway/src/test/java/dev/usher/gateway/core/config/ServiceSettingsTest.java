@@ -51,7 +51,9 @@ class ServiceSettingsTest {
                     {protocol: h2, tls: {enabled: true}}             | H2    | true
                     {tls: {enabled: true}}                           | AUTO  | true
                     {protocol: http1, tls: {enabled: true}}          | HTTP1 | true
-                    {tls: {ca: "${file:gone}", server_name: a..b}}   | AUTO  | false
+                    {tls: {ca: null, server_name: null}}             | AUTO  | false
+                    {tls: {enabled: false, ca: "${file:gone}"}}      | AUTO  | false
+                    {tls: {enabled: false, server_name: a..b}}       | AUTO  | false
                     """)
     void tlsIsUsedWithH2OrWhenEnabled(String service, Protocol protocol, boolean tls) {
         var services = read("{http: " + service + "}");
@@ -94,6 +96,20 @@ class ServiceSettingsTest {
         var thrown = catchThrowableOfType(ConfigException.class, () -> read(services));
 
         assertThat(thrown).hasMessage("1. gateway.yaml:" + mistake);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    {tls: {ca: "${file:ca.crt}"}}            | true to use ca and server_name
+                    {protocol: http1, tls: {server_name: a}} | true to use ca and server_name
+                    {tls: {enabled: null, server_name: a}}   | true to use ca and server_name
+                    {protocol: h2c, tls: {server_name: a}}   | protocol: h2 to use ca and server_name
+                    """)
+    void tlsSettingsWithoutEnabledAreAMistake(String service, String expected) {
+        var thrown = catchThrowableOfType(ConfigException.class, () -> read("{http: " + service + "}"));
+
+        assertThat(thrown)
+                .hasMessageEndingWith("http.tls.enabled: missing (expected: " + expected + ", or false for plaintext)");
     }
 
     @Test
