@@ -155,6 +155,13 @@ final class SidecarRuntime {
                 membership.setTarget(null);
             }
             case SidecarAction.AnnounceShutdown(var drain) -> controlChannel.announceShutdown(drain);
+            case SidecarAction.LogDrainTimeout(var gateways) ->
+                LOG.log(
+                        Level.WARNING,
+                        "{0}: shutdown.drain_timeout has passed, but the gateways at {1} still use the Director;"
+                                + " ending anyway",
+                        director,
+                        String.join(", ", gateways));
             case SidecarAction.Stop _ -> shutdownComplete.complete(true);
         }
     }

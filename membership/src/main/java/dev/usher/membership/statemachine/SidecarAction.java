@@ -4,6 +4,7 @@ import dev.usher.membership.protocol.proto.Ack;
 import dev.usher.membership.protocol.proto.ClusterConfiguration;
 import dev.usher.membership.protocol.proto.Directive;
 import dev.usher.membership.protocol.proto.SidecarState;
+import java.util.List;
 
 /// What [SidecarStateMachine] asks its caller to do; the actions that one event returns are carried out in their order.
 /// *Immutable.*
@@ -28,6 +29,13 @@ public sealed interface SidecarAction {
     ///
     /// @param drain whether they should drain the Director first
     record AnnounceShutdown(boolean drain) implements SidecarAction {}
+
+    /// Warn that the drain timeout has passed before these gateways had drained the Director.
+    record LogDrainTimeout(List<String> gateways) implements SidecarAction {
+        public LogDrainTimeout {
+            gateways = List.copyOf(gateways);
+        }
+    }
 
     /// The shutdown is complete: end the process.
     record Stop() implements SidecarAction {}

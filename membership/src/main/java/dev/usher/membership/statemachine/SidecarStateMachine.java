@@ -166,6 +166,7 @@ public final class SidecarStateMachine {
                 if (deadlinePassed
                         || (!gateways.isEmpty()
                                 && gateways.values().stream().allMatch(ConnectedGateway::allowsShutdown))) {
+                    warnOfUndrainedGateways();
                     leaveCluster();
                 }
             }
@@ -180,6 +181,17 @@ public final class SidecarStateMachine {
                 }
             }
             case NOT_REQUESTED, ENDED -> {}
+        }
+    }
+
+    private void warnOfUndrainedGateways() {
+        var undrained = gateways.entrySet().stream()
+                .filter(gateway -> !gateway.getValue().allowsShutdown())
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+        if (!undrained.isEmpty()) {
+            actions.add(new SidecarAction.LogDrainTimeout(undrained));
         }
     }
 

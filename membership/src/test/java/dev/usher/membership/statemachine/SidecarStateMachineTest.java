@@ -353,6 +353,27 @@ class SidecarStateMachineTest {
     }
 
     @Test
+    void warnsOnceOfGatewaysThatHaveNotDrainedAtTheTimeout() {
+        stateMachine = start(CLUSTER, Duration.ofSeconds(4), SidecarState.getDefaultInstance());
+        on(new MembersChanged(ALL_PRESENT));
+        on(new SidecarEvent.GatewayConnected("g1"));
+        on(new SidecarEvent.GatewayConnected("g2"));
+        on(new StopRequested());
+        on(new SidecarEvent.InFlightReported("g1", 0, true));
+        on(new SidecarEvent.InFlightReported("g2", 2, true));
+
+        time.advance(Duration.ofSeconds(4));
+        on(new Tick());
+        on(new Tick());
+
+        assertThat(actions)
+                .containsExactly(
+                        new SidecarAction.AnnounceShutdown(true),
+                        new SidecarAction.LogDrainTimeout(List.of("g2")),
+                        new SidecarAction.LeaveCluster());
+    }
+
+    @Test
     void enrolmentInAnotherEstateResetsTheEpoch() {
         on(new MembersChanged(ALL_PRESENT));
         outcomeOf(drain("a", 5));

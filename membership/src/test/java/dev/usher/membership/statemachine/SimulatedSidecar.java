@@ -116,7 +116,7 @@ final class SimulatedSidecar {
                 simulation.schedule(faults.millis(3_000), this::start);
             }
             case SidecarAction.LogDirectiveStart(var _, var directive) -> reached.add(directive.getActionCase());
-            case SidecarAction.Reconfigure _, SidecarAction.AnnounceShutdown _ -> {}
+            case SidecarAction.Reconfigure _, SidecarAction.AnnounceShutdown _, SidecarAction.LogDrainTimeout _ -> {}
         }
     }
 
