@@ -28,6 +28,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
 
+    <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <netty.version>4.2.18.Final</netty.version>
     <vertx.version>5.0.12</vertx.version>
     <vertx-json-schema.version>5.0.10</vertx-json-schema.version>

@@ -3,8 +3,8 @@ package dev.usher.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.membership.time.FreePorts;
-import dev.usher.membership.time.Ticker;
 import io.grpc.Status;
+import io.grpc.testing.integration.TestServiceClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,13 +19,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /// gRPC calls for a minute, while Directors are drained, killed and started again. A drain costs no call, and a kill
-/// only
-/// those in flight at that Director.
+/// only those in flight at that Director. The calls come from gRPC's own case `rpc_soak` and from [GrpcLoad], whose
+/// endless stream ends at the deadline of a drain.
 @Isolated
 @Tag("no-retry")
 class GrpcSoakIT {
 
     private static final Duration DURATION = Duration.ofSeconds(60);
+    private static final int SOAK_CALLS = 600;
     private static final int CALLERS = 6;
 
     private final int gatewayPort = FreePorts.reserveConsecutive(1);
@@ -52,9 +53,14 @@ class GrpcSoakIT {
             for (int director = 0; director < directors.size(); director++) {
                 gateway.awaitState("director-" + director, "healthy");
             }
-            try (var load = new GrpcLoad(gatewayPort, CALLERS)) {
-                int rounds = disturb(gateway, load);
+            try (var load = new GrpcLoad(gatewayPort, CALLERS);
+                    var soakCase = startSoakCase()) {
+                int rounds = disturb(gateway, load, soakCase);
                 report(load, rounds);
+                System.out.printf("rpc_soak: %d calls, %d failed%n", SOAK_CALLS, failedCalls(soakCase));
+                assertThat(soakCase.output())
+                        .contains("soak test ran: %d / %d iterations. total failures: %d."
+                                .formatted(SOAK_CALLS, SOAK_CALLS, failedCalls(soakCase)));
             }
         }
     }
@@ -62,16 +68,17 @@ class GrpcSoakIT {
     /// Drains and kills one Director after the other.
     ///
     /// @return the number of drains, and of kills
-    private int disturb(PackagedGateway gateway, GrpcLoad load) {
+    private int disturb(PackagedGateway gateway, GrpcLoad load, ChildJvm soakCase) {
         load.awaitProgress();
-        long start = Ticker.system().nanos();
         int rounds = 0;
-        while (Ticker.system().nanos() - start < DURATION.toNanos()) {
+        while (soakCase.alive()) {
+            long failedBefore = failedCalls(soakCase);
             var drained = "director-" + rounds % directors.size();
             gateway.drain(drained, "1s");
             load.awaitProgress();
             gateway.undrain(drained);
             load.awaitProgress();
+            assertThat(failedCalls(soakCase)).as("failed calls after a drain").isEqualTo(failedBefore);
 
             // Another one, as the drain has moved the stream away from the first.
             int victim = (rounds + 1) % directors.size();
@@ -80,6 +87,7 @@ class GrpcSoakIT {
             directors.set(victim, startDirector(directorPorts.get(victim)));
             gateway.awaitState("director-" + victim, "healthy");
             load.awaitProgress();
+            assertThat(failedCalls(soakCase)).as("failed calls after a kill").isLessThanOrEqualTo(failedBefore + 1);
             rounds++;
         }
         return rounds;
@@ -104,6 +112,34 @@ class GrpcSoakIT {
         assertThat(failedCalls).allMatch(call -> callersByKill.add(call.kill() + " " + call.caller()));
         assertThat(endedStreams).allMatch(status -> status.getCode() == Status.Code.UNAVAILABLE);
         assertThat(endedStreams).hasSizeLessThanOrEqualTo(2 * rounds);
+    }
+
+    /// It makes one call at a time, with about 300 kB each way.
+    private ChildJvm startSoakCase() {
+        return new ChildJvm(
+                folder.resolve("rpc_soak.log"),
+                List.of(
+                        "-Xmx128m",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        TestServiceClient.class.getName(),
+                        "--server_host=127.0.0.1",
+                        "--server_port=" + gatewayPort,
+                        "--use_okhttp=true",
+                        "--use_tls=false",
+                        "--test_case=rpc_soak",
+                        "--soak_iterations=" + SOAK_CALLS,
+                        "--soak_max_failures=" + SOAK_CALLS,
+                        "--soak_min_time_ms_between_rpcs=" + DURATION.toMillis() / SOAK_CALLS,
+                        "--soak_per_iteration_max_acceptable_latency_ms=" + DURATION.toMillis(),
+                        "--soak_overall_timeout_seconds=" + 3 * DURATION.toSeconds()));
+    }
+
+    private static long failedCalls(ChildJvm soakCase) {
+        return soakCase.output()
+                .lines()
+                .filter(line -> line.contains(" failed: Status"))
+                .count();
     }
 
     private ChildJvm startDirector(int port) {

@@ -33,8 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /// The exporters of the OpenTelemetry SDK lose no record while access tokens are renewed, Directors are killed and
-/// drained,
-/// and the gateway is restarted.
+/// drained, and the gateway is restarted.
 @Isolated
 @Tag("no-retry")
 class OtlpIT {
