@@ -189,7 +189,8 @@ listeners:
       # To connect to a Director. 10ms..5m. Default: 2s.
       connect: 2s
       # From the end of a request to the first byte of its response. 10ms..1d. Default: 60s.
-      # A gRPC call whose own deadline is later may take that long.
+      # It also ends gRPC calls whose own deadline is later, and limits how long a WebSocket that the gateway closes may
+      # take to deliver its last messages to the Director.
       response: 60s
 
 # Groups of Directors that get the traffic.

@@ -129,6 +129,12 @@ public final class RawHttp2Connection implements AutoCloseable {
         return headers(streamId, endStream, all);
     }
 
+    /// Asks for a WebSocket (RFC 8441).
+    public RawHttp2Connection webSocket(int streamId, String... fields) throws IOException {
+        var all = Stream.concat(Stream.of(":protocol: websocket"), Stream.of(fields));
+        return request(streamId, "CONNECT", "/", false, all.toArray(String[]::new));
+    }
+
     public RawHttp2Connection data(int streamId, String data, boolean endStream) throws IOException {
         return frame(Http2FrameTypes.DATA, endStream ? Http2Flags.END_STREAM : 0, streamId, data.getBytes(ISO_8859_1));
     }

@@ -208,6 +208,17 @@ public final class StubDirectorConnection {
         ConnectionFaults.reset(socket);
     }
 
+    /// Reads a WebSocket up to the first byte of a close frame, which no frame before it may contain, and answers.
+    public void answerCloseFrame() throws IOException {
+        for (int next = in.read(); next >= 0; next = in.read()) {
+            if (next == 0x88) {
+                send(WebSocketFrames.close(1000, ""));
+                awaitEnd();
+                return;
+            }
+        }
+    }
+
     /// Waits until the gateway has closed the connection; discards what still arrives.
     public void awaitEnd() throws IOException {
         readToEnd();

@@ -178,13 +178,15 @@ public final class TestGateway implements AutoCloseable {
 
     /// Publishes a snapshot in which `director` has another eligibility.
     public void setEligibility(StubDirector director, Director.Eligibility eligibility, long drainUntilNanos) {
+        changeDirector(director, one -> one.withEligibility(eligibility, drainUntilNanos));
+    }
+
+    public void changeDirector(StubDirector director, UnaryOperator<Director> change) {
         changeCluster(cluster -> new Cluster(
                 cluster.name(),
                 cluster.enabled(),
                 cluster.directors().stream()
-                        .map(one -> one.name().toString().equals(director.name())
-                                ? one.withEligibility(eligibility, drainUntilNanos)
-                                : one)
+                        .map(one -> one.name().toString().equals(director.name()) ? change.apply(one) : one)
                         .toList(),
                 cluster.allowList(),
                 cluster.tokensRequired(),

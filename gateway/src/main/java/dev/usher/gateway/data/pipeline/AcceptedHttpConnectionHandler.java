@@ -10,7 +10,7 @@ import dev.usher.gateway.data.ingress.ConnectionLimiter;
 import dev.usher.gateway.data.observability.ListenerMeters;
 import dev.usher.gateway.data.relay.http.ErrorResponse;
 import dev.usher.gateway.data.relay.http.Http1DownstreamHandler;
-import dev.usher.gateway.data.relay.http.PeerErrorDetector;
+import dev.usher.gateway.data.relay.http.NetworkErrorDetector;
 import dev.usher.gateway.data.tls.ClientHandshakeFailure;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
 import dev.usher.gateway.data.tls.UnencryptedAlertReader;
@@ -161,7 +161,7 @@ final class AcceptedHttpConnectionHandler extends ChannelInitializer<Channel>
 
         @Override
         public void exceptionCaught(ChannelHandlerContext ctx, Throwable error) {
-            if (!PeerErrorDetector.causedByPeer(error)) {
+            if (!NetworkErrorDetector.causedByPeer(error)) {
                 onHandshakeFailed(ctx, error);
             }
             ctx.close();

@@ -36,7 +36,7 @@ final class ClusterConnectionPools {
         /// The pool for `exchange` of the Director at `index`, which must offer the service.
         UpstreamConnectionPool pool(int index, HttpExchange exchange) {
             var both = Objects.requireNonNull(pools[index]);
-            return usesHttp2(exchange) ? both.http2() : both.http1();
+            return usesHttp2(exchange) ? both.http2(exchange.isUnusual()) : both.http1();
         }
 
         /// Those of `directors` that speak the protocol of `exchange`, as far as is known; both are bit sets of
@@ -44,9 +44,10 @@ final class ClusterConnectionPools {
         long withProtocol(long directors, HttpExchange exchange) {
             long result = directors;
             if (usesHttp2(exchange)) {
+                boolean unusual = exchange.isUnusual();
                 for (long remaining = directors; remaining != 0; remaining &= remaining - 1) {
                     var both = Objects.requireNonNull(pools[Long.numberOfTrailingZeros(remaining)]);
-                    result &= both.http2().suspended() ? ~Long.lowestOneBit(remaining) : -1;
+                    result &= both.http2(unusual).suspended() ? ~Long.lowestOneBit(remaining) : -1;
                 }
             }
             return result;

@@ -50,11 +50,17 @@ final class UpstreamPools {
             @Nullable DirectorTls tls) {}
 
     /// The connections to one Director's port, which may speak both protocols.
-    record EndpointPools(UpstreamConnectionPool http1, UpstreamConnectionPool http2) {
+    record EndpointPools(
+            UpstreamConnectionPool http1, UpstreamConnectionPool http2, UpstreamConnectionPool unusualHttp2) {
+
+        UpstreamConnectionPool http2(boolean unusualRequest) {
+            return unusualRequest ? unusualHttp2 : http2;
+        }
 
         private void forEach(Consumer<UpstreamConnectionPool> action) {
             action.accept(http1);
             action.accept(http2);
+            action.accept(unusualHttp2);
         }
     }
 
@@ -89,6 +95,7 @@ final class UpstreamPools {
         var endpoint = new UpstreamEndpoint(bootstrap, address, tlsHandlers(key.tls, key.host));
         return new EndpointPools(
                 new Http1ConnectionPool(loop, endpoint, http1Limits),
+                new Http2ConnectionPool(loop, endpoint, http2Limits),
                 new Http2ConnectionPool(loop, endpoint, http2Limits));
     }
 

@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.state;
 
 import dev.usher.gateway.core.model.ServiceName;
+import dev.usher.gateway.core.snapshot.Cluster;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,14 @@ public final class EndpointHealth {
     EndpointHealth(DirectorRuntimeState director, Address address) {
         this.director = director;
         this.address = address;
+    }
+
+    /// Whether `cluster` still has its Director, with the same address and port.
+    public boolean belongsTo(Cluster cluster) {
+        var current = cluster.director(director.name());
+        return current != null
+                && current.address().equals(address.host)
+                && current.services().getOrDefault(address.service, 0) == address.port;
     }
 
     public DirectorRuntimeState director() {

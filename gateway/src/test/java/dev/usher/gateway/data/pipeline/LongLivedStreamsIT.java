@@ -1,18 +1,23 @@
 package dev.usher.gateway.data.pipeline;
 
 import static dev.usher.gateway.testkit.WebSocketFrames.ACCEPT;
+import static dev.usher.gateway.testkit.WebSocketFrames.accept;
 import static dev.usher.gateway.testkit.WebSocketFrames.close;
 import static dev.usher.gateway.testkit.WebSocketFrames.maskedClose;
 import static dev.usher.gateway.testkit.WebSocketFrames.maskedText;
 import static dev.usher.gateway.testkit.WebSocketFrames.request;
 import static dev.usher.gateway.testkit.WebSocketFrames.text;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.config.ListenerSettings.TokenRequirement;
 import dev.usher.gateway.core.config.RouteMatch;
 import dev.usher.gateway.core.config.RoutingRule;
+import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ServiceName;
+import dev.usher.gateway.core.net.IpAllowList;
 import dev.usher.gateway.core.snapshot.Cluster;
+import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
@@ -27,11 +32,15 @@ import dev.usher.gateway.testkit.TestGatewayOptions;
 import dev.usher.membership.time.Ticker;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -52,9 +61,8 @@ class LongLivedStreamsIT {
     private static final String CREDENTIAL = "Authorization: Bearer usher_good\r\n";
 
     private final StubDirector director = StubDirector.scripted("one", stub -> {
-        stub.head();
-        stub.send(ACCEPT + "\r\n");
-        stub.readToEnd();
+        stub.send(accept(Objects.requireNonNull(stub.head()).field("sec-websocket-key")) + "\r\n");
+        stub.answerCloseFrame();
     });
 
     static Stream<Arguments> changes() {
@@ -108,6 +116,25 @@ class LongLivedStreamsIT {
 
     @ParameterizedTest
     @MethodSource("changes")
+    void aWebSocketOverHttp2IsClosedWithTheSameReason(
+            int code, int grpcStatus, String reason, Consumer<TestGateway> change) throws IOException {
+        try (var gateway = TestGatewayOptions.with(director)
+                        .token("good", "usher_good", Long.MAX_VALUE)
+                        .start();
+                var client = RawHttp2Connection.connect(gateway.port())) {
+            client.webSocket(1, "authorization: Bearer usher_good").awaitFrame(Http2FrameTypes.HEADERS);
+            change.accept(gateway);
+
+            assertThat(client.awaitFrame(Http2FrameTypes.DATA).payload())
+                    .asString(ISO_8859_1)
+                    .isEqualTo(close(code, reason));
+            client.data(1, maskedClose(code), true);
+            ConnectionFaults.await("the Director's connection ends", () -> director.openConnections() == 0);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("changes")
     void aGrpcStreamThatIsNoLongerAllowedEndsWithAStatus(
             int code, int grpcStatus, String reason, Consumer<TestGateway> change) throws IOException {
         try (var listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -129,6 +156,59 @@ class LongLivedStreamsIT {
                 assertThat(gateway.logEntry(0).cause()).hasToString(reason.toUpperCase(Locale.ROOT));
                 assertThat(gateway.directorState("one").failures()).isZero();
             }
+        }
+    }
+
+    @Test
+    void aWebSocketDoesNotKeepTheClusterThatItBeganWithInMemory() throws IOException {
+        try (var gateway = TestGatewayOptions.with(director).start()) {
+            var first = new ArrayList<WeakReference<Cluster>>();
+            gateway.changeCluster(cluster -> {
+                var copy = copyOf(cluster, true, null, cluster.tokens());
+                first.add(new WeakReference<>(copy));
+                return copy;
+            });
+            try (var _ = connect(gateway)) {
+                gateway.changeCluster(cluster -> copyOf(cluster, true, null, cluster.tokens()));
+                gateway.awaitReauthorised();
+
+                ConnectionFaults.await("the first cluster is collected", () -> {
+                    System.gc();
+                    return first.getFirst().refersTo(null);
+                });
+                assertThat(gateway.dataPlane().inFlight().join()).isOne();
+            }
+        }
+    }
+
+    @Test
+    void anOverloadedGatewayAsksWebSocketsToTryAgainLater() throws IOException {
+        try (var gateway = TestGatewayOptions.with(director).start();
+                var client = connect(gateway)) {
+            gateway.dataPlane()
+                    .cut(gateway.directorState(director), RejectionCause.OVERLOADED)
+                    .join();
+
+            assertThat(client.readToEnd()).isEqualTo(close(1013, "overloaded"));
+        }
+    }
+
+    /// Health checks go to the new port, so nobody would notice if the old one hung.
+    @Test
+    void aWebSocketIsClosedWhenItsDirectorGetsAnotherPort() throws IOException {
+        try (var gateway = TestGatewayOptions.with(director).start();
+                var client = connect(gateway)) {
+            gateway.changeDirector(
+                    director,
+                    one -> new Director(
+                            one.cluster(),
+                            one.name(),
+                            one.address(),
+                            Map.of(new ServiceName("http"), 1),
+                            one.eligibility(),
+                            0));
+
+            assertThat(client.readToEnd()).isEqualTo(close(1012, "route_changed"));
         }
     }
 
@@ -195,7 +275,7 @@ class LongLivedStreamsIT {
             stub.send(ACCEPT + "\r\n" + frame.substring(0, 7));
             mayContinue.await();
             stub.send(frame.substring(7) + text("too late"));
-            stub.awaitEnd();
+            stub.answerCloseFrame();
         });
         try (var gateway = TestGatewayOptions.with(slow).start();
                 var client = connect(gateway)) {
@@ -215,7 +295,10 @@ class LongLivedStreamsIT {
             stub.send(ACCEPT + "\r\n" + text("never").substring(0, 4));
             stub.awaitEnd();
         });
-        try (var gateway = TestGatewayOptions.with(stuck).start();
+        var timeout = Duration.ofSeconds(3);
+        try (var gateway = TestGatewayOptions.with(stuck)
+                        .timeouts(timeout, Duration.ofMinutes(1), timeout)
+                        .start();
                 var client = connect(gateway)) {
             gateway.changeCluster(cluster -> copyOf(cluster, false, null, cluster.tokens()));
 
@@ -240,10 +323,7 @@ class LongLivedStreamsIT {
     }
 
     private static Cluster copyOf(
-            Cluster cluster,
-            boolean enabled,
-            dev.usher.gateway.core.net.@Nullable IpAllowList allowList,
-            TokenDigestIndex tokens) {
+            Cluster cluster, boolean enabled, @Nullable IpAllowList allowList, TokenDigestIndex tokens) {
         return new Cluster(
                 cluster.name(),
                 enabled,

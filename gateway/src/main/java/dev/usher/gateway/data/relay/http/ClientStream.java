@@ -1,12 +1,12 @@
 package dev.usher.gateway.data.relay.http;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.relay.bytes.RelayTarget;
+import dev.usher.gateway.data.relay.bytes.RelaySink;
 import io.netty.buffer.ByteBufAllocator;
 
 /// The client's side of one exchange, in the protocol that the client speaks: passes the request to its
 /// [HttpExchange], which writes the response here.
-interface ClientStream extends BodySink, RelayTarget {
+interface ClientStream extends BodySink, RelaySink {
 
     ByteBufAllocator allocator();
 
@@ -20,7 +20,7 @@ interface ClientStream extends BodySink, RelayTarget {
     void writeResponseHead(HttpHead response, boolean lengthKnown, int bodyBytesHere);
 
     /// Sends the response that opens a WebSocket. Whatever the client sends from now on goes to
-    /// [HttpExchange#onWebSocketBytes].
+    /// [HttpExchange#webSocket].
     ///
     /// @param subprotocolRequired whether a subprotocol must be named, even if the Director chose none
     void openWebSocket(HttpHead response, boolean subprotocolRequired);

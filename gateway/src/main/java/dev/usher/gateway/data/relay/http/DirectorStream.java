@@ -1,10 +1,10 @@
 package dev.usher.gateway.data.relay.http;
 
-import dev.usher.gateway.data.relay.bytes.RelayTarget;
+import dev.usher.gateway.data.relay.bytes.RelaySink;
 
 /// The Director's side of one exchange, in the protocol that the Director speaks: takes the request from its
 /// [HttpExchange], and passes the response to it.
-public interface DirectorStream extends BodySink, RelayTarget {
+public interface DirectorStream extends BodySink, RelaySink {
 
     /// Writes the head of a request; its body follows.
     ///

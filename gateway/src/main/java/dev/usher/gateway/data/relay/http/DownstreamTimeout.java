@@ -87,8 +87,4 @@ final class DownstreamTimeout {
                 memoryShort && cause == RejectionCause.IDLE_TIMEOUT && nowNanos - startedNanos >= MEMORY_SHORT_NANOS;
         return blocksMemory ? RejectionCause.OVERLOADED : null;
     }
-
-    RejectionCause cause() {
-        return cause;
-    }
 }

@@ -27,18 +27,17 @@ final class FrameBudget {
         used = Math.max(0, used - count);
     }
 
-    /// Returns false when it was done too often.
-    boolean tryTake() {
-        if (used == max) {
+    /// Takes `count` from the allowance; returns false when less is left.
+    boolean tryTake(int count) {
+        if (used + count > max) {
             long now = ticker.nanos();
-            long regained = Math.min(max, (now - sinceNanos) / nanosForEach);
+            used -= (int) Math.min(used, (now - sinceNanos) / nanosForEach);
             sinceNanos = now;
-            used -= (int) regained;
         }
-        if (used >= max) {
+        if (used + count > max) {
             return false;
         }
-        used++;
+        used += count;
         return true;
     }
 }

@@ -206,7 +206,7 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
             return true;
         }
         if (state == DownstreamState.WEB_SOCKET) {
-            current.onWebSocketBytes(in, true);
+            current.webSocket().onClientBytes(in);
             onProgress();
             return true;
         }
@@ -341,7 +341,7 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
 
     @Override
     public void forEachExchange(Consumer<HttpExchange> action) {
-        if (exchange != null) {
+        if (exchange != null && state != DownstreamState.CLOSED) {
             action.accept(exchange);
         }
     }
@@ -450,7 +450,7 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
                 }
             }
             case BODY -> onDisconnect();
-            case WEB_SOCKET -> Objects.requireNonNull(exchange).onWebSocketInputEnd(true);
+            case WEB_SOCKET -> Objects.requireNonNull(exchange).webSocket().onClientHalfClose();
             case RESPONSE, CLOSED, REPLACED -> {}
         }
     }
@@ -464,7 +464,7 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        if (PeerErrorDetector.causedByPeer(cause) || state == DownstreamState.CLOSED) {
+        if (NetworkErrorDetector.causedByPeer(cause) || state == DownstreamState.CLOSED) {
             ctx.close();
         } else {
             onError(cause);

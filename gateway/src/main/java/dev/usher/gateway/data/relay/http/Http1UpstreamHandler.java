@@ -165,7 +165,7 @@ public final class Http1UpstreamHandler extends ChannelInboundHandlerAdapter imp
     private void read(ByteBuf in) {
         while (in.isReadable() && exchange != null) {
             if (webSocket) {
-                exchange.onWebSocketBytes(in, false);
+                exchange.webSocket().onDirectorBytes(in);
                 continue;
             }
             if (body == null && !readHead(in, exchange)) {
@@ -293,7 +293,7 @@ public final class Http1UpstreamHandler extends ChannelInboundHandlerAdapter imp
         if (event instanceof ChannelInputShutdownEvent) {
             reading().onInputClosed();
             if (exchange != null) {
-                exchange.onWebSocketInputEnd(false);
+                exchange.webSocket().onDirectorHalfClose();
             }
         }
         ctx.fireUserEventTriggered(event);
@@ -301,7 +301,7 @@ public final class Http1UpstreamHandler extends ChannelInboundHandlerAdapter imp
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        if (PeerErrorDetector.causedByPeer(cause)) {
+        if (NetworkErrorDetector.causedByPeer(cause)) {
             // When reading fails, Netty closes the channel. When writing fails, there may still be a
             // response to read.
             connectionBroken = true;

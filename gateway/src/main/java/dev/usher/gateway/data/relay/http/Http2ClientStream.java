@@ -54,7 +54,8 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
     ///
     /// @param parseResult as of [HttpHeadParser#parse]
     /// @param reachedLimit why there are too many requests already; null if there are not
-    void start(int parseResult, @Nullable RejectionCause reachedLimit, boolean endStream) {
+    /// @return whether the request was authorised
+    boolean start(int parseResult, @Nullable RejectionCause reachedLimit, boolean endStream) {
         var request = context.loop().requestHead;
         malformed = parseResult == HttpHeadParser.MALFORMED;
         if (parseResult <= 0) {
@@ -85,6 +86,7 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
             }
             client.flushLater(current);
         }
+        return current.authenticatedOrNull() != null;
     }
 
     @Override
@@ -95,7 +97,7 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
             return;
         }
         if (webSocket) {
-            current.onWebSocketBytes(in.readSlice(count), true);
+            current.webSocket().onClientBytes(in.readSlice(count));
         } else if (earlyFrames != null) {
             // Before the Director has agreed to a WebSocket, it would take them for its next request.
             earlyFrames.writeBytes(in, count);
@@ -128,7 +130,7 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
             return;
         }
         if (webSocket) {
-            current.onWebSocketInputEnd(true);
+            current.webSocket().onClientHalfClose();
         } else if (earlyFrames != null) {
             return;
         } else if (contentLength >= 0 && receivedBytes != contentLength) {
@@ -193,7 +195,7 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
             exchange.checkCut(now);
         }
         var expired = timeout.expired(now, memoryShort && !isWritable());
-        if (closed() || expired == null || expired == RejectionCause.DIRECTOR_TIMEOUT && isWithinGrpcDeadline(now)) {
+        if (closed() || expired == null) {
             return;
         }
         if (exchange == null) {
@@ -201,13 +203,6 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
         } else {
             exchange.onTimeout(expired, !remoteEnded() && paused());
         }
-    }
-
-    /// Whether the client has said that it waits longer for the response.
-    private boolean isWithinGrpcDeadline(long now) {
-        long nanos =
-                grpc && exchange != null ? GrpcTimeoutReader.nanos(exchange.requestHead()) : GrpcTimeoutReader.NONE;
-        return nanos != GrpcTimeoutReader.NONE && now - startedNanos < nanos;
     }
 
     @Override
@@ -309,12 +304,12 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
         earlyFrames = null;
         if (frames != null) {
             if (exchange != null && frames.isReadable()) {
-                exchange.onWebSocketBytes(frames, true);
+                exchange.webSocket().onClientBytes(frames);
             }
             frames.release();
         }
         if (exchange != null && remoteEnded()) {
-            exchange.onWebSocketInputEnd(true);
+            exchange.webSocket().onClientHalfClose();
         }
         if (exchange != null) {
             client.flushLater(exchange);
@@ -407,7 +402,9 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
 
     @Override
     public void setReading(boolean enabled) {
-        setReceiving(enabled);
+        if (exchange != null) {
+            setReceiving(enabled);
+        }
     }
 
     @Override

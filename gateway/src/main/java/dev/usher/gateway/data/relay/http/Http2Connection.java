@@ -63,7 +63,7 @@ abstract class Http2Connection extends ChannelInboundHandlerAdapter implements H
     private int receiveWindow = CONNECTION_WINDOW;
     private int unreturnedBytes;
     private long heldBytes;
-    private final FrameBudget controlFrames;
+    final FrameBudget controlFrames;
     private boolean closing;
 
     /// Whether more bytes may follow before this iteration of the event loop ends.
@@ -414,7 +414,11 @@ abstract class Http2Connection extends ChannelInboundHandlerAdapter implements H
 
     @Override
     public void onControlFrame() throws Http2Exception {
-        if (!controlFrames.tryTake()) {
+        countControlFrames(1);
+    }
+
+    void countControlFrames(int count) throws Http2Exception {
+        if (!controlFrames.tryTake(count)) {
             throw connectionError(Http2Error.ENHANCE_YOUR_CALM, "too many frames without headers or data");
         }
     }
@@ -438,8 +442,12 @@ abstract class Http2Connection extends ChannelInboundHandlerAdapter implements H
         return bytes;
     }
 
-    boolean withinHeaders() {
-        return reader.withinHeaders() || !pending.isEmpty();
+    /// Whether the peer still owes the rest of the same frame or header block as at the last call.
+    boolean stalledWithinFrame() {
+        boolean incomplete = reader.withinHeaders() || !pending.isEmpty();
+        return !reader.takeProgress()
+                && incomplete
+                && !Objects.requireNonNull(input).paused();
     }
 
     @Override

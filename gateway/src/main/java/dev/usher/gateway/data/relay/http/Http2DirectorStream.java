@@ -11,6 +11,9 @@ final class Http2DirectorStream extends Http2Stream implements DirectorStream {
 
     private static final int SWITCHING_PROTOCOLS = 101;
 
+    /// Fewer than common servers take.
+    private static final int TRAILER_FIELDS_MAX = 64;
+
     private final Http2UpstreamHandler upstream;
     private final boolean encrypted;
 
@@ -138,6 +141,12 @@ final class Http2DirectorStream extends Http2Stream implements DirectorStream {
     void onReset(long error) {
         var code = Http2Error.valueOf(error);
         var reason = "reset the request: " + (code == null ? "error " + error : code);
+        if (code == Http2Error.ENHANCE_YOUR_CALM && exchange != null) {
+            // The limit may be one of the connection, such as its memory in Node.js; then all further requests fail
+            // too.
+            upstream.loop.unusualRequests.addSource(exchange.summary().source);
+            upstream.closeWhenIdle();
+        }
         if (code == Http2Error.REFUSED_STREAM) {
             onLost(ResponseFailure.REFUSED, reason);
         } else {
@@ -201,13 +210,24 @@ final class Http2DirectorStream extends Http2Stream implements DirectorStream {
     @Override
     public void end(byte[] trailer) {
         var current = exchange;
-        if (started
-                && current != null
-                && trailer.length > upstream.peerSettings().trailerMax()) {
-            rejectLater(current);
-        } else if (started) {
-            sendEnd(trailer);
+        if (!started || current == null) {
+            return;
         }
+        if (trailer.length > 0) {
+            upstream.loop.unusualRequests.addSource(current.summary().source);
+            if (isTooLarge(trailer)) {
+                rejectLater(current);
+                return;
+            }
+        }
+        sendEnd(trailer);
+    }
+
+    private boolean isTooLarge(byte[] trailer) {
+        var block = upstream.loop.hpackWriter.reset();
+        block.writeLines(trailer);
+        return block.fieldCount() > TRAILER_FIELDS_MAX
+                || block.listSize() > upstream.peerSettings().headerListMax();
     }
 
     @Override

@@ -32,6 +32,19 @@ final class Http2DownstreamHandler extends Http2Connection implements ClientConn
     private static final long EARLY_RESET_NANOS = Duration.ofMillis(10).toNanos();
     private static final long EARLY_NANOS = Duration.ofSeconds(1).toNanos();
 
+    /// How many requests may fail authorisation in a burst; one more is allowed every [#REJECTION_NANOS], and with each
+    /// authorised one.
+    private static final int REJECTIONS_MAX = 1_000;
+
+    private static final long REJECTION_NANOS = Duration.ofMillis(10).toNanos();
+
+    /// A rejected or ignored header block counts once more for so many bytes: a few on the wire may decode to
+    /// thousands.
+    private static final int COUNTED_HEADER_BYTES = 512;
+
+    /// END_STREAM and RST_STREAM may both arrive after we have closed their stream.
+    private static final int LATE_FRAMES = 2;
+
     /// Marks the PING that follows the first GOAWAY.
     private static final long GOAWAY_PING = 0x7573686572L;
 
@@ -41,7 +54,9 @@ final class Http2DownstreamHandler extends Http2Connection implements ClientConn
     private final ClientConnectionContext context;
     private final DownstreamTimeout timeout;
     private final FrameBudget earlyResets;
+    private final FrameBudget rejections;
     private HttpEventLoopState.@Nullable Registration registration;
+    private long lastProgressNanos;
     private int prefaceBytes;
 
     /// Requests that count against the limits for connections; adjusted when there are more, and a few times a second.
@@ -65,6 +80,8 @@ final class Http2DownstreamHandler extends Http2Connection implements ClientConn
         this.timeout = new DownstreamTimeout(
                 context.loop()::lastNanos, context.settings().timeouts());
         this.earlyResets = new FrameBudget(context.loop().ticker, EARLY_RESETS_MAX, EARLY_RESET_NANOS);
+        this.rejections = new FrameBudget(context.loop().ticker, REJECTIONS_MAX, REJECTION_NANOS);
+        this.lastProgressNanos = context.loop().lastNanos();
     }
 
     /// Whether a connection that starts with `in` speaks HTTP/2 without having negotiated it (RFC 9113, 3.3).
@@ -119,8 +136,17 @@ final class Http2DownstreamHandler extends Http2Connection implements ClientConn
             return;
         }
         int result = decoder.decodeRequest(streamId, block, loop.requestHead, endStream);
-        if (isNew(streamId)) {
-            startStream(streamId, result, endStream);
+        int cost = 1 + (result > 0 ? result : loop.headBuilder.decodedBytes()) / COUNTED_HEADER_BYTES;
+        if (!isNew(streamId)) {
+            countControlFrames(cost);
+            return;
+        }
+        lastStreamId = streamId;
+        controlFrames.giveBack(LATE_FRAMES);
+        if (startStream(streamId, result, endStream)) {
+            rejections.giveBack(1);
+        } else if (!rejections.tryTake(cost)) {
+            sendLastGoAway();
         }
     }
 
@@ -138,19 +164,20 @@ final class Http2DownstreamHandler extends Http2Connection implements ClientConn
         return false;
     }
 
-    private void startStream(int streamId, int parseResult, boolean endStream) {
-        lastStreamId = streamId;
+    /// Returns whether its request was authorised.
+    private boolean startStream(int streamId, int parseResult, boolean endStream) {
         if (streams.size() >= STREAMS_MAX) {
             writer().writeReset(streamId, Http2Error.REFUSED_STREAM);
             remember(streamId);
-            return;
+            return false;
         }
         var stream = new Http2ClientStream(streamId, this, context, loop.lastNanos());
         streams.put(streamId, stream);
         try {
-            stream.start(parseResult, countRequest(), endStream);
+            return stream.start(parseResult, countRequest(), endStream);
         } catch (RuntimeException | OutOfMemoryError error) {
             stream.onGatewayError(error);
+            return false;
         }
     }
 
@@ -229,7 +256,7 @@ final class Http2DownstreamHandler extends Http2Connection implements ClientConn
     void onStreamError(int streamId, Http2Error error, String problem) {
         super.onStreamError(streamId, error, problem);
         remember(streamId);
-        if (!earlyResets.tryTake()) {
+        if (!earlyResets.tryTake(1)) {
             closeWithError(Http2Error.ENHANCE_YOUR_CALM, "too many streams with errors");
         }
     }
@@ -243,11 +270,24 @@ final class Http2DownstreamHandler extends Http2Connection implements ClientConn
                 && loop.lastNanos() - stream.startedNanos < EARLY_NANOS) {
             countEarlyReset();
         }
+        countIfClosed(streamId);
         super.onReset(streamId, error);
     }
 
+    @Override
+    public void onDataEnd(int streamId) throws Http2Exception {
+        countIfClosed(streamId);
+        super.onDataEnd(streamId);
+    }
+
+    private void countIfClosed(int streamId) throws Http2Exception {
+        if (!streams.containsKey(streamId)) {
+            countControlFrames(1);
+        }
+    }
+
     private void countEarlyReset() throws Http2Exception {
-        if (!earlyResets.tryTake()) {
+        if (!earlyResets.tryTake(1)) {
             throw connectionError(Http2Error.ENHANCE_YOUR_CALM, "too many streams reset");
         }
     }
@@ -271,16 +311,6 @@ final class Http2DownstreamHandler extends Http2Connection implements ClientConn
     @Override
     void flushOtherSide(HttpExchange exchange) {
         exchange.flushToDirector();
-    }
-
-    @Override
-    public void channelReadComplete(ChannelHandlerContext ctx) {
-        if (withinHeaders()) {
-            timeout.startHeaderTimeout();
-        } else if (timeout.cause() == RejectionCause.HEADER_TIMEOUT) {
-            timeout.startIdleTimeout();
-        }
-        super.channelReadComplete(ctx);
     }
 
     @Override
@@ -353,8 +383,12 @@ final class Http2DownstreamHandler extends Http2Connection implements ClientConn
         }
         uncountRequests(Math.max(1, streams.size()));
         pauseOrResumeReading();
-        boolean withinHeaders = timeout.cause() == RejectionCause.HEADER_TIMEOUT;
-        if ((streams.isEmpty() || withinHeaders) && !closing() && timeout.expired(now, false) != null) {
+        if (!stalledWithinFrame()) {
+            lastProgressNanos = now;
+        }
+        boolean withinHeaders = now - lastProgressNanos
+                >= context.settings().timeouts().header().toNanos();
+        if (!closing() && (withinHeaders || streams.isEmpty() && timeout.expired(now, false) != null)) {
             if (lastStreamId == 0) {
                 context.callbacks()
                         .onEnded(withinHeaders ? RejectionCause.HEADER_TIMEOUT : RejectionCause.IDLE_TIMEOUT);
@@ -376,7 +410,7 @@ final class Http2DownstreamHandler extends Http2Connection implements ClientConn
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        if (PeerErrorDetector.causedByPeer(cause) || closing()) {
+        if (NetworkErrorDetector.causedByPeer(cause) || closing()) {
             ctx.close();
         } else {
             context.callbacks().onEnded(context.callbacks().onInternalError(cause));

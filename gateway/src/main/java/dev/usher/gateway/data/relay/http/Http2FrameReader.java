@@ -42,6 +42,8 @@ final class Http2FrameReader {
     private int continuations;
     private @Nullable ByteBuf headerFragments;
 
+    private boolean progress;
+
     /// Receives the frames. Each method may throw an error of the stream or of the connection.
     interface Listener {
 
@@ -90,6 +92,13 @@ final class Http2FrameReader {
         return headersStream != 0;
     }
 
+    /// Whether a frame was read since the last call, other than a part of a header block that is still incomplete.
+    boolean takeProgress() {
+        boolean result = progress;
+        progress = false;
+        return result;
+    }
+
     /// How many bytes are missing at least until [#read] can read more of `partial`.
     int missingBytes(ByteBuf partial) {
         int readable = partial.readableBytes();
@@ -127,6 +136,7 @@ final class Http2FrameReader {
                 return false;
             }
             in.skipBytes(HEADER_BYTES);
+            progress = true;
             startData(streamId, length, flags, in);
             return true;
         }
@@ -138,6 +148,7 @@ final class Http2FrameReader {
         try {
             readPayload(type, flags, streamId, in, length, allocator);
         } finally {
+            progress |= headersStream == 0;
             in.readerIndex(end);
         }
         return true;
@@ -205,6 +216,7 @@ final class Http2FrameReader {
             case Http2FrameTypes.GO_AWAY -> {
                 check(length >= 2 * Integer.BYTES, Http2Error.FRAME_SIZE_ERROR, "GOAWAY of the wrong length");
                 check(streamId == 0, Http2Error.PROTOCOL_ERROR, "GOAWAY on a stream");
+                listener.onControlFrame();
                 listener.onGoAway(in.readInt() & Integer.MAX_VALUE, in.readUnsignedInt());
             }
             case Http2FrameTypes.WINDOW_UPDATE -> readWindowUpdate(streamId, in, length);

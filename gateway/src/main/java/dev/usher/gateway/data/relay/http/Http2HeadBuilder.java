@@ -134,7 +134,7 @@ final class Http2HeadBuilder extends DefaultHttp2Headers {
         append(status == null ? AsciiString.EMPTY_STRING : status);
         append(LINE_END);
         finishBytes();
-        malformed |= HttpHeadParser.parseStatusLine(target) != length;
+        malformed |= status == null || status.length() != 3 || HttpHeadParser.parseStatusLine(target) != length;
         target.lineStart[0] = length;
     }
 
@@ -156,7 +156,7 @@ final class Http2HeadBuilder extends DefaultHttp2Headers {
         append(path);
         append(VERSION);
         finishBytes();
-        if (HttpHeadParser.parseRequestLine(target) != length) {
+        if (HttpHeadParser.parseRequestLine(target) != length || target.methodStart > 0) {
             malformed = true;
             return;
         }
@@ -217,6 +217,11 @@ final class Http2HeadBuilder extends DefaultHttp2Headers {
         return target.field[i] == KnownHeader.OTHER || !target.isRequest && HttpHeadWriter.isForwarded(target, i, true);
     }
 
+    /// How much text the last header block was decoded to.
+    int decodedBytes() {
+        return length;
+    }
+
     /// Completes the head.
     ///
     /// @param endStream whether the message has no body
@@ -231,7 +236,7 @@ final class Http2HeadBuilder extends DefaultHttp2Headers {
         if (tooLarge) {
             return HttpHeadParser.TOO_LARGE;
         }
-        if (malformed) {
+        if (malformed || hasOwnKey && (target.isGrpc || target.contentLength > 0)) {
             return HttpHeadParser.MALFORMED;
         }
         append('\r');

@@ -10,9 +10,6 @@ final class Http2PeerSettings {
     /// What common servers take that announce no limit, such as HAProxy with its buffers of 16 KiB.
     private static final int HEADER_LIST_DEFAULT = 15_000;
 
-    /// Room that the short fields of a trailer need beside their text.
-    private static final int TRAILER_OVERHEAD = 2_000;
-
     private int initialWindow = Http2CodecUtil.DEFAULT_WINDOW_SIZE;
     private int windowChange;
     private long headerListMax = HEADER_LIST_DEFAULT;
@@ -26,11 +23,6 @@ final class Http2PeerSettings {
     /// How large a list of header fields may be, each with 32 bytes more than its name and value.
     long headerListMax() {
         return headerListMax;
-    }
-
-    /// How long the lines of a trailer may be.
-    long trailerMax() {
-        return headerListMax - Math.min(TRAILER_OVERHEAD, headerListMax / 2);
     }
 
     /// How many streams may be open at once.

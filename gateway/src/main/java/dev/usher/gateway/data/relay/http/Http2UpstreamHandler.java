@@ -280,7 +280,7 @@ final class Http2UpstreamHandler extends Http2Connection {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        if (PeerErrorDetector.causedByPeer(cause)) {
+        if (NetworkErrorDetector.causedByPeer(cause)) {
             // When reading fails, Netty closes the channel. When writing fails, there may still be responses to read.
             endReason = "reset the connection";
             retire();

@@ -41,6 +41,7 @@ public final class HttpEventLoopState {
     final ByteBuf addedFields = Unpooled.buffer(512);
 
     final Http2FlushQueue http2FlushQueue = new Http2FlushQueue();
+    final UnusualRequestDetector unusualRequests = new UnusualRequestDetector();
     final AccessTokenExtractor credential = new AccessTokenExtractor();
     final RandomGenerator random;
     final Ticker ticker;

@@ -6,7 +6,7 @@ import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.InFlightSlot;
-import io.netty.buffer.ByteBuf;
+import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 /// it is idempotent and all of it is still in memory; never after a byte of the response was sent to the
 /// client, and not on a third Director after two failed with it. *Confined to one event loop.*
 public final class HttpExchange {
+
+    /// How long a request, and then its response, may still take after the route was changed.
+    private static final long ROUTE_CHANGE_NANOS = Duration.ofMillis(300).toNanos();
 
     private final ClientStream client;
     private final ClientConnectionContext context;
@@ -40,12 +43,13 @@ public final class HttpExchange {
     private @Nullable DirectorStream director;
     private @Nullable WebSocketRelay webSocket;
     boolean responseStarted;
+    private boolean routeChanged;
     private boolean ended;
 
     /// Why the response counts as a failure of the Director; null if it does not.
     private @Nullable String failureReason;
 
-    private final CutDeadline cutDeadline = new CutDeadline();
+    private final ScheduledCut scheduledCut = new ScheduledCut();
 
     /// Takes over the head that was parsed last.
     HttpExchange(ClientStream client, ClientConnectionContext context, long startedNanos, long headCompleteNanos) {
@@ -157,25 +161,33 @@ public final class HttpExchange {
                 : callbacks.authorise(source, request.head(), loop.credential);
     }
 
-    /// Checks whether the exchange is still allowed, and still goes to the same service, after the configuration
+    /// Checks whether the exchange is still allowed, and still goes to the same place, after the configuration
     /// has changed; ends it if not.
     public void reauthorise() {
-        if (ended || summary.cause != null) {
+        if (ended || summary.cause != null && !webSocket().draining()) {
             return;
         }
-        var before = authenticated().routed();
         switch (judge(true)) {
             case StageResult.Rejected<AuthenticatedExchange>(var cause, var _) -> cut(cause);
-            case StageResult.Passed<AuthenticatedExchange>(var result) -> {
-                var now = result.routed();
-                if (now.service().equals(before.service())
-                        && now.cluster().name().equals(before.cluster().name())) {
-                    authenticated = result;
-                    cutDeadline.cancel(RejectionCause.ROUTE_CHANGED);
-                } else {
-                    cutAfter(webSocket == null ? CutDeadline.ROUTE_CHANGE_NANOS : 0, RejectionCause.ROUTE_CHANGED);
-                }
-            }
+            case StageResult.Passed<AuthenticatedExchange>(var result) -> onAuthorisedAgain(result);
+        }
+    }
+
+    private void onAuthorisedAgain(AuthenticatedExchange result) {
+        var before = authenticated().routed();
+        var route = result.routed();
+        routeChanged = !route.service().equals(before.service())
+                || !route.cluster().name().equals(before.cluster().name());
+        if (!routeChanged) {
+            authenticated = result;
+        }
+        if (routeChanged && summary.cause != null) {
+            // The stages have not checked whether the cluster of this draining WebSocket still allows it.
+            cut(RejectionCause.ROUTE_CHANGED);
+        } else if (routeChanged || slot != null && !slot.endpoint().belongsTo(route.cluster())) {
+            cutAfter(webSocket == null ? ROUTE_CHANGE_NANOS : 0, RejectionCause.ROUTE_CHANGED);
+        } else {
+            scheduledCut.cancel(RejectionCause.ROUTE_CHANGED);
         }
     }
 
@@ -185,6 +197,10 @@ public final class HttpExchange {
             taken.release(false);
             stream.release(true);
             return;
+        }
+        if (!routeChanged) {
+            // A cut would be for the endpoint that was tried before.
+            scheduledCut.cancel(RejectionCause.ROUTE_CHANGED);
         }
         director = stream;
         slot = taken;
@@ -231,6 +247,7 @@ public final class HttpExchange {
 
     private void onResponseStart(int status) {
         responseStarted = true;
+        scheduledCut.postponeTo(loop.lastNanos() + ROUTE_CHANGE_NANOS);
         summary.respondedNanos = now();
         summary.status = status;
     }
@@ -258,65 +275,34 @@ public final class HttpExchange {
         return request.head();
     }
 
+    /// Whether the request might break a connection that it shares with others.
+    public boolean isUnusual() {
+        return loop.unusualRequests.isUnusual(request.head(), summary.source);
+    }
+
     /// Called when the Director agreed to open a WebSocket.
     void onWebSocketOpened(HttpHead response) {
         onResponseStart(response.status);
         Objects.requireNonNull(slot).endpoint().recordSuccess();
-        webSocket = new WebSocketRelay(client, Objects.requireNonNull(director));
+        webSocket = new WebSocketRelay(this, Objects.requireNonNull(director), context);
         boolean subprotocolRequired = request.head().otherSubprotocolsEnd > 0;
         request.compactHead();
         client.openWebSocket(response, subprotocolRequired);
     }
 
-    /// Relays what one side of a WebSocket has sent.
-    void onWebSocketBytes(ByteBuf in, boolean fromClient) {
-        var relay = Objects.requireNonNull(webSocket);
-        (fromClient ? relay.toDirector() : relay.toClient()).relay(in);
-        endIfWebSocketFinished(relay);
-    }
-
-    /// Called when one side has half-closed the connection of a WebSocket.
-    void onWebSocketInputEnd(boolean fromClient) {
-        var relay = Objects.requireNonNull(webSocket);
-        if (!fromClient && relay.abandonedByDirector()) {
-            onResponseFailure(
-                    ResponseFailure.DIRECTOR_FAILED, "closed the WebSocket's connection without a close frame");
-            return;
-        }
-        (fromClient ? relay.toDirector() : relay.toClient()).onEnd();
-        endIfWebSocketFinished(relay);
-    }
-
-    private void endIfWebSocketFinished(WebSocketRelay relay) {
-        if (!ended && relay.finished()) {
-            flushToDirector();
-            finish(false, false);
-            client.onExchangeEnd();
-        }
-    }
-
-    private void closeWebSocket(WebSocketRelay relay, RejectionCause cause) {
-        if (director == null) {
-            relay.toDirector().onTargetLost();
-        }
-        if (summary.cause == null) {
-            summary.cause = cause;
-            relay.close(cause, loop.random.nextInt());
-            cutDeadline.set(cause, loop.ticker.nanos() + CutDeadline.CLOSE_FRAME_NANOS);
-        }
-        if (director == null && !relay.toClient().ended()) {
-            abort(cause);
-        } else {
-            endIfWebSocketFinished(relay);
-        }
+    /// Takes what both sides send once the WebSocket is open.
+    WebSocketRelay webSocket() {
+        return Objects.requireNonNull(webSocket);
     }
 
     /// Called when the Director will not answer, or not completely.
     void onResponseFailure(ResponseFailure kind, String reason) {
-        if (kind.isDirectorsFault()) {
+        // A Director may reset a WebSocket that the gateway is closing.
+        boolean fault = kind.isDirectorsFault() && summary.cause == null;
+        if (fault) {
             reportFailure(reason);
         }
-        releaseDirector(reason, kind.isDirectorsFault());
+        releaseDirector(reason, fault);
         repeatOrReject(RejectionCause.DIRECTOR_RESET, kind);
     }
 
@@ -376,23 +362,24 @@ public final class HttpExchange {
     void cutAfter(long nanos, RejectionCause cause) {
         long now = loop.ticker.nanos();
         if (summary.cause == null) {
-            cutDeadline.setIfEarlier(cause, now + nanos);
+            scheduledCut.setIfEarlier(cause, now + nanos);
             checkCut(now);
         }
     }
 
-    /// Cuts the exchange if its time is up.
+    /// Cuts the exchange if its time is up; not while it only waits for its response, as the client would repeat a
+    /// request
+    /// that the Director is processing.
     void checkCut(long now) {
-        var cause = cutDeadline.takeExpired(now);
-        if (cause == null) {
+        if (ended || request.complete() && !responseStarted) {
             return;
         }
-        if (summary.cause != null) {
-            abort(cause);
-        } else if (request.complete() && !responseStarted) {
-            // A short response may follow: it gets as much time as one that has begun.
-            cutDeadline.set(cause, now + CutDeadline.ROUTE_CHANGE_NANOS);
-        } else {
+        var cause = scheduledCut.takeExpired(now);
+        if (webSocket != null && summary.cause != null) {
+            webSocket.checkDeadlines(now);
+        } else if (webSocket != null && cause != null) {
+            webSocket.drain(cause);
+        } else if (cause != null) {
             cut(cause);
         }
     }
@@ -423,10 +410,13 @@ public final class HttpExchange {
     }
 
     void onClientDisconnect() {
-        if (!ended) {
-            if (webSocket == null || !webSocket.closeFrameSeen()) {
-                summary.detail = "client disconnected";
-            }
+        if (ended) {
+            return;
+        }
+        if (webSocket != null) {
+            webSocket.onClientDisconnect();
+        } else {
+            summary.detail = "client disconnected";
             finish(false, false);
         }
     }
@@ -438,7 +428,10 @@ public final class HttpExchange {
             return;
         }
         if (webSocket != null) {
-            closeWebSocket(webSocket, cause);
+            if (director == null) {
+                webSocket.onDirectorLost();
+            }
+            webSocket.close(cause);
             return;
         }
         summary.cause = cause;
@@ -464,18 +457,11 @@ public final class HttpExchange {
         return true;
     }
 
-    private void abort(RejectionCause cause) {
-        finish(false, false);
-        client.abort(cause);
-    }
-
-    private void finish(boolean directorFailed, boolean reusable) {
+    /// Logs the exchange and releases its Director; called exactly once.
+    void finish(boolean directorFailed, boolean reusable) {
         ended = true;
-        cutDeadline.cancel();
         detach(reusable);
-        summary.bytesIn = webSocket == null
-                ? client.receivedBytes()
-                : webSocket.toDirector().bytes();
+        summary.bytesIn = webSocket == null ? client.receivedBytes() : webSocket.bytesFromClient();
         summary.endedNanos = now();
         callbacks.onEnded(this);
         request.release();
@@ -490,9 +476,7 @@ public final class HttpExchange {
             director = null;
             request.onDirectorLost();
             if (responseStarted && summary.bytesOut == 0) {
-                summary.bytesOut = webSocket == null
-                        ? stream.receivedBytes()
-                        : webSocket.toClient().bytes();
+                summary.bytesOut = webSocket == null ? stream.receivedBytes() : webSocket.bytesFromDirector();
             }
             stream.release(reusable);
         }

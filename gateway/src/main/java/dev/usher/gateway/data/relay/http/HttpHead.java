@@ -112,7 +112,7 @@ public final class HttpHead implements RoutableRequest {
 
     /// What the head was written as for HTTP/2; null unless its sender repeats it.
     @Nullable
-    EncodedHead encoded;
+    CachedHpackBlock encoded;
 
     /// Whether it is the head of a request; otherwise that of a response.
     final boolean isRequest;

@@ -108,7 +108,8 @@ final class HttpOutputBuffer implements BodySink {
 
     /// Half-closes the connection after the last write, then calls `then`.
     void shutdownOutput(Runnable then) {
-        writeLastPiece();
+        // TLS would discard what it has not encrypted yet.
+        flush();
         shutdown.start(then);
     }
 

@@ -63,7 +63,7 @@ final class RepeatedHeaderBlocks {
         void store(HttpHead decoded) {
             if (decoded.length <= DECODED_BYTES_MAX && !decoded.hasWebSocketUpgrade) {
                 head = decoded.compactCopy();
-                head.encoded = new EncodedHead(decoded.fieldCount);
+                head.encoded = new CachedHpackBlock(decoded.fieldCount);
             }
         }
 

@@ -7,6 +7,8 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import io.netty.buffer.Unpooled;
 import java.util.EnumSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class ErrorResponseTest {
 
@@ -33,5 +35,24 @@ class ErrorResponseTest {
         ErrorResponse.of(RejectionCause.BODY_TOO_LARGE, 7).write(true, false, out);
 
         assertThat(out.toString(US_ASCII)).startsWith("HTTP/1.1 413 Content Too Large\r\n");
+    }
+
+    /// After any other status OTLP exporters discard their data.
+    @ParameterizedTest
+    @EnumSource(
+            names = {
+                "INTERNAL_ERROR",
+                "OVERLOADED",
+                "NOT_READY",
+                "SHUTTING_DOWN",
+                "SOURCE_LIMIT",
+                "CLUSTER_DISABLED",
+                "ROUTE_CHANGED",
+                "DIRECTOR_DRAINED",
+                "DIRECTOR_RESET",
+                "DIRECTOR_TIMEOUT"
+            })
+    void passingConditionsHaveAStatusThatExportersRetry(RejectionCause cause) {
+        assertThat(ErrorResponse.status(cause)).isIn(429, 502, 503, 504);
     }
 }

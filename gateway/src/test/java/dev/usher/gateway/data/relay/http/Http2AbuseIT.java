@@ -54,6 +54,10 @@ class Http2AbuseIT {
                 flood("PRIORITY", (client, _) -> client.frame(Http2FrameTypes.PRIORITY, 0, 1, new byte[5])),
                 flood("WINDOW_UPDATE", (client, _) -> client.windowUpdate(0, 1)),
                 flood("unknown frames", (client, _) -> client.frame((byte) 0x77, 0, 0, NOTHING)),
+                flood("GOAWAY", (client, _) -> client.goAway(0, Http2Error.NO_ERROR)),
+                flood("RST_STREAM on a closed stream", afterRejection((client, _) -> client.reset(1, 8))),
+                flood("END_STREAM on a closed stream", afterRejection((client, _) -> client.data(1, "", true))),
+                flood("HEADERS on a closed stream", afterRejection((client, _) -> client.request(1, "GET", "/", true))),
                 flood("empty DATA", (client, round) -> {
                     if (round == 0) {
                         client.request(1, "POST", "/", false);
@@ -74,6 +78,11 @@ class Http2AbuseIT {
                     client.request(2 * round + 1, "GET", "/", true);
                     client.windowUpdate(2 * round + 1, 0);
                 }));
+    }
+
+    /// Begins with a malformed request, whose stream the gateway resets.
+    private static Attack afterRejection(Attack attack) {
+        return (client, round) -> attack.send(round == 0 ? client.headers(1, false, ":method: GET") : client, round);
     }
 
     private static Arguments flood(String name, Attack attack) {
@@ -205,14 +214,7 @@ class Http2AbuseIT {
             var sender = Thread.ofVirtual().start(() -> {
                 try {
                     for (int stream = 1; stream < 32; stream += 2) {
-                        client.headers(
-                                stream,
-                                false,
-                                ":method: CONNECT",
-                                ":protocol: websocket",
-                                ":scheme: http",
-                                ":path: /",
-                                ":authority: a");
+                        client.webSocket(stream);
                         for (int sent = 0; sent < 4 << 20; sent += piece.length()) {
                             client.data(stream, piece, false);
                         }
@@ -233,7 +235,7 @@ class Http2AbuseIT {
     void aClientThatNeverReadsItsAnswersTakesLittleMemory() throws IOException {
         long peak = 0;
         try (var gateway = TestGatewayOptions.withPooledBuffers(silent)
-                        .token("good", "usher_good", Long.MAX_VALUE)
+                        .healthUnknown()
                         .start();
                 var client = RawHttp2Connection.connect(gateway.port())) {
             try {

@@ -139,7 +139,7 @@ class Http2HeadersDecoderTest {
         var head = new HttpHead(true);
         var bytes = "POST / HTTP/1.1\r\nhost: a\r\nx-one: 1\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
         HttpHeadParser.parse(Unpooled.wrappedBuffer(bytes), head, HEADER_BYTES_MAX);
-        var encoded = new EncodedHead(head.fieldCount);
+        var encoded = new CachedHpackBlock(head.fieldCount);
         var block = new HpackWriter();
         block.writeField(head, 1);
         encoded.store(block, head, 1);

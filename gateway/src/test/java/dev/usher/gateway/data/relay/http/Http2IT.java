@@ -15,6 +15,7 @@ import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
@@ -159,6 +160,52 @@ class Http2IT {
         }
     }
 
+    /// Like a distant client, this one learns of larger windows only after it has used up the first.
+    @Test
+    void aFirstMessageOf16MebibytesNeedsOnlyOneMoreRoundTrip() throws Exception {
+        int bytes = 16 << 20;
+        int firstWindow = 4 << 20;
+        var director = StubDirector.scripted("one", stub -> {
+            stub.head();
+            stub.skip(bytes);
+            stub.ok("all");
+            stub.awaitEnd();
+        });
+        try (var gateway = TestGatewayOptions.withPooledBuffers(director).start();
+                var client = RawHttp2Connection.connect(gateway.port())) {
+            client.request(1, "POST", "/", false, "content-length: " + bytes);
+
+            awaitInitialWindow(client, firstWindow);
+            var connectionWindow = client.awaitFrame(Http2FrameTypes.WINDOW_UPDATE);
+            sendData(client, firstWindow);
+            awaitInitialWindow(client, bytes);
+            sendData(client, bytes - firstWindow);
+
+            assertThat(ByteBuffer.wrap(connectionWindow.payload()).getInt()).isGreaterThan(bytes);
+            assertThat(client.response(1).body()).isEqualTo("all");
+        }
+    }
+
+    private static void awaitInitialWindow(RawHttp2Connection client, int bytesMin) throws IOException {
+        int window = 0;
+        while (window < bytesMin) {
+            var settings =
+                    ByteBuffer.wrap(client.awaitFrame(Http2FrameTypes.SETTINGS).payload());
+            while (settings.hasRemaining()) {
+                char setting = settings.getChar();
+                int value = settings.getInt();
+                window = setting == Http2CodecUtil.SETTINGS_INITIAL_WINDOW_SIZE ? value : window;
+            }
+        }
+    }
+
+    private static void sendData(RawHttp2Connection client, int bytes) throws IOException {
+        var piece = "x".repeat(Http2CodecUtil.MAX_FRAME_SIZE_LOWER_BOUND);
+        for (int sent = 0; sent < bytes; sent += piece.length()) {
+            client.data(1, piece, false);
+        }
+    }
+
     @Test
     void aCancelledRequestEndsAtTheDirectorToo() throws IOException {
         var director = StubDirector.scripted("one", stub -> {
@@ -208,7 +255,7 @@ class Http2IT {
             if (request.line().startsWith("GET /live ")) {
                 stub.send(accept(request.field("sec-websocket-key")) + "\r\n" + text("welcome"));
                 stub.send(stub.read(maskedText("hello").length()));
-                stub.awaitEnd();
+                stub.answerCloseFrame();
             } else {
                 stub.ok("plain");
             }
@@ -259,15 +306,7 @@ class Http2IT {
         });
         try (var gateway = TestGatewayOptions.with(director).start();
                 var client = RawHttp2Connection.connect(gateway.port())) {
-            client.headers(
-                            1,
-                            false,
-                            ":method: CONNECT",
-                            ":protocol: websocket",
-                            ":scheme: http",
-                            ":path: /",
-                            ":authority: a")
-                    .data(1, maskedText("early"), false);
+            client.webSocket(1).data(1, maskedText("early"), false);
             assertThat(payload(client)).isEqualTo(maskedText("early"));
             client.windowUpdate(1, 0);
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// HTTP/2 allows any byte in names, values and paths, and frames bodies itself. None of that may reach an HTTP/1.1
 /// Director as a second request.
@@ -79,6 +80,7 @@ class Http2SmugglingIT {
                 ":path: http://b/",
                 ":path: *",
                 ":method: ",
+                ":method: \r\nGET",
                 ":method: CONNECT",
                 ":protocol: websocket",
                 ":status: 200",
@@ -114,6 +116,14 @@ class Http2SmugglingIT {
         return Stream.concat(fields.filter(other -> !other.startsWith(name)), Stream.of(field))
                 .sorted((one, other) -> Boolean.compare(other.startsWith(":"), one.startsWith(":")))
                 .toArray(String[]::new);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"content-length: 5", "content-type: application/grpc"})
+    void aRequestForAWebSocketCannotBeAnotherOneToo(String field) throws IOException {
+        try (var client = RawHttp2Connection.connect(gateway.port())) {
+            assertThat(client.webSocket(1, field).response(1).status()).isEqualTo("400");
+        }
     }
 
     @Test

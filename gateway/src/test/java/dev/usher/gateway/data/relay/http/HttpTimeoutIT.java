@@ -162,22 +162,20 @@ class HttpTimeoutIT {
     }
 
     @Test
-    void aGrpcCallMayTakeAsLongAsItsClientWaits() throws Exception {
+    void aLaterGrpcDeadlineDoesNotHideASilentDirector() throws Exception {
         try (var listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
                 var gateway = TestGatewayOptions.with()
                         .director("one", listener.getLocalPort())
                         .timeouts(LONG, LONG, SHORT)
                         .start();
                 var client = RawHttp2Connection.connect(gateway.port())) {
-            client.request(1, "POST", "/", true, GRPC, "grpc-timeout: 1H")
-                    .request(3, "POST", "/", true, GRPC, "grpc-timeout: 1m");
+            client.request(1, "POST", "/", true, GRPC, "grpc-timeout: 1H");
             try (var director = RawHttp2Connection.accept(listener)) {
                 director.nextRequest();
-                // The other call ends first, although its timeout began later.
-                assertThat(client.response(3).headers()).containsEntry("grpc-status", "14");
-                director.respond(1, 200, true, GRPC, "grpc-status: 0");
 
-                assertThat(client.response(1).headers()).containsEntry("grpc-status", "0");
+                assertThat(client.response(1).headers()).containsEntry("grpc-status", "14");
+                assertThat(gateway.logEntry(0).cause()).isEqualTo(RejectionCause.DIRECTOR_TIMEOUT);
+                assertThat(gateway.directorState("one").failures()).isOne();
             }
         }
     }

@@ -10,6 +10,7 @@ import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.StubDirectorConnection;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
+import dev.usher.gateway.testkit.WebSocketFrames;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -219,6 +220,36 @@ class StreamingIT {
             }
             assertThat(client.readBodyLength()).isEqualTo(bytes);
             assertThat(peak).hasValueLessThan(BUFFERS_MAX);
+        }
+    }
+
+    /// The Director echoes, so the client's sending stops only if the gateway stops reading in both directions.
+    @Test
+    void aWebSocketClientThatDoesNotReadStopsBothDirections() throws Exception {
+        int frames = 3200;
+        var frame = WebSocketFrames.maskedText("x".repeat(PIECE));
+        var director = StubDirector.scripted("one", stub -> {
+            stub.head();
+            stub.send(WebSocketFrames.ACCEPT + "\r\n");
+            stub.socket().getInputStream().transferTo(stub.socket().getOutputStream());
+        });
+        try (var gateway = TestGatewayOptions.withPooledBuffers(director).start();
+                var client = RawClient.connect(gateway.port())) {
+            client.send(WebSocketFrames.request("/", "")).reply();
+            var sender = Thread.ofVirtual()
+                    .start(() -> runUntilBroken(() -> {
+                        while (sent.getAndIncrement() < frames) {
+                            client.send(frame);
+                        }
+                    }));
+            awaitBlockedSender();
+
+            assertThat(sent).hasValueLessThan(frames);
+            assertThat(gateway.bufferBytes()).isLessThan(16 * MEBIBYTE);
+            for (int i = 0; i < frames; i++) {
+                assertThat(client.read(frame.length())).isEqualTo(frame);
+            }
+            sender.join();
         }
     }
 

@@ -16,6 +16,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -74,11 +75,7 @@ class WebSocketPeersIT {
                 var gateway = gateway(Integer.parseInt(output.readLine()));
                 var client = HttpClient.newHttpClient()) {
             var received = new Receiver();
-            var socket = client.newWebSocketBuilder()
-                    .header("Authorization", "Bearer usher_good")
-                    .subprotocols("echo")
-                    .buildAsync(URI.create("ws://127.0.0.1:" + gateway.port() + "/"), received)
-                    .join();
+            var socket = connect(client, gateway, received);
 
             assertThat(socket.getSubprotocol()).isEqualTo("echo");
             socket.sendText("one ", false).join();
@@ -93,6 +90,23 @@ class WebSocketPeersIT {
             assertThat(received.binary.join()).isEqualTo(LARGE);
             gateway.dataPlane().cutAll().join();
             assertThat(received.closed.join()).isEqualTo("1012 shutting_down");
+        } finally {
+            server.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void theJdkIsToldToReconnectWhenPythonIsKilled() throws Exception {
+        var server = python(PYTHON_SERVER);
+        try (var output = server.inputReader(UTF_8);
+                var gateway = gateway(Integer.parseInt(output.readLine()));
+                var client = HttpClient.newHttpClient()) {
+            var received = new Receiver();
+            connect(client, gateway, received);
+
+            server.destroyForcibly();
+
+            assertThat(received.closed.join()).isEqualTo("1012 director_reset");
         } finally {
             server.destroyForcibly().waitFor();
         }
@@ -126,6 +140,14 @@ class WebSocketPeersIT {
         }
     }
 
+    private static WebSocket connect(HttpClient client, TestGateway gateway, Receiver received) {
+        return client.newWebSocketBuilder()
+                .header("Authorization", "Bearer usher_good")
+                .subprotocols("echo")
+                .buildAsync(URI.create("ws://127.0.0.1:" + gateway.port() + "/"), received)
+                .join();
+    }
+
     private static void echo(ServerWebSocket socket) {
         socket.frameHandler(frame -> {
             if (!frame.isPing() && !frame.isClose()) {
@@ -134,8 +156,11 @@ class WebSocketPeersIT {
         });
     }
 
+    /// The peers are silent while they process a large message, on a busy machine for many seconds.
     private static TestGateway gateway(int directorPort) {
+        var timeout = Duration.ofMinutes(2);
         return TestGatewayOptions.withPooledBuffers()
+                .timeouts(timeout, timeout, timeout)
                 .director("peer", directorPort)
                 .token("agent", "usher_good", Long.MAX_VALUE)
                 .start();

@@ -3,7 +3,7 @@ package dev.usher.gateway.data.relay.bytes;
 import io.netty.buffer.ByteBuf;
 
 /// A connection, or a stream of one, to which bytes are relayed.
-public interface RelayTarget {
+public interface RelaySink {
 
     /// Reads `count` bytes from `in`. They may be sent later, at the latest with [#flush()].
     void write(ByteBuf in, int count);

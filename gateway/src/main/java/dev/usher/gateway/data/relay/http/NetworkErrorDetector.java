@@ -3,9 +3,9 @@ package dev.usher.gateway.data.relay.http;
 import java.io.IOException;
 
 /// Tells network errors caused by the peer from errors of the gateway itself.
-public final class PeerErrorDetector {
+public final class NetworkErrorDetector {
 
-    private PeerErrorDetector() {}
+    private NetworkErrorDetector() {}
 
     /// Whether the peer or the network caused `error`: a reset, a malformed TLS record.
     public static boolean causedByPeer(Throwable error) {

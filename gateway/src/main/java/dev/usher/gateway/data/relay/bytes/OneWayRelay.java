@@ -6,20 +6,20 @@ import org.jspecify.annotations.Nullable;
 
 /// One direction of a relay. It ends with the sender's last byte, or earlier, between two messages, with one
 /// message of the gateway's own. *Confined to one event loop.*
-public final class RelayDirection {
+public final class OneWayRelay {
 
-    private final RelayTarget target;
+    private final RelaySink target;
     private final MessageBoundaryTracker boundaries;
     private byte @Nullable [] finalMessage;
     private boolean ended;
     private long bytes;
 
-    public RelayDirection(RelayTarget target, MessageBoundaryTracker boundaries) {
+    public OneWayRelay(RelaySink target, MessageBoundaryTracker boundaries) {
         this.target = target;
         this.boundaries = boundaries;
     }
 
-    /// Relays all bytes of `in`; discards those that come after the end of this direction.
+    /// Relays all bytes of `in`; those after the end of this direction are only tracked, and discarded.
     public void relay(ByteBuf in) {
         int count = in.readableBytes();
         bytes += count;
@@ -28,6 +28,7 @@ public final class RelayDirection {
             target.write(in, relayed);
             sendFinalMessage();
         }
+        boundaries.advance(in, in.readableBytes(), false);
         in.skipBytes(in.readableBytes());
     }
 

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The header block that a repeated head was written as, so that it need not be encoded again. *Confined to one event
 /// loop.*
-final class EncodedHead {
+final class CachedHpackBlock {
 
     /// What the block depends on besides the head: which of its fields were withheld, and the writer's options.
     private final boolean[] withheld;
@@ -14,7 +14,7 @@ final class EncodedHead {
     private byte @Nullable [] block;
     private int fieldCount;
 
-    EncodedHead(int fields) {
+    CachedHpackBlock(int fields) {
         withheld = new boolean[fields];
     }
 
