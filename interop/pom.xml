@@ -107,6 +107,13 @@
       <artifactId>grpc-okhttp</artifactId>
       <version>${grpc.version}</version>
       <scope>test</scope>
+      <exclusions>
+        <!-- OpenTelemetry's exporters bring a newer one, which they need. -->
+        <exclusion>
+          <groupId>com.squareup.okio</groupId>
+          <artifactId>okio</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.google.auth</groupId>
