@@ -142,8 +142,7 @@ final class Http2DirectorStream extends Http2Stream implements DirectorStream {
         var code = Http2Error.valueOf(error);
         var reason = "reset the request: " + (code == null ? "error " + error : code);
         if (code == Http2Error.ENHANCE_YOUR_CALM && exchange != null) {
-            // The limit may be one of the connection, such as its memory in Node.js; then all further requests fail
-            // too.
+            // The limit may be one of the connection, such as its memory in Node.js; then later requests fail too.
             upstream.loop.unusualRequests.addSource(exchange.summary().source);
             upstream.closeWhenIdle();
         }

@@ -368,8 +368,7 @@ public final class HttpExchange {
     }
 
     /// Cuts the exchange if its time is up; not while it only waits for its response, as the client would repeat a
-    /// request
-    /// that the Director is processing.
+    /// request that the Director is processing.
     void checkCut(long now) {
         if (ended || request.complete() && !responseStarted) {
             return;

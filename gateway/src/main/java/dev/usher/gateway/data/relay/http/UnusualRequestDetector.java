@@ -4,8 +4,7 @@ import dev.usher.gateway.core.net.IpAddress;
 import java.util.LinkedHashSet;
 
 /// Finds the requests that do not share an HTTP/2 connection to a Director with ordinary ones. Servers answer some
-/// valid
-/// requests by closing the whole connection: nginx those with a field of more than 8 KiB or with a trailer.
+/// valid requests by closing the whole connection: nginx those with a field of more than 8 KiB or with a trailer.
 ///
 /// *Confined to one event loop.*
 final class UnusualRequestDetector {

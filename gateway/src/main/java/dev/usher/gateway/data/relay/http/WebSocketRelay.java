@@ -12,9 +12,8 @@ import org.jspecify.annotations.Nullable;
 /// Relays the frames of one WebSocket unchanged in both directions, and closes it between two frames.
 ///
 /// When the gateway closes it, the client's side ends first, so that the client can reconnect. The Director's side
-/// stays
-/// open until the Director has answered the close frame: if it wrote to a closed connection, the reset would discard
-/// what it has not read yet. *Confined to one event loop.*
+/// stays open until the Director has answered the close frame: if it wrote to a closed connection, the reset would
+/// discard what it has not read yet. *Confined to one event loop.*
 final class WebSocketRelay {
 
     /// How long a client may take to answer a close frame.
