@@ -10,6 +10,7 @@ import dev.usher.gateway.data.relay.http.HttpExchange;
 import dev.usher.gateway.data.relay.http.UpstreamConnectionPool;
 import dev.usher.gateway.data.state.ClusterBalancingState;
 import dev.usher.gateway.data.state.EndpointOutlierDetector;
+import dev.usher.gateway.data.state.TrafficCounters;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// *Confined to one event loop.*
 final class ClusterConnectionPools {
+
+    /// The same for all snapshots with this cluster; other threads may take its counts.
+    final TrafficCounters traffic;
 
     private final ClusterBalancingState balancingState;
     private final Map<ServiceName, ServicePools> services = new HashMap<>();
@@ -68,7 +72,8 @@ final class ClusterConnectionPools {
         EndpointPools poolsOf(Director director, int port, @Nullable DirectorTls tls);
     }
 
-    ClusterConnectionPools(ClusterBalancingState state, PoolProvider provider) {
+    ClusterConnectionPools(ClusterBalancingState state, TrafficCounters traffic, PoolProvider provider) {
+        this.traffic = traffic;
         this.balancingState = state;
         for (int i = 0; i < state.directorCount(); i++) {
             var director = state.director(i);

@@ -2,7 +2,9 @@ package dev.usher.gateway.data.pipeline;
 
 import dev.usher.gateway.core.config.ListenerSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.status.TokenUsageProvider;
+import dev.usher.gateway.core.status.TrafficLedger;
 import dev.usher.gateway.data.ingress.AcceptedConnectionFilter;
 import dev.usher.gateway.data.relay.http.HttpExchange;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
@@ -76,6 +78,14 @@ public final class DataPlane {
     /// @return how many were cut
     public CompletableFuture<Integer> cut(DirectorRuntimeState director, RejectionCause cause) {
         return collect(state -> state.cut(director, cause), Integer::sum);
+    }
+
+    /// What happened to the exchanges of `cluster` since the previous call, or since it was added. Waits for no event
+    /// loop.
+    public TrafficLedger takeTrafficLedger(ClusterName cluster) {
+        return states.values().stream()
+                .map(state -> state.takeTrafficLedger(cluster))
+                .reduce(TrafficLedger.EMPTY, TrafficLedger::plus);
     }
 
     public TokenUsageProvider tokenUsage() {

@@ -4,6 +4,7 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
+import dev.usher.gateway.core.status.TrafficLedger;
 import dev.usher.gateway.data.auth.TokenAuthenticationStage;
 import dev.usher.gateway.data.balance.DirectorPicker;
 import dev.usher.gateway.data.relay.http.HttpEventLoopState;
@@ -12,6 +13,7 @@ import dev.usher.gateway.data.state.ClusterBalancingState;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.RetryBudget;
+import dev.usher.gateway.data.state.TrafficCounters;
 import dev.usher.membership.log.LogThrottle;
 import dev.usher.membership.time.Timers;
 import io.netty.channel.EventLoop;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// Clusters, connection pools, balancer and exchanges in flight of one event loop. Event loops share
 /// only [DataPlaneDependencies] and what [DataPlane] holds.
 ///
-/// *Confined to its event loop,* except the constructor.
+/// *Confined to its event loop,* except the constructor and [#takeTrafficLedger].
 final class EventLoopState {
 
     private static final Duration PERIOD = Duration.ofMillis(100);
@@ -43,7 +45,7 @@ final class EventLoopState {
     final DirectorPicker picker;
     final HttpEventLoopState httpState;
     private final UpstreamPools pools;
-    private Map<ClusterName, ClusterConnectionPools> clusters = Map.of();
+    private volatile Map<ClusterName, ClusterConnectionPools> clusters = Map.of();
     private ConfigurationSnapshot currentSnapshot = ConfigurationSnapshot.EMPTY;
     private long periodicRuns;
 
@@ -80,6 +82,11 @@ final class EventLoopState {
     ClusterConnectionPools cluster(Cluster cluster) {
         currentSnapshot();
         return clusters.get(cluster.name());
+    }
+
+    TrafficLedger takeTrafficLedger(ClusterName name) {
+        var cluster = clusters.get(name);
+        return cluster == null ? TrafficLedger.EMPTY : cluster.traffic.take();
     }
 
     /// Withdraws a retry for `exchange` from its cluster's budget.
@@ -159,6 +166,7 @@ final class EventLoopState {
                     cluster.name(),
                     new ClusterConnectionPools(
                             balancingState(cluster, previous),
+                            previous == null ? new TrafficCounters() : previous.traffic,
                             (director, port, tls) -> pools.poolsOf(
                                     shared.directorStates().of(director), director.address(), port, tls)));
         }

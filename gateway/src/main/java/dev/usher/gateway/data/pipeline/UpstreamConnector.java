@@ -39,6 +39,7 @@ final class UpstreamConnector implements UpstreamConnectionPool.ConnectCallback 
         var balancing = cluster.balancingState();
         if (exchange.triedDirectors().all() == 0) {
             balancing.retryBudget().deposit();
+            exchange.summary().countStart(cluster.traffic, exchange.requestHead());
         }
         var service = cluster.findService(routed.service());
         int index = service == null ? -1 : pick(balancing, service);

@@ -4,6 +4,8 @@ import dev.usher.gateway.core.exchange.AccessLogEntry.Timings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.state.TrafficCounters;
+import dev.usher.gateway.data.state.TrafficCounters.Count;
 import org.jspecify.annotations.Nullable;
 
 /// Timings, byte counts and outcome of one exchange, for metrics and the access log. [HttpExchange] fills in
@@ -46,7 +48,16 @@ public final class ExchangeSummary {
     /// Whether the Director answered a gRPC call with UNAVAILABLE and did not say when to try again.
     boolean grpcUnavailable;
 
+    /// Whether the Director answered to the end, or both sides closed the WebSocket.
+    boolean completed;
+
+    /// Whether the Director has said that it did not process the current attempt.
+    boolean unprocessed;
+
     private int retries;
+
+    /// Null until the exchange is authorised.
+    private @Nullable TrafficCounters traffic;
 
     /// Starts the summary of `request`. Creates no strings for method and path when the access log is off.
     ExchangeSummary(HttpHead request, ClientConnectionContext context, long startedNanos, long headCompleteNanos) {
@@ -78,6 +89,45 @@ public final class ExchangeSummary {
 
     public void countRetry() {
         retries++;
+        count(Count.RETRIED);
+    }
+
+    /// Counts the exchange in `counters`, and from now on what happens to it.
+    public void countStart(TrafficCounters counters, HttpHead request) {
+        traffic = counters;
+        count(grpc || request.isWebSocketUpgrade() ? Count.STREAMS_IN : Count.REQUESTS_IN);
+    }
+
+    void onResponseStart(int newStatus, long now, RelayedRequest request) {
+        status = newStatus;
+        respondedNanos = now;
+        if (traffic != null && request.complete()) {
+            traffic.recordWait(now - request.completeNanos());
+        }
+    }
+
+    /// Called when a Director that got the request no longer serves it.
+    void onAttemptEnd() {
+        if (!completed && !unprocessed) {
+            count(Count.POSSIBLY_DUPLICATED);
+        }
+        unprocessed = false;
+    }
+
+    /// An exchange that its client abandoned is neither handed over nor failed.
+    void onEnd(long now) {
+        endedNanos = now;
+        if (status >= 500 || grpcUnavailable || cause != null && !completed) {
+            count(Count.FAILED);
+        } else if (completed) {
+            count(Count.HANDED_OVER);
+        }
+    }
+
+    private void count(Count count) {
+        if (traffic != null) {
+            traffic.increment(count);
+        }
     }
 
     /// The client's address, as reported by trusted proxies.

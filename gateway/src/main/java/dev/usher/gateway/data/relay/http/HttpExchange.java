@@ -248,8 +248,7 @@ public final class HttpExchange {
     private void onResponseStart(int status) {
         responseStarted = true;
         scheduledCut.postponeTo(loop.lastNanos() + ROUTE_CHANGE_NANOS);
-        summary.respondedNanos = now();
-        summary.status = status;
+        summary.onResponseStart(status, now(), request);
     }
 
     /// 502 to 504 count as failures of the Director; with Retry-After it is only busy, which is neither a
@@ -259,6 +258,7 @@ public final class HttpExchange {
     }
 
     void onResponseEnd() {
+        summary.completed = true;
         if (summary.grpcUnavailable) {
             reportFailure("answered grpc-status 14, UNAVAILABLE");
         } else if (failureReason != null) {
@@ -302,6 +302,7 @@ public final class HttpExchange {
         if (fault) {
             reportFailure(reason);
         }
+        summary.unprocessed = kind.isUnprocessed();
         releaseDirector(reason, fault);
         repeatOrReject(RejectionCause.DIRECTOR_RESET, kind);
     }
@@ -461,7 +462,7 @@ public final class HttpExchange {
         ended = true;
         detach(reusable);
         summary.bytesIn = webSocket == null ? client.receivedBytes() : webSocket.bytesFromClient();
-        summary.endedNanos = now();
+        summary.onEnd(now());
         callbacks.onEnded(this);
         request.release();
         if (slot != null) {
@@ -474,6 +475,7 @@ public final class HttpExchange {
         if (stream != null) {
             director = null;
             request.onDirectorLost();
+            summary.onAttemptEnd();
             if (responseStarted && summary.bytesOut == 0) {
                 summary.bytesOut = webSocket == null ? stream.receivedBytes() : webSocket.bytesFromDirector();
             }

@@ -22,6 +22,7 @@ final class RelayedRequest implements BodySink {
     private @Nullable ByteBuf heldBody;
     private byte[] trailer = HttpOutputBuffer.NO_TRAILER;
     private boolean complete;
+    private long completeNanos;
 
     /// Whether everything received so far is held.
     private boolean held = true;
@@ -41,6 +42,11 @@ final class RelayedRequest implements BodySink {
     /// Whether the client has sent all of it.
     boolean complete() {
         return complete;
+    }
+
+    /// When it became [#complete].
+    long completeNanos() {
+        return completeNanos;
     }
 
     /// Whether it may be sent to another Director: always if the last one has not processed it, as far as everything
@@ -98,6 +104,7 @@ final class RelayedRequest implements BodySink {
     @Override
     public void end(byte[] newTrailer) {
         complete = true;
+        completeNanos = loop.lastNanos();
         trailer = newTrailer;
         if (director != null) {
             director.end(newTrailer);

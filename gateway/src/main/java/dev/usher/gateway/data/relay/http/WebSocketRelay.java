@@ -238,6 +238,9 @@ final class WebSocketRelay {
         if (withoutClient != null) {
             context.loop().remove(withoutClient);
         }
+        exchange.summary().completed = delivered
+                && clientFrames.closeFrameSeen()
+                && (closeCause == null || closeCode(closeCause) == SERVICE_RESTART);
         exchange.finish(false, false);
     }
 
