@@ -305,3 +305,30 @@ clusters:
           ca: "${file:certs/collectors-ca.crt}"
           # The name that each Director's certificate must have. If left out, the Director's address.
           server_name: collectors.internal
+    # Rolling updates, one Director at a time. They need `store` and `control`. Default: none.
+    update:
+      # auto. Required.
+      mode: auto
+      # When a rollout starts: immediate, or schedule (when cron is due; missed times are not made up). Required.
+      method: schedule
+      # The version that all Directors should run. Required.
+      version: "2.5.0"
+      # Five fields, or six with seconds in front; due at least 30 s apart. If both the day of the month and the day of
+      # the week are given, either is enough. Required with method schedule, not allowed with immediate.
+      cron: "0 2 * * 0"
+      # Of cron. A fixed time fires once: when the clocks change if summer time skips it, the first time if it is
+      # repeated. If minute or hour begins with *, cron fires whenever the clock matches. Default: UTC.
+      time_zone: Europe/Berlin
+      # With method immediate: how often the Directors' versions are compared with `version` again, besides at each
+      # change. 30s..24h. Default: 30s.
+      interval: 30s
+      # How long exchanges in flight may take before their Director is updated. 0s..1h. Default: 60s.
+      drain_timeout: 60s
+      # A Director that is not healthy at the new version by then is rolled back. 1s..1h. Default: 5m.
+      health_timeout: 5m
+      # How long an updated Director must be healthy before the next one is updated. 0s..24h. Default: 30s.
+      soak: 30s
+      # The rollout pauses after this many Directors until it is resumed; 0 for no pause. 0..14. Default: 0.
+      canary: 0
+      # Allows versions that are further apart than adjacent minor versions. Default: false.
+      allow_version_skip: false

@@ -9,7 +9,6 @@ import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.core.config.AccessTokenSettings;
 import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.config.DirectorSettings;
-import dev.usher.gateway.core.config.RollingUpdateSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.TokenDigest;
@@ -128,15 +127,7 @@ final class ClusterMerger {
         shadowed = nowShadowed;
     }
 
-    private ClusterSettings toSettings(ClusterRow row, List<TokenRow> tokens, Set<DirectorName> disabled) {
-        boolean isNew = !previous.containsKey(row.name());
-        if (isNew && row.settings().policies().update() != null) {
-            LOG.log(
-                    Level.WARNING,
-                    "cluster {0}: update: {1}",
-                    row.name(),
-                    RollingUpdateSettings.NOT_IMPLEMENTED_WARNING);
-        }
+    private static ClusterSettings toSettings(ClusterRow row, List<TokenRow> tokens, Set<DirectorName> disabled) {
         var settings = row.settings();
         return settings.withDirectors(settings.directors().stream()
                         .map(director -> director.withEnabled(!disabled.contains(director.name())))

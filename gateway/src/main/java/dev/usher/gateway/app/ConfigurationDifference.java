@@ -111,6 +111,7 @@ record ConfigurationDifference(List<String> restartRequired, List<String> reload
                     .compare("health", each -> each.policies().health())
                     .compare("retry", each -> each.policies().retry())
                     .compare("services", each -> each.policies().services())
+                    .compare("update", each -> each.policies().update())
                     .changed();
             addChanges("cluster " + cluster.name(), changed, reloadable);
         }

@@ -2,7 +2,6 @@ package dev.usher.gateway.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.control.channel.CapturedWarnings;
 import dev.usher.gateway.control.store.ClusterOverrideRow;
 import dev.usher.gateway.control.store.ClusterRow;
 import dev.usher.gateway.control.store.DirectorRow;
@@ -110,21 +109,6 @@ class ClusterMergerTest {
 
         assertThat(merge(stored(cluster(), token(17L))).getLast()).isSameAs(first);
         assertThat(first.access().tokens().list()).hasSize(1);
-    }
-
-    @Test
-    void aClusterWithRollingUpdatesIsWarnedAboutOnce() {
-        var policies = ClusterPolicies.parse(
-                "{\"update\": {\"mode\": \"auto\", \"method\": \"immediate\", \"version\": \"2\"}}");
-        var row = new ClusterRow(settings(STORED, policies), 1, 1);
-        try (var log = CapturedWarnings.of(ClusterMerger.class.getName())) {
-            merge(stored(row, token(null)));
-            merge(stored(row, token(null)));
-
-            assertThat(log.lines())
-                    .containsExactly(
-                            "cluster made: update: stored, but without effect, as there are no rolling updates yet");
-        }
     }
 
     @Test

@@ -3,9 +3,12 @@ package dev.usher.gateway.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.config.GatewayConfiguration;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -92,6 +95,17 @@ class ConfigurationDifferenceTest {
 
         assertThat(difference(String.join("\n", without)).restartRequired())
                 .containsExactly("listeners: others removed");
+    }
+
+    @Test
+    void aNewVersionIsAppliedByAReload(@TempDir Path folder) throws IOException {
+        var text = TEXT + """
+    update: {mode: auto, method: immediate, version: 1.0.0}
+control: {address: "127.0.0.1:8490", tls: {cert_file: "%1$s", key_file: "%1$s"}}
+""".formatted(Files.createFile(folder.resolve("control.pem")));
+
+        assertThat(ConfigurationDifference.between(configuration(text), configuration(text.replace("1.0.0", "1.1.0"))))
+                .isEqualTo(new ConfigurationDifference(List.of(), List.of("cluster two (update)")));
     }
 
     private static ConfigurationDifference difference(String text) {

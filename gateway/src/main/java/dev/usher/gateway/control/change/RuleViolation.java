@@ -55,9 +55,7 @@ public record RuleViolation(String pointer, Code code, String detail) {
         /// Warning only.
         SOURCES_WITHOUT_EFFECT(Kind.RULE),
         /// Warning only.
-        READABLE_ON_THE_WAY(Kind.RULE),
-        /// Warning only.
-        WITHOUT_EFFECT(Kind.RULE);
+        READABLE_ON_THE_WAY(Kind.RULE);
 
         private final Kind kind;
 

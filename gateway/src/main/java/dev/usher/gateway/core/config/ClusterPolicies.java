@@ -38,7 +38,7 @@ public record ClusterPolicies(
         services = Map.copyOf(services);
     }
 
-    /// Reads all sections but `update`. A given section replaces the whole one of `base`, and `null` resets it
+    /// Reads all sections. A given section replaces the whole one of `base`, and `null` resets it
     /// to its defaults.
     ///
     /// @param cluster whose Directors must have the services that are named; null to leave that check to the caller
@@ -51,21 +51,18 @@ public record ClusterPolicies(
         var health = section.section("health", child -> HealthSettings.read(child, cluster, registry));
         var retry = section.section("retry", RetrySettings::read);
         var services = section.section("services", child -> ServiceSettings.readAll(child, cluster, registry));
+        var update = section.optionalSection("update", RollingUpdateSettings::read);
         return new ClusterPolicies(
                 givenOrBase(section, "balancing", balancing.orNull(), base.balancing),
                 givenOrBase(section, "health", health.orNull(), base.health),
                 givenOrBase(section, "retry", retry.orNull(), base.retry),
                 givenOrBase(section, "services", services.orNull(), base.services),
-                base.update);
+                section.containsKey("update") ? update : base.update);
     }
 
-    /// Reads `update` too, and leaves the check of the service to the caller.
+    /// Reads all sections, and leaves the check of the service to the caller.
     static ClusterPolicies readEdit(ConfigSection section, ClusterPolicies base) {
-        var policies = read(section, base, null, new ConfigUniquenessChecker());
-        var update = section.optionalSection("update", RollingUpdateSettings::read);
-        return section.containsKey("update")
-                ? new ClusterPolicies(policies.balancing, policies.health, policies.retry, policies.services, update)
-                : policies;
+        return read(section, base, null, new ConfigUniquenessChecker());
     }
 
     private static BalancingPolicy readBalancing(ConfigSection section) {

@@ -55,7 +55,6 @@ public record ClusterSettings(
         var directors = section.list("directors", director -> DirectorSettings.read(director, defaults));
         var access = section.section("access", child -> ClusterAccessSettings.read(child, registry));
         var policies = ClusterPolicies.read(section, ClusterPolicies.DEFAULTS, name.orNull(), registry);
-        section.rejectUnsupported("update");
         declare(section, name.orNull(), registry);
         section.rejectUnknownKeys();
         var cluster = new ClusterSettings(

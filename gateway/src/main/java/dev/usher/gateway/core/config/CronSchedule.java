@@ -6,25 +6,30 @@ import com.cronutils.model.time.ExecutionTime;
 import com.cronutils.parser.CronParser;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /// Parses a cron expression and finds when it is due next. It has five fields, or six with seconds in
-/// front, in UTC.
+/// front.
+///
+/// Summer time is treated as by Debian's cron. A fixed time fires once: when the clocks change if it is skipped, the
+/// first time if it is repeated. An expression whose minute or hour begins with `*` fires whenever the clock matches.
 ///
 /// Firings are at least 30 seconds apart. Only the seconds can bring them closer, within a minute or over
 /// its end, so the fields are checked, not years of firings. Whether the matching days follow each other is
 /// not checked: what could be too close around midnight is rejected. *Immutable.*
 public final class CronSchedule {
 
-    static final String EXPECTED =
-            "a cron expression of five or six fields such as 0 2 * * 0, in UTC, due at least 30 s apart";
+    static final String EXPECTED = "a cron expression of five or six fields such as 0 2 * * 0, due at least 30 s apart";
 
     private static final int LENGTH_MAX = 200;
     private static final int GAP_MIN = 30;
     private static final int MINUTE = 60;
+    private static final int CLOCK_CHANGES_MAX = 100;
 
     /// The last second before a leap year: every value of every field occurs soon after it.
     private static final Instant START = Instant.parse("2027-12-31T23:59:59Z");
@@ -33,10 +38,12 @@ public final class CronSchedule {
 
     private final String text;
     private final ExecutionTime time;
+    private final boolean fixedTime;
 
-    private CronSchedule(String text, ExecutionTime time) {
+    private CronSchedule(String text, List<String> sixFields) {
         this.text = text;
-        this.time = time;
+        this.time = parse(text, String.join(" ", sixFields));
+        this.fixedTime = !sixFields.get(1).startsWith("*") && !sixFields.get(2).startsWith("*");
     }
 
     /// @throws IllegalArgumentException with a message for the operator
@@ -53,8 +60,8 @@ public final class CronSchedule {
         if (sixFields.size() == 5) {
             sixFields.addFirst("0");
         }
-        var schedule = new CronSchedule(text, parse(text, String.join(" ", sixFields)));
-        if (schedule.nextAfter(START).isEmpty()) {
+        var schedule = new CronSchedule(text, sixFields);
+        if (schedule.nextAfter(START, ZoneOffset.UTC).isEmpty()) {
             throw new IllegalArgumentException(text + ": is never due (expected: days that exist)");
         }
         int gap = secondsBetweenFirings(text, sixFields);
@@ -65,9 +72,9 @@ public final class CronSchedule {
         return schedule;
     }
 
-    /// When it is due next after `moment`; empty when no such day exists.
-    public Optional<Instant> nextAfter(Instant moment) {
-        return time.nextExecution(moment.atZone(ZoneOffset.UTC)).map(next -> next.toInstant());
+    /// When it is due next in `zone`, strictly after `moment`; empty when no such day exists.
+    public Optional<Instant> nextAfter(Instant moment, ZoneId zone) {
+        return fixedTime ? nextFixedTime(moment, zone) : nextClockMatch(moment, zone);
     }
 
     @Override
@@ -84,6 +91,40 @@ public final class CronSchedule {
     @Override
     public String toString() {
         return text;
+    }
+
+    private Optional<Instant> nextFixedTime(Instant moment, ZoneId zone) {
+        var local = LocalDateTime.ofInstant(moment, zone);
+        var overlap = zone.getRules().getTransition(local);
+        boolean repeated = overlap != null && !moment.isBefore(overlap.getInstant());
+        return nextLocalTime(repeated ? overlap.getDateTimeBefore().minusSeconds(1) : local)
+                .map(next -> {
+                    var change = zone.getRules().getTransition(next);
+                    return change != null && change.isGap()
+                            ? change.getInstant()
+                            : next.atZone(zone).toInstant();
+                });
+    }
+
+    /// Searches from one change of the clocks to the next, as the offset is constant in between.
+    private Optional<Instant> nextClockMatch(Instant moment, ZoneId zone) {
+        var earliest = moment.plusSeconds(1);
+        for (int i = 0; i < CLOCK_CHANGES_MAX; i++) {
+            var offset = zone.getRules().getOffset(earliest);
+            var change = zone.getRules().nextTransition(earliest);
+            var next = nextLocalTime(LocalDateTime.ofInstant(earliest.minusSeconds(1), offset))
+                    .map(local -> local.toInstant(offset));
+            if (next.isEmpty() || change == null || next.get().isBefore(change.getInstant())) {
+                return next;
+            }
+            earliest = change.getInstant();
+        }
+        return Optional.empty();
+    }
+
+    /// The library is asked in UTC, so that its own rules for summer time do not apply.
+    private Optional<LocalDateTime> nextLocalTime(LocalDateTime after) {
+        return time.nextExecution(after.withNano(0).atZone(ZoneOffset.UTC)).map(next -> next.toLocalDateTime());
     }
 
     /// The smallest number of seconds between two firings, at most a minute.

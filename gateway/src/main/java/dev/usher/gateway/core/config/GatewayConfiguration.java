@@ -73,6 +73,12 @@ public record GatewayConfiguration(
                             "control",
                             "missing (expected: control, which issues the certificates of managed cluster "
                                     + cluster.name() + ")"));
+            clusters.stream()
+                    .filter(cluster -> cluster.policies().update() != null)
+                    .forEach(cluster -> root.addMistake(
+                            "control",
+                            "missing (expected: control and store, for the rolling updates of cluster " + cluster.name()
+                                    + ")"));
         }
         if (root.hasValue("control") && !root.hasValue("store")) {
             root.addMistake("store", "missing (expected: store, which holds the certificate authority of control)");

@@ -2,9 +2,13 @@ package dev.usher.gateway.core.config;
 
 import dev.usher.membership.configreader.ConfigSection;
 import dev.usher.membership.configreader.DurationAndSizeFormat;
+import java.time.DateTimeException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -12,10 +16,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param version the version that all Directors should run
 /// @param schedule null with [Method#IMMEDIATE]
-/// @param interval how often to check whether an update is due
+/// @param interval with [Method#IMMEDIATE], how often the Directors' versions are compared with `version` again
 /// @param drainTimeout how long exchanges in flight may take before their Director is updated
 /// @param healthTimeout a Director that is not healthy by then is rolled back
 /// @param soak how long an updated Director must be healthy before the next one is updated
+/// @param timeZone of `schedule`
+/// @param canary a rollout pauses after this many Directors; 0 for no pause
+/// @param allowVersionSkip whether the versions may be further apart than adjacent minor versions
 public record RollingUpdateSettings(
         Method method,
         String version,
@@ -23,11 +30,13 @@ public record RollingUpdateSettings(
         Duration interval,
         Duration drainTimeout,
         Duration healthTimeout,
-        Duration soak) {
+        Duration soak,
+        ZoneId timeZone,
+        int canary,
+        boolean allowVersionSkip) {
 
-    /// Warning for valid settings: they have no effect yet.
-    public static final String NOT_IMPLEMENTED_WARNING =
-            "stored, but without effect, as there are no rolling updates yet";
+    /// One less than the Directors of the largest cluster.
+    public static final int CANARY_MAX = 14;
 
     /// When an update starts.
     public enum Method {
@@ -54,6 +63,13 @@ public record RollingUpdateSettings(
         var healthTimeout =
                 section.duration("health_timeout", Duration.ofMinutes(5), Duration.ofSeconds(1), Duration.ofHours(1));
         var soak = section.duration("soak", Duration.ofSeconds(30), Duration.ZERO, Duration.ofDays(1));
+        var timeZone = section.value(
+                "time_zone",
+                "a time zone such as UTC or Europe/Berlin",
+                RollingUpdateSettings::parseTimeZone,
+                ZoneId.of("UTC"));
+        var canary = section.integer("canary", 0, 0, CANARY_MAX);
+        var allowVersionSkip = section.bool("allow_version_skip", false);
         if (method.orNull() == Method.SCHEDULE && !section.hasValue("cron")) {
             section.addMistake("cron", "missing (expected: " + CronSchedule.EXPECTED + ", with method: schedule)");
         }
@@ -63,11 +79,25 @@ public record RollingUpdateSettings(
         section.rejectUnknownKeys();
         mode.get();
         return new RollingUpdateSettings(
-                method.get(), version.get(), schedule, interval, drainTimeout, healthTimeout, soak);
+                method.get(),
+                version.get(),
+                schedule,
+                interval,
+                drainTimeout,
+                healthTimeout,
+                soak,
+                timeZone,
+                canary,
+                allowVersionSkip);
+    }
+
+    /// When the schedule is due next, strictly after `moment`. Empty with [Method#IMMEDIATE].
+    public Optional<Instant> nextFiringAfter(Instant moment) {
+        return schedule == null ? Optional.empty() : schedule.nextAfter(moment, timeZone);
     }
 
     /// Each value by its key, as [ClusterPolicies#sections] returns them.
-    Map<String, Object> values() {
+    public Map<String, Object> values() {
         var values = new LinkedHashMap<String, Object>();
         values.put("mode", "auto");
         values.put("method", ClusterPolicies.lowerCaseName(method));
@@ -79,7 +109,18 @@ public record RollingUpdateSettings(
         values.put("drain_timeout", DurationAndSizeFormat.format(drainTimeout));
         values.put("health_timeout", DurationAndSizeFormat.format(healthTimeout));
         values.put("soak", DurationAndSizeFormat.format(soak));
+        values.put("time_zone", timeZone.getId());
+        values.put("canary", canary);
+        values.put("allow_version_skip", allowVersionSkip);
         return values;
+    }
+
+    private static ZoneId parseTimeZone(String text) {
+        try {
+            return ZoneId.of(text);
+        } catch (DateTimeException problem) {
+            throw new IllegalArgumentException("not a time zone", problem);
+        }
     }
 
     private static String parseVersion(String text) {

@@ -1179,18 +1179,21 @@ components:
         tokens: {type: object, additionalProperties: false, properties: {enabled: {type: boolean}}}
     Update:
       type: [object, "null"]
-      description: Stored, but without effect, as there are no rolling updates yet
+      description: Rolling updates, which bring one Director at a time to `version`
       additionalProperties: false
       required: [mode, method, version]
       properties:
         mode: {const: auto}
         method: {enum: [immediate, schedule]}
         version: {type: string}
-        cron: {type: string}
-        interval: {type: string}
-        drain_timeout: {type: string}
-        health_timeout: {type: string}
-        soak: {type: string}
+        cron: {type: string, description: "With method schedule: five fields, or six with seconds in front; due at least 30 s apart"}
+        time_zone: {type: string, default: UTC, description: "Of `cron`, such as Europe/Berlin. A fixed time that summer time skips or repeats fires once"}
+        interval: {type: string, default: 30s, description: "With method immediate: how often the Directors' versions are compared with `version` again, besides at each change"}
+        drain_timeout: {type: string, default: 60s, description: How long exchanges in flight may take before their Director is updated}
+        health_timeout: {type: string, default: 5m, description: A Director that is not healthy at the new version by then is rolled back}
+        soak: {type: string, default: 30s, description: How long an updated Director must be healthy before the next one is updated}
+        canary: {type: integer, minimum: 0, maximum: 14, default: 0, description: The rollout pauses after this many Directors until it is resumed; 0 for no pause}
+        allow_version_skip: {type: boolean, default: false, description: Allows versions that are further apart than adjacent minor versions}
     ServiceSettings:
       type: [object, "null"]
       description: How gateways speak to the services of the Directors, by the names of the services. The defaults apply to those that are not listed.

@@ -124,14 +124,6 @@ class ClusterSettingsEditTest {
     }
 
     @Test
-    void updateSettingsGiveAWarningWhileTheyHaveNoEffect() {
-        assertThat(warnings(update("\"mode\": \"auto\", \"method\": \"immediate\", \"version\": \"2.5.0\"")))
-                .containsExactly("without_effect");
-        assertThat(warnings(editors.clusters.update(AUTHOR, EU, null, "{\"update\": null}", false)))
-                .isEmpty();
-    }
-
-    @Test
     void modeMethodAndVersionAreRequired() {
         assertThat(refused(update("")))
                 .containsExactly(

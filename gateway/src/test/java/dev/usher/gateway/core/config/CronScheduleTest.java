@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -23,7 +26,7 @@ class CronScheduleTest {
         "'0,45 0 * * * *', 2026-11-23T00:00:45Z",
     })
     void parsesFiveOrSixFieldsInUtc(String text, Instant next) {
-        assertThat(CronSchedule.parse(text).nextAfter(Instant.parse("2026-11-23T00:00:00Z")))
+        assertThat(CronSchedule.parse(text).nextAfter(Instant.parse("2026-11-23T00:00:00Z"), ZoneId.of("UTC")))
                 .contains(next);
     }
 
@@ -58,6 +61,39 @@ class CronScheduleTest {
     })
     void twoFiringsAreNeverCloserThan30Seconds(String text, int gap) {
         assertThatThrownBy(() -> CronSchedule.parse(text)).hasMessageContaining("due twice within " + gap + " s");
+    }
+
+    @ParameterizedTest
+    @CsvFileSource(resources = "/cron/firings.txt", delimiter = '|')
+    void firesWhenAnotherImplementationDoes(String text, ZoneId zone, OffsetDateTime start, String firings) {
+        var schedule = CronSchedule.parse(text);
+        var previous = start.toInstant();
+        for (var firing : firings.split(" ", -1)) {
+            var expected = OffsetDateTime.parse(firing).toInstant();
+            assertThat(schedule.nextAfter(previous, zone))
+                    .as("%s in %s", text, zone)
+                    .contains(expected);
+            assertThat(schedule.nextAfter(expected.minusNanos(1), zone)).contains(expected);
+            previous = expected;
+        }
+    }
+
+    @Test
+    void aFixedTimeIsNotDueAgainDuringTheRepeatedHour() {
+        assertThat(CronSchedule.parse("30 2 * * *")
+                        .nextAfter(Instant.parse("2024-10-27T02:00:00+01:00"), ZoneId.of("Europe/Berlin")))
+                .contains(Instant.parse("2024-10-28T02:30:00+01:00"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "40 * * * *, 2024-10-06T01:40:00+10:30, 2024-10-06T02:40:00+11:00",
+        "40 * * * *, 2024-04-07T01:40:00+11:00, 2024-04-07T01:40:00+10:30",
+        "0 0 */2 * 1, 2023-01-30T12:00:00+11:00, 2023-01-31T00:00:00+11:00",
+    })
+    void firesAtMatchingTimesThatTheOtherImplementationOmits(String text, Instant start, Instant next) {
+        assertThat(CronSchedule.parse(text).nextAfter(start, ZoneId.of("Australia/Lord_Howe")))
+                .contains(next);
     }
 
     @Test

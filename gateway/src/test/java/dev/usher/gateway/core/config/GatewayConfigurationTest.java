@@ -169,7 +169,6 @@ class GatewayConfigurationTest {
                     address: 127.0.0.1:8480   | sessions: {idle: 13h}          | 7:26: admin.sessions.idle: 13h (expected: at most absolute, 12h)
                     port: 8081                | port: 70000                    | 10:11: clusters[0].port: 70000 (expected: 1..65534)
                     port: 8081                | tls: {enabled: true}           | 10:10: clusters[0].tls.certificate: missing (expected: ${file:path} or ${env:NAME})
-                    port: 8081                | update: {mode: auto}           | 10:5: clusters[0].update: is not supported yet (expected: absent)
                     port: 8081                | balancing: {policy: weighted}  | 10:25: clusters[0].balancing.policy: weighted is not supported yet (expected: least_requests, round_robin)
                     port: 8081                | balancing: {slow_start: 30s}   | 10:17: clusters[0].balancing.slow_start: is not supported yet (expected: absent)
                     port: 8081                | health: {check: tls}           | 10:21: clusters[0].health.check: tls (expected: http, tcp, grpc)

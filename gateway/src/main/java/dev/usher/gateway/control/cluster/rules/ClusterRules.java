@@ -11,7 +11,6 @@ import dev.usher.gateway.core.config.ClusterRequestBody;
 import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.config.ClusterTls;
 import dev.usher.gateway.core.config.DirectorSettings;
-import dev.usher.gateway.core.config.RollingUpdateSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ManagementMode;
 import java.util.ArrayList;
@@ -221,10 +220,6 @@ public final class ClusterRules {
                     "plaintext",
                     Code.READABLE_ON_THE_WAY,
                     "plaintext: accepted: anyone who reaches the coordination ports can read and write the roster");
-        }
-        if (settings.policies().update() != null) {
-            violations.addWarning(
-                    "update", Code.WITHOUT_EFFECT, "update: " + RollingUpdateSettings.NOT_IMPLEMENTED_WARNING);
         }
     }
 
