@@ -1,16 +1,13 @@
 package dev.usher.gateway.app;
 
-import dev.usher.membership.configreader.DurationAndSizeFormat;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.TypeConversionException;
 
 /// `usher drain DIRECTOR`: stops new requests to a Director, so that it can be taken down without loss.
 @Command(
@@ -121,18 +118,6 @@ final class DrainCommand extends OutputCommand {
                 default -> "is no longer drained, but takes no requests";
             };
             return director + " " + outcome + "; it is " + state + "." + note(response) + "\n";
-        }
-    }
-
-    /// Parses the option `--timeout`.
-    private static final class DurationConverter implements ITypeConverter<Duration> {
-        @Override
-        public Duration convert(String value) {
-            try {
-                return DurationAndSizeFormat.parseDuration(value);
-            } catch (IllegalArgumentException | ArithmeticException _) {
-                throw new TypeConversionException(value + " (expected: a duration such as 500ms, 60s or 5m)");
-            }
         }
     }
 }

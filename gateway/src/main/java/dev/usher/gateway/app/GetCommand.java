@@ -81,7 +81,9 @@ final class GetCommand extends OutputCommand {
                         GetCommand::directorRow);
             case CLUSTERS ->
                 TextTable.format(
-                        List.of("NAME", "TYPE", "STATUS", "DIRECTORS", "QUORUM"), items, GetCommand::clusterRow);
+                        List.of("NAME", "TYPE", "STATUS", "UPDATE", "DIRECTORS", "QUORUM"),
+                        items,
+                        GetCommand::clusterRow);
             case DEVICES ->
                 TextTable.format(
                         List.of("NAME", "TYPE", "CLUSTER", "DIRECTOR"),
@@ -99,6 +101,10 @@ final class GetCommand extends OutputCommand {
     /// A Director without a cluster has no `cluster` and no `health`.
     private static List<@Nullable Object> directorRow(JsonObject director) {
         var health = director.getJsonObject("health");
+        var version = Objects.toString(director.getValue("version"), "unknown");
+        if (director.getValue("scheduled_version") instanceof String scheduled && !scheduled.equals(version)) {
+            director.put("version", version + " -> " + scheduled);
+        }
         director.put("reason", health == null ? "" : health.getString("reason", ""));
         return TextTable.values(
                 director, "name", "cluster", "state", "in_flight", "version", "connection", "address", "reason");
@@ -111,6 +117,7 @@ final class GetCommand extends OutputCommand {
                 cluster.getString("name"),
                 cluster.getString("type"),
                 cluster.getBoolean("enabled") ? "enabled" : "disabled",
+                Objects.toString(cluster.getValue("cluster_update_status"), "idle"),
                 cluster.getInteger("directors_up") + " up " + cluster.getInteger("directors_down") + " down",
                 quorum.getInteger("have") + " of " + quorum.getInteger("need") + " needed"
                         + (quorum.getBoolean("ok") ? "" : missing));

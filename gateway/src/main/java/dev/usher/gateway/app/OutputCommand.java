@@ -2,7 +2,9 @@ package dev.usher.gateway.app;
 
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.membership.address.NameSyntax;
+import dev.usher.membership.configreader.DurationAndSizeFormat;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import picocli.CommandLine.ITypeConverter;
@@ -57,6 +59,18 @@ abstract class OutputCommand implements Callable<Integer> {
                 });
         out.flush();
         return 0;
+    }
+
+    /// Parses a duration on the command line.
+    static final class DurationConverter implements ITypeConverter<Duration> {
+        @Override
+        public Duration convert(String value) {
+            try {
+                return DurationAndSizeFormat.parseDuration(value);
+            } catch (IllegalArgumentException | ArithmeticException _) {
+                throw new TypeConversionException(value + " (expected: a duration such as 500ms, 60s or 5m)");
+            }
+        }
     }
 
     /// Parses a name on the command line.

@@ -72,6 +72,7 @@ public final class Usher implements Runnable {
                         new DrainCommand.Undrain(),
                         new EnableDisableCommand.Enable(),
                         new EnableDisableCommand.Disable(),
+                        new RolloutCommand(),
                         new EnrolmentKeyCommand(),
                         new VersionCommand(),
                         help())

@@ -187,8 +187,8 @@ class AdminCommandsIT {
         assertThat(usher("get", "clusters", "eu-west")).isZero();
 
         assertThat(out).hasToString("""
-                NAME     TYPE          STATUS   DIRECTORS    QUORUM
-                eu-west  self_managed  enabled  3 up 0 down  0 of 2 needed, forming
+                NAME     TYPE          STATUS   UPDATE  DIRECTORS    QUORUM
+                eu-west  self_managed  enabled  idle    3 up 0 down  0 of 2 needed, forming
                 """);
     }
 

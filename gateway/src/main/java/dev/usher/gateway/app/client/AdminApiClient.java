@@ -89,6 +89,10 @@ public final class AdminApiClient {
         return send(request(path).DELETE());
     }
 
+    public JsonObject post(String path) throws IOException, InterruptedException {
+        return send(request(path).POST(BodyPublishers.noBody()));
+    }
+
     public JsonObject post(String path, JsonObject body) throws IOException, InterruptedException {
         return send(
                 request(path).header("Content-Type", "application/json").POST(BodyPublishers.ofString(body.encode())));
@@ -155,9 +159,10 @@ public final class AdminApiClient {
             if (response.statusCode() < 300) {
                 return body;
             }
-            throw new IOException(formatProblem(response.statusCode(), body));
+            throw new AdminApiException(response.statusCode(), formatProblem(response.statusCode(), body), null);
         } catch (DecodeException e) {
-            throw new IOException(
+            throw new AdminApiException(
+                    response.statusCode(),
                     baseUrl + ": status " + response.statusCode()
                             + " without JSON (expected: the management API of a gateway)",
                     e);

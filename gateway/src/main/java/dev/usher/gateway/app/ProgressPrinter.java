@@ -1,0 +1,57 @@
+package dev.usher.gateway.app;
+
+import java.util.List;
+
+/// Prints lines that change: in place on a terminal, otherwise each line when it is new. *Confined to one thread.*
+final class ProgressPrinter {
+
+    private static final String WRAP_OFF = "\033[?7l";
+    private static final String WRAP_ON = "\033[?7h";
+
+    private final Terminal terminal;
+    private final boolean inPlace;
+    private List<String> shown = List.of();
+
+    ProgressPrinter(Terminal terminal, boolean inPlace) {
+        this.terminal = terminal;
+        this.inPlace = inPlace;
+    }
+
+    void show(List<String> lines) {
+        if (!inPlace) {
+            lines.stream()
+                    .filter(line -> !line.isEmpty() && !shown.contains(line))
+                    .forEach(line -> write(line + "\n"));
+        } else if (!lines.equals(shown)) {
+            // Wrapped lines could not be counted. One write, so that Ctrl-C does not leave wrapping off.
+            write(erase() + WRAP_OFF + String.join("\n", lines) + "\n" + WRAP_ON);
+        }
+        shown = lines;
+    }
+
+    /// Prints a line that stays, on standard error.
+    void note(String line) {
+        if (inPlace) {
+            end();
+        }
+        terminal.err().println(line);
+        terminal.err().flush();
+    }
+
+    /// Makes room for other output.
+    void end() {
+        if (!shown.isEmpty()) {
+            write(inPlace ? erase() : "\n");
+        }
+        shown = List.of();
+    }
+
+    private String erase() {
+        return shown.isEmpty() ? "" : "\033[" + shown.size() + "F\033[J";
+    }
+
+    private void write(String text) {
+        terminal.out().print(text);
+        terminal.out().flush();
+    }
+}

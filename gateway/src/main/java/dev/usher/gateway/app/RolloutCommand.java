@@ -1,0 +1,218 @@
+package dev.usher.gateway.app;
+
+import dev.usher.membership.configreader.DurationAndSizeFormat;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/// `usher rollout …`: starts, controls and shows the rolling updates of a cluster.
+@Command(
+        name = "rollout",
+        description = "Rolling updates of a cluster, one Director at a time.",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND",
+        subcommands = {
+            RolloutCommand.Start.class,
+            RolloutCommand.Status.class,
+            RolloutCommand.History.class,
+            RolloutCommand.Pause.class,
+            RolloutCommand.Resume.class,
+            RolloutCommand.Abort.class,
+            RolloutCommand.Undo.class,
+            RolloutCommand.Skip.class
+        })
+final class RolloutCommand implements Runnable {
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Override
+    public void run() {
+        throw new ParameterException(spec.commandLine(), "missing: a command");
+    }
+
+    /// A command that prints the status of a rollout, with the option `--watch`.
+    abstract static class WatchableCommand extends OutputCommand {
+
+        @Parameters(index = "0", paramLabel = "CLUSTER", converter = NameConverter.class, description = "Its name.")
+        protected String cluster = "";
+
+        @Option(
+                names = "--watch",
+                description =
+                        "Follows the rollout until it ends or pauses; exits with 1 unless that is what was asked for. Ctrl-C leaves it running.")
+        protected boolean watch;
+
+        final String path() {
+            return "/clusters/" + cluster + "/rollout";
+        }
+
+        /// Prints the status; with `--watch` the last one, which must be in one of `wantedStates` for exit code 0.
+        final int show(JsonObject status, String... wantedStates) throws IOException, InterruptedException {
+            var text = new RolloutFormatter(context().zone());
+            if (!watch) {
+                return print(status, text::report);
+            }
+            var terminal = context().terminal();
+            boolean inPlace = terminal.console() != null
+                    && !"dumb".equals(context().environment().get("TERM"));
+            var progress = new ProgressPrinter(terminal, inPlace);
+            var watcher = new RolloutWatcher(
+                    apiClient(),
+                    path(),
+                    context(),
+                    progress,
+                    each -> format == Format.TABLE ? text.progress(each) : List.of());
+            var last = watcher.follow(this instanceof Start ? watcher.awaitQueued(status) : status);
+            progress.end();
+            print(last, text::report);
+            return List.of(wantedStates).contains(last.getString("state")) ? 0 : Usher.FAILED;
+        }
+    }
+
+    @Command(
+            name = "start",
+            description = "Starts a rollout. Options replace the cluster's update settings for it.",
+            mixinStandardHelpOptions = true)
+    static final class Start extends WatchableCommand {
+
+        @Parameters(index = "1", arity = "0..1", paramLabel = "VERSION", description = "Default: update.version.")
+        private @Nullable String version;
+
+        @Option(names = "--canary", paramLabel = "COUNT", description = "Pauses after this many Directors.")
+        private @Nullable Integer canary;
+
+        @Option(names = "--allow-version-skip", description = "Even when the minor versions are not adjacent.")
+        private @Nullable Boolean allowVersionSkip;
+
+        @Option(
+                names = "--drain-timeout",
+                paramLabel = "TIME",
+                converter = DurationConverter.class,
+                description = "How long requests in flight may take before their Director is updated.")
+        private @Nullable Duration drainTimeout;
+
+        @Option(
+                names = "--health-timeout",
+                paramLabel = "TIME",
+                converter = DurationConverter.class,
+                description = "A Director that is not healthy by then is rolled back.")
+        private @Nullable Duration healthTimeout;
+
+        @Option(
+                names = "--soak",
+                paramLabel = "TIME",
+                converter = DurationConverter.class,
+                description = "How long a Director must be healthy before the next one is updated.")
+        private @Nullable Duration soak;
+
+        @Option(names = "--dry-run", description = "Checks the request and changes nothing.")
+        private boolean dryRun;
+
+        @Override
+        public Integer call() throws IOException, InterruptedException {
+            var body = new JsonObject()
+                    .put("version", version)
+                    .put("canary", canary)
+                    .put("allow_version_skip", allowVersionSkip)
+                    .put("drain_timeout", text(drainTimeout))
+                    .put("health_timeout", text(healthTimeout))
+                    .put("soak", text(soak));
+            body.getMap().values().removeIf(Objects::isNull);
+            if (dryRun) {
+                return print(apiClient().post(path() + "/start?dry_run=true", body), RolloutFormatter::dryRun);
+            }
+            var status = apiClient().post(path() + "/start", body);
+            return canary != null && canary > 0 ? show(status, "completed", "paused") : show(status, "completed");
+        }
+
+        private static @Nullable String text(@Nullable Duration duration) {
+            return duration == null ? null : DurationAndSizeFormat.format(duration);
+        }
+    }
+
+    @Command(name = "status", description = "Shows the latest rollout.", mixinStandardHelpOptions = true)
+    static final class Status extends WatchableCommand {
+        @Override
+        public Integer call() throws IOException, InterruptedException {
+            return show(apiClient().get(path()), "completed");
+        }
+    }
+
+    @Command(name = "history", description = "Lists rollouts, the newest first.", mixinStandardHelpOptions = true)
+    static final class History extends OutputCommand {
+
+        private static final int ROLLOUTS_MAX = 100;
+
+        @Parameters(paramLabel = "CLUSTER", converter = NameConverter.class, description = "Its name.")
+        private String cluster = "";
+
+        @Override
+        public Integer call() throws IOException, InterruptedException {
+            var rollouts = apiClient().getList("/clusters/" + cluster + "/rollouts", ROLLOUTS_MAX);
+            return print(rollouts, new RolloutFormatter(context().zone())::history);
+        }
+    }
+
+    @Command(
+            name = "pause",
+            description = "Updates no further Director until resumed.",
+            mixinStandardHelpOptions = true)
+    static final class Pause extends WatchableCommand {
+        @Override
+        public Integer call() throws IOException, InterruptedException {
+            return show(apiClient().post(path() + "/pause"), "paused");
+        }
+    }
+
+    @Command(name = "resume", description = "Continues a paused rollout.", mixinStandardHelpOptions = true)
+    static final class Resume extends WatchableCommand {
+        @Override
+        public Integer call() throws IOException, InterruptedException {
+            return show(apiClient().post(path() + "/resume"), "completed");
+        }
+    }
+
+    @Command(
+            name = "abort",
+            description = "Ends the rollout; the current Director goes back to its previous version.",
+            mixinStandardHelpOptions = true)
+    static final class Abort extends WatchableCommand {
+        @Override
+        public Integer call() throws IOException, InterruptedException {
+            return show(apiClient().post(path() + "/abort"), "aborted");
+        }
+    }
+
+    @Command(
+            name = "undo",
+            description = "Takes all updated Directors back to their previous versions.",
+            mixinStandardHelpOptions = true)
+    static final class Undo extends WatchableCommand {
+        @Override
+        public Integer call() throws IOException, InterruptedException {
+            return show(apiClient().post(path() + "/undo"), "undone");
+        }
+    }
+
+    @Command(name = "skip", description = "Leaves a Director out of the rollout.", mixinStandardHelpOptions = true)
+    static final class Skip extends WatchableCommand {
+
+        @Parameters(index = "1", paramLabel = "DIRECTOR", converter = NameConverter.class, description = "Its name.")
+        private String director = "";
+
+        @Override
+        public Integer call() throws IOException, InterruptedException {
+            return show(apiClient().post(path() + "/skip", JsonObject.of("director", director)), "completed");
+        }
+    }
+}

@@ -1,0 +1,140 @@
+package dev.usher.gateway.app;
+
+import static dev.usher.gateway.app.RolloutFormatter.objects;
+import static dev.usher.gateway.app.RolloutFormatter.queuedVersion;
+import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
+
+import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.gateway.app.client.AdminApiException;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+
+/// Polls a rollout and prints its progress. It only reads, so ending it changes nothing. *Confined to one thread.*
+///
+/// @param path of the cluster's rollout status
+/// @param lines the progress lines of a status
+record RolloutWatcher(
+        AdminApiClient client,
+        String path,
+        CommandContext context,
+        ProgressPrinter progress,
+        Function<JsonObject, List<String>> lines) {
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
+    private static final Duration OUTAGE_MAX = Duration.ofMinutes(2);
+    private static final int HISTORY_MAX = 20;
+
+    /// Gateways add their last counts to the ledger within this time after the end.
+    private static final Duration LEDGER_DELAY = Duration.ofSeconds(1);
+
+    /// Waits until the rollout that is queued in `first` has begun, and returns it; `first` if none is queued.
+    JsonObject awaitQueued(JsonObject first) throws IOException, InterruptedException {
+        var version = queuedVersion(first);
+        if (version == null) {
+            return first;
+        }
+        var status = first;
+        while (version.equals(queuedVersion(status))) {
+            progress.show(lines.apply(status));
+            if (isPaused(status)) {
+                throw new IOException(
+                        escapeLine(version + " stays queued behind a paused rollout. Continue it: usher rollout resume "
+                                + status.getString("cluster")));
+            }
+            context.sleeper().sleep(POLL_INTERVAL);
+            status = get(path);
+        }
+        if (!sameRollout(status, first) && version.equals(status.getString("to"))) {
+            return status;
+        }
+        return history(first).stream()
+                .takeWhile(rollout -> !sameRollout(rollout, first))
+                .filter(rollout -> version.equals(rollout.getString("to")))
+                .findFirst()
+                .orElseThrow(() -> new IOException(escapeLine(version) + " is no longer queued, and did not start."));
+    }
+
+    /// Follows the rollout of `first` until it has ended or is paused between two steps, and returns its last status.
+    JsonObject follow(JsonObject first) throws IOException, InterruptedException {
+        var status = first;
+        while (status.getValue("id") != null) {
+            progress.show(lines.apply(status));
+            boolean stopped = isStopped(status);
+            context.sleeper().sleep(stopped ? LEDGER_DELAY : POLL_INTERVAL);
+            try {
+                status = readAgain(status);
+            } catch (IOException problem) {
+                if (!stopped) {
+                    throw problem;
+                }
+                progress.note("The ledger may lack its last counts.");
+            }
+            if (stopped && isStopped(status)) {
+                break;
+            }
+        }
+        return status;
+    }
+
+    private JsonObject readAgain(JsonObject status) throws IOException, InterruptedException {
+        var latest = get(path);
+        if (sameRollout(latest, status)) {
+            return latest;
+        }
+        return history(status).stream()
+                .filter(rollout -> sameRollout(rollout, status))
+                .findFirst()
+                .orElseThrow(() -> new IOException("The rollout is no longer among the cluster's latest."))
+                .put("replaced_by", latest.getValue("id"));
+    }
+
+    /// The latest rollouts, newest first, each with the cluster and the Directors of `status`.
+    private List<JsonObject> history(JsonObject status) throws IOException, InterruptedException {
+        return objects(get(path + "s?limit=" + HISTORY_MAX), "items").stream()
+                .map(rollout -> status.copy().putNull("next").mergeIn(rollout))
+                .toList();
+    }
+
+    private JsonObject get(String resource) throws IOException, InterruptedException {
+        long start = context.ticker().nanos();
+        for (boolean repeated = false; ; repeated = true) {
+            try {
+                var response = client.get(resource);
+                if (repeated) {
+                    progress.note("The gateway answers again.");
+                }
+                return response;
+            } catch (IOException problem) {
+                if (problem instanceof AdminApiException response && !response.isTemporary()) {
+                    throw problem;
+                }
+                var limit = OUTAGE_MAX.toMinutes() + " minutes";
+                if (context.ticker().nanos() - start >= OUTAGE_MAX.toNanos()) {
+                    throw new IOException("No status for " + limit + "; the rollout may still be running.", problem);
+                }
+                if (!repeated) {
+                    progress.note(escapeLine("Trying again for up to " + limit + ": " + problem.getMessage()));
+                }
+            }
+            context.sleeper().sleep(POLL_INTERVAL);
+        }
+    }
+
+    private static boolean sameRollout(JsonObject one, JsonObject other) {
+        return Objects.equals(one.getValue("id"), other.getValue("id"));
+    }
+
+    private static boolean isStopped(JsonObject status) {
+        return List.of("completed", "failed", "aborted", "undone").contains(status.getString("state"))
+                || isPaused(status);
+    }
+
+    private static boolean isPaused(JsonObject status) {
+        return "paused".equals(status.getString("state"))
+                && objects(status, "steps").stream().allMatch(step -> step.getValue("ended_at") != null);
+    }
+}
