@@ -3,12 +3,17 @@ package dev.usher.gateway.app;
 import dev.usher.gateway.control.api.AdminApiDependencies;
 import dev.usher.gateway.control.api.GatewayInfo;
 import dev.usher.gateway.control.api.ReadinessCondition;
+import dev.usher.gateway.control.api.StoreApiDependencies;
 import dev.usher.gateway.control.api.events.EventBroadcaster;
 import dev.usher.gateway.control.api.events.EventStreamDependencies;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.ClusterWithCurrentState;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.control.publish.SnapshotPublisher;
+import dev.usher.gateway.control.rollout.ClusterObserver;
+import dev.usher.gateway.control.rollout.RolloutDependencies;
+import dev.usher.gateway.control.rollout.RolloutRepository;
+import dev.usher.gateway.control.rollout.RolloutScheduler;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ClusterName;
@@ -145,10 +150,19 @@ final class Gateway {
         publisher.start(timers);
         controlChannel.open(clusterStates, snapshots, healthMonitor, timers, reconciler::reconcileSoon);
         stops.push(controlChannel::stop);
+        StoreApiDependencies storeApi = null;
+        if (storeComponents != null && heartbeat != null) {
+            var rollouts = rolloutDependencies(heartbeat, clusterStates, healthMonitor, controlChannel, ticker);
+            stops.push(new RolloutScheduler(rollouts, timers).start()::cancel);
+            storeApi = storeComponents.apiDependencies(
+                    this::declarations, clusterStates, heartbeat, rollouts.repository(), ticker);
+        }
 
         // What operators and monitoring see.
         meters.accessLogDropped(accessLog::dropped);
         meters.quorum(() -> quorumByCluster(clusterStates));
+        meters.updateStatuses(() -> clusterStates.clusters().stream()
+                .collect(Collectors.toMap(view -> view.settings().name(), ClusterWithCurrentState::updateStatus)));
         meters.rosterAges(() -> rosterAges(clusterStates));
         meters.rosterRejections(rosterWatchers::rejectionCounts);
         controlChannel.registerCertificates(certificateReloader);
@@ -176,9 +190,7 @@ final class Gateway {
                 snapshots,
                 healthMonitor,
                 operatorAccess.authenticationDependencies(),
-                storeComponents == null || heartbeat == null
-                        ? null
-                        : storeComponents.apiDependencies(this::declarations, clusterStates, heartbeat, ticker),
+                storeApi,
                 this::declarations,
                 controlChannel::channel,
                 meters::scrape,
@@ -206,6 +218,25 @@ final class Gateway {
                 "gateway {0} started; listeners: {1}",
                 configuration.gateway().name(),
                 listeners);
+    }
+
+    private RolloutDependencies rolloutDependencies(
+            SharedStoreHeartbeat heartbeat,
+            ClusterStateTracker clusterStates,
+            HealthMonitor healthMonitor,
+            ControlChannelLifecycle controlChannel,
+            Ticker ticker) {
+        var observer = new ClusterObserver(heartbeat.self().name(), clusterStates, healthMonitor, ticker);
+        var repository = new RolloutRepository(heartbeat.store(), clusterStates, this::declarations, observer, ticker);
+        return new RolloutDependencies(
+                heartbeat.self(),
+                heartbeat.store(),
+                repository,
+                observer,
+                clusterStates,
+                controlChannel::channel,
+                dataPlane::takeTrafficLedger,
+                ticker);
     }
 
     /// Null if none is configured.

@@ -132,7 +132,10 @@ final class RolloutCommand implements Runnable {
                 return print(apiClient().post(path() + "/start?dry_run=true", body), RolloutFormatter::dryRun);
             }
             var status = apiClient().post(path() + "/start", body);
-            return canary != null && canary > 0 ? show(status, "completed", "paused") : show(status, "completed");
+            int canaries = canary != null
+                    ? canary
+                    : status.getJsonObject("settings", JsonObject.of()).getInteger("canary", 0);
+            return canaries > 0 ? show(status, "completed", "paused") : show(status, "completed");
         }
 
         private static @Nullable String text(@Nullable Duration duration) {

@@ -6,6 +6,7 @@ import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.DeviceEditor;
 import dev.usher.gateway.control.cluster.DirectorEditor;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
+import dev.usher.gateway.control.rollout.RolloutRepository;
 import dev.usher.gateway.control.store.EncryptionKeyLoader;
 import dev.usher.gateway.control.store.SecretEncryptor;
 import dev.usher.gateway.control.store.Store;
@@ -68,6 +69,7 @@ record StoreComponents(
             Supplier<DeclaredClustersAndListeners> declared,
             ClusterStateTracker clusterStates,
             SharedStoreHeartbeat stateReporter,
+            RolloutRepository rollouts,
             Ticker ticker) {
         var random = new SecureRandom();
         Predicate<DirectorName> connected =
@@ -80,6 +82,7 @@ record StoreComponents(
                 new DirectorEditor(store, declared, connected, ticker, random),
                 new ClusterEditor(store, secretEncryptor, declared, connected, ticker),
                 new DeviceEditor(store, declared, ticker),
+                rollouts,
                 new dev.usher.gateway.control.token.AccessTokenLifecycle(store, declaredConfiguration, ticker, random),
                 stateReporter.revocationAwaiter(),
                 stateReporter.useRecorder(),

@@ -95,7 +95,15 @@ record PackageRules(String root) {
                             "membership.time")),
             Map.entry(
                     "gateway.control.rollout",
-                    List.of("gateway.core", "gateway.control.cluster", "gateway.control.channel", "membership.time")),
+                    List.of(
+                            "gateway.core",
+                            "gateway.control.store",
+                            "gateway.control.change",
+                            "gateway.control.cluster",
+                            "gateway.control.channel",
+                            "membership.configreader",
+                            "membership.protocol",
+                            "membership.time")),
             Map.entry(
                     "gateway.control.publish",
                     List.of(

@@ -28,10 +28,14 @@ public final class UpdateStepRules {
     /// @param current the default instance before the first step
     public static UpdateStep afterOrder(UpdateStep current, Update order, long term) {
         if (stepId(current.getUpdate()).equals(stepId(order))) {
-            return current.toBuilder().setPhase(nextPhase(current, order)).setTerm(term).build();
+            return current.toBuilder()
+                    .setPhase(nextPhase(current, order))
+                    .setTerm(term)
+                    .build();
         }
         // A term belongs to one rollout. Only a later term may go back to an earlier step: after a restored backup.
-        boolean late = term == current.getTerm() && order.getStep() < current.getUpdate().getStep();
+        boolean late = term == current.getTerm()
+                && order.getStep() < current.getUpdate().getStep();
         boolean driverRuns = current.getPhase() == Phase.INSTALLING || current.getPhase() == Phase.ROLLING_BACK;
         if (late || driverRuns) {
             return current;

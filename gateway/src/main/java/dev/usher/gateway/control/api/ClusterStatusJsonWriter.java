@@ -51,7 +51,7 @@ final class ClusterStatusJsonWriter {
                 .put("quorum", quorum(view))
                 .put("roster", roster(view));
         json.mergeIn(ClusterConfigurationJsonWriter.of(cluster));
-        return json.putNull("cluster_update_status");
+        return json.put("cluster_update_status", view.updateStatus().state().label());
     }
 
     /// Renders a Director with the cluster that it is in, if any.
@@ -150,7 +150,9 @@ final class ClusterStatusJsonWriter {
                 .put("state", state(view))
                 .put("enabled", view.eligibility() != Eligibility.DISABLED)
                 .put("version", view.version())
-                .putNull("scheduled_version")
+                .put(
+                        "scheduled_version",
+                        cluster.updateStatus().scheduledVersions().get(spec.name()))
                 .put("config_revision", view.configRevision())
                 .put("drift", cluster.hasDrift(view))
                 .put("in_flight", inFlight(view))

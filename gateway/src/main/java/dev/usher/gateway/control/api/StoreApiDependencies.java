@@ -3,6 +3,7 @@ package dev.usher.gateway.control.api;
 import dev.usher.gateway.control.cluster.ClusterEditor;
 import dev.usher.gateway.control.cluster.DeviceEditor;
 import dev.usher.gateway.control.cluster.DirectorEditor;
+import dev.usher.gateway.control.rollout.RolloutRepository;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.StoreCopyCache;
 import dev.usher.gateway.control.token.AccessTokenLifecycle;
@@ -20,6 +21,7 @@ public record StoreApiDependencies(
         DirectorEditor directors,
         ClusterEditor clusters,
         DeviceEditor devices,
+        RolloutRepository rollouts,
         AccessTokenLifecycle tokens,
         TokenRevocationAwaiter revocationAwaiter,
         TokenUseRecorder tokenUses,

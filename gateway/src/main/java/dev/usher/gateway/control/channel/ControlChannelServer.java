@@ -41,6 +41,10 @@ public final class ControlChannelServer {
     public static final int MESSAGE_BYTES_MAX = 1024 * 1024;
 
     private static final Duration DIRECTIVE_VALIDITY = Duration.ofSeconds(30);
+
+    /// Short, as the coordinator repeats an order for as long as it is still right.
+    private static final Duration UPDATE_VALIDITY = Duration.ofSeconds(3);
+
     private static final long STOP_MAX_SECONDS = 5;
     private static final int WORKERS = 2;
 
@@ -154,6 +158,15 @@ public final class ControlChannelServer {
         var result = new CompletableFuture<DirectiveResult>();
         eventLoop.runOnContext(
                 _ -> streamHandler.sendDirective(director, action, validity).thenAccept(result::complete));
+        return result;
+    }
+
+    /// Sends an order of a rollout. Its id, estate, epoch and term are those of the lease, whatever sidecars report.
+    public CompletionStage<DirectiveResult> sendUpdate(DirectorName director, Directive directive) {
+        var result = new CompletableFuture<DirectiveResult>();
+        eventLoop.runOnContext(_ -> streamHandler
+                .sendUnchanged(director, directive, UPDATE_VALIDITY)
+                .thenAccept(result::complete));
         return result;
     }
 

@@ -8,6 +8,7 @@ import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.DirectorRosterEntry;
 import dev.usher.membership.address.NameSyntax;
 import dev.usher.membership.log.LogThrottle;
+import dev.usher.membership.protocol.UpdateStepRules;
 import dev.usher.membership.protocol.proto.Ack;
 import dev.usher.membership.protocol.proto.Configure;
 import dev.usher.membership.protocol.proto.Directive;
@@ -225,13 +226,11 @@ final class ControlStreamHandler {
                         stream.director(),
                         new SidecarStatusReport(
                                 state(status),
-                                status.getVersion()
-                                        .substring(
-                                                0,
-                                                Math.min(64, status.getVersion().length())),
+                                SidecarUpdateStatusFilter.name(status.getVersion()),
                                 status.getConfigRevision(),
                                 status.getPresent(),
                                 status.getConfigured(),
+                                SidecarUpdateStatusFilter.limited(status),
                                 now()));
         raiseEpochIfBelow(stream, status.getHighestEpoch());
         configureIfOutdated(stream);
@@ -292,15 +291,30 @@ final class ControlStreamHandler {
     /// Sends a directive to the sidecar of `director`, if it is connected.
     CompletableFuture<DirectiveResult> sendDirective(
             DirectorName director, Directive.Builder action, Duration validity) {
-        var stream = authorisedStreams.get(director);
-        if (stream == null) {
-            return CompletableFuture.completedFuture(new DirectiveResult.NotConnected());
-        }
         var directive = action.setId(UUID.randomUUID().toString())
                 .setEstate(dependencies.authority().estateName())
                 .setEpoch(epoch)
                 .build();
-        return pendingDirectives.send(director, directive, validity, stream::sendDirective);
+        return sendUnchanged(director, directive, validity);
+    }
+
+    /// The same for a directive that has its id, estate and epoch.
+    CompletableFuture<DirectiveResult> sendUnchanged(DirectorName director, Directive directive, Duration validity) {
+        var stream = authorisedStreams.get(director);
+        return stream == null
+                ? CompletableFuture.completedFuture(new DirectiveResult.NotConnected())
+                : pendingDirectives.send(director, directive, validity, stream::sendDirective);
+    }
+
+    /// The step of a rollout for which this gateway holds `director` out of rotation; empty for none.
+    String heldForStep(DirectorName director) {
+        var states = dependencies.clusterStates();
+        return states.deadline(director, HoldReason.ROLLOUT)
+                .flatMap(_ -> states.sidecarReport(director))
+                .map(report -> report.updateStatus().getUpdateStep())
+                .filter(step -> UpdateStepRules.isOpen(step.getPhase()))
+                .map(step -> UpdateStepRules.stepId(step.getUpdate()))
+                .orElse("");
     }
 
     /// Sends a managed sidecar its configuration or release, if that is newer than what it runs.

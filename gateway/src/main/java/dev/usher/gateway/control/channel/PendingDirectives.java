@@ -41,7 +41,10 @@ final class PendingDirectives {
             return CompletableFuture.completedFuture(new DirectiveResult.TooManyPending());
         }
         var pending = new Pending(director, directive, ticker.nanos() + validity.toNanos(), new CompletableFuture<>());
-        byId.put(directive.getId(), pending);
+        var replaced = byId.put(directive.getId(), pending);
+        if (replaced != null) {
+            replaced.result.complete(new DirectiveResult.Expired());
+        }
         stream.accept(withRemainingValidity(pending));
         return pending.result;
     }

@@ -173,6 +173,7 @@ final class SidecarControlStream {
             send(FromGateway.newBuilder()
                     .setHeartbeat(Heartbeat.newBuilder()
                             .setInFlight(traffic.inFlight())
+                            .setHeldForStep(handler.heldForStep(director()))
                             .setOutOfRotation(outOfRotationEverywhere))
                     .build());
         } else if (now - lastHeartbeatNanos >= HEARTBEAT_DELAY_MAX_NANOS) {

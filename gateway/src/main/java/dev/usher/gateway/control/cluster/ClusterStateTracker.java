@@ -4,6 +4,7 @@ import dev.usher.gateway.control.store.DrainRow;
 import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import dev.usher.gateway.core.status.LastReadClusterRoster;
 import dev.usher.membership.time.Ticker;
 import java.time.Duration;
@@ -151,6 +152,15 @@ public final class ClusterStateTracker {
         sidecars.setTargetRevision(cluster, revision);
     }
 
+    public void setUpdateStatus(ClusterName cluster, ClusterUpdateStatus status) {
+        sidecars.setUpdateStatus(cluster, status);
+    }
+
+    /// The settings of all clusters.
+    public List<ClusterSettings> settings() {
+        return state.clusters();
+    }
+
     public void updateRoster(LastReadClusterRoster roster) {
         change(before -> before.withRoster(roster));
     }
@@ -161,7 +171,7 @@ public final class ClusterStateTracker {
     }
 
     /// The current state of a cluster, as if it were configured like `cluster`.
-    ClusterWithCurrentState view(ClusterSettings cluster) {
+    public ClusterWithCurrentState view(ClusterSettings cluster) {
         return state.view(cluster, sidecars, ticker.nanos());
     }
 

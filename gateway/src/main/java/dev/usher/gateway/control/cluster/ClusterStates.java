@@ -200,7 +200,13 @@ record ClusterStates(
                 .map(director -> view(cluster, director, sidecars, now))
                 .toList();
         return new ClusterWithCurrentState(
-                cluster, directors, roster, hadQuorum.contains(cluster.name()), sidecars.targetRevision(cluster), now);
+                cluster,
+                directors,
+                roster,
+                hadQuorum.contains(cluster.name()),
+                sidecars.targetRevision(cluster),
+                sidecars.updateStatus(cluster.name()),
+                now);
     }
 
     private DirectorWithCurrentState view(

@@ -2,6 +2,7 @@ package dev.usher.gateway.control.cluster;
 
 import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import dev.usher.gateway.core.status.LastReadClusterRoster;
 import java.util.List;
 import java.util.Objects;
@@ -20,6 +21,7 @@ public record ClusterWithCurrentState(
         @Nullable LastReadClusterRoster roster,
         boolean hadQuorum,
         @Nullable Long targetRevision,
+        ClusterUpdateStatus updateStatus,
         long atNanos) {
 
     public ClusterWithCurrentState {

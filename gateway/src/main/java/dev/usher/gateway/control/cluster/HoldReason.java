@@ -6,5 +6,7 @@ public enum HoldReason {
     /// An operator drains it.
     OPERATOR,
     /// Its sidecar shuts down.
-    SHUTDOWN
+    SHUTDOWN,
+    /// A rollout changes its version.
+    ROLLOUT
 }

@@ -4,13 +4,14 @@ import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;
+import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// Latest status report of each connected sidecar, and target configuration revision of each cluster.
+/// Latest status report of each connected sidecar, and target revision and update status of each cluster.
 ///
 /// Separate from [ClusterStates], because it changes with every report and no decision there depends on it.
 /// *Thread-safe:* concurrent maps, with entries for configured Directors and clusters only.
@@ -18,6 +19,7 @@ final class LatestSidecarReports {
 
     private final Map<DirectorName, SidecarStatusReport> reports = new ConcurrentHashMap<>();
     private final Map<ClusterName, Long> targetRevisions = new ConcurrentHashMap<>();
+    private final Map<ClusterName, ClusterUpdateStatus> updateStatuses = new ConcurrentHashMap<>();
     private volatile boolean channelOpen;
 
     void channelOpened() {
@@ -41,9 +43,18 @@ final class LatestSidecarReports {
         targetRevisions.put(cluster, revision);
     }
 
-    /// Forgets the target revisions of all other clusters.
+    void setUpdateStatus(ClusterName cluster, ClusterUpdateStatus status) {
+        updateStatuses.put(cluster, status);
+    }
+
+    ClusterUpdateStatus updateStatus(ClusterName cluster) {
+        return updateStatuses.getOrDefault(cluster, ClusterUpdateStatus.IDLE);
+    }
+
+    /// Forgets all other clusters.
     void retainClusters(Set<ClusterName> clusters) {
         targetRevisions.keySet().retainAll(clusters);
+        updateStatuses.keySet().retainAll(clusters);
     }
 
     Optional<SidecarStatusReport> report(DirectorName director) {

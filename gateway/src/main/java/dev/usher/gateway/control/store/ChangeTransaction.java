@@ -24,7 +24,7 @@ public interface ChangeTransaction extends ReadTransaction {
     /// @param cluster null for none
     void assignSidecars(List<DirectorName> directors, @Nullable ClusterName cluster);
 
-    /// Removes its tokens and its Directors' drains too.
+    /// Removes its tokens, its rollouts and its Directors' drains too.
     void removeCluster(ClusterName name);
 
     void put(TokenRow token);

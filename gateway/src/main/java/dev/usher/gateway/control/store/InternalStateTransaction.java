@@ -8,8 +8,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// A transaction that writes the gateways' own state, such as login sessions, heartbeats and certificate
-/// authorities. It adds nothing to the activity log.
+/// authorities. Only rollouts add to the activity log.
 public interface InternalStateTransaction extends ReadTransaction {
+
+    @Override
+    RolloutRowWriter rollouts();
 
     void put(LoginSessionRow session);
 

@@ -53,6 +53,8 @@ public interface ReadTransaction {
 
     Optional<DrainRow> drain(DirectorName director);
 
+    RolloutRowReader rollouts();
+
     /// Examines a limited number of entries, so that the cost does not depend on the length of the log.
     ActivityLogEntry.Page activity(ActivityLogEntry.Query query);
 

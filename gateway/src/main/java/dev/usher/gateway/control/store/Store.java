@@ -23,7 +23,7 @@ public interface Store extends AutoCloseable {
     /// adds one without a change.
     <T> CompletableFuture<T> change(Function<ChangeTransaction, T> work);
 
-    /// Writes the gateways' own state, which does not appear in the activity log.
+    /// Writes the gateways' own state, which needs no entry in the activity log.
     <T> CompletableFuture<T> writeInternalState(Function<InternalStateTransaction, T> work);
 
     /// The counters as last read, without a query; all zero before the first successful poll.

@@ -167,6 +167,7 @@ public final class StoreCopyFile {
                         counters.getLong(2),
                         counters.getLong(3),
                         counters.getLong(4),
+                        0, // Rollouts are not part of the copy.
                         counters.getLong(5)),
                 json.getLong("read"));
     }

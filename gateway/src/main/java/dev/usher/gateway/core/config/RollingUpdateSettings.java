@@ -2,6 +2,7 @@ package dev.usher.gateway.core.config;
 
 import dev.usher.membership.configreader.ConfigSection;
 import dev.usher.membership.configreader.DurationAndSizeFormat;
+import dev.usher.membership.configreader.ValueOrReportedMistake;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,26 +18,14 @@ import org.jspecify.annotations.Nullable;
 /// @param version the version that all Directors should run
 /// @param schedule null with [Method#IMMEDIATE]
 /// @param interval with [Method#IMMEDIATE], how often the Directors' versions are compared with `version` again
-/// @param drainTimeout how long exchanges in flight may take before their Director is updated
-/// @param healthTimeout a Director that is not healthy by then is rolled back
-/// @param soak how long an updated Director must be healthy before the next one is updated
 /// @param timeZone of `schedule`
-/// @param canary a rollout pauses after this many Directors; 0 for no pause
-/// @param allowVersionSkip whether the versions may be further apart than adjacent minor versions
 public record RollingUpdateSettings(
         Method method,
         String version,
         @Nullable CronSchedule schedule,
         Duration interval,
-        Duration drainTimeout,
-        Duration healthTimeout,
-        Duration soak,
         ZoneId timeZone,
-        int canary,
-        boolean allowVersionSkip) {
-
-    /// One less than the Directors of the largest cluster.
-    public static final int CANARY_MAX = 14;
+        RolloutOptions options) {
 
     /// When an update starts.
     public enum Method {
@@ -54,22 +43,15 @@ public record RollingUpdateSettings(
     static RollingUpdateSettings read(ConfigSection section) {
         var mode = section.choice("mode", Mode.class);
         var method = section.choice("method", Method.class);
-        var version = section.value(
-                "version", "1 to 64 letters, digits, '.', '_', '+' or '-'", RollingUpdateSettings::parseVersion);
+        var version = readVersion(section);
         var schedule = section.optional("cron", CronSchedule.EXPECTED, text -> parseSchedule(section, text));
         var interval = section.duration("interval", INTERVAL_MIN, INTERVAL_MIN, Duration.ofDays(1));
-        var drainTimeout =
-                section.duration("drain_timeout", Duration.ofSeconds(60), Duration.ZERO, Duration.ofHours(1));
-        var healthTimeout =
-                section.duration("health_timeout", Duration.ofMinutes(5), Duration.ofSeconds(1), Duration.ofHours(1));
-        var soak = section.duration("soak", Duration.ofSeconds(30), Duration.ZERO, Duration.ofDays(1));
         var timeZone = section.value(
                 "time_zone",
                 "a time zone such as UTC or Europe/Berlin",
                 RollingUpdateSettings::parseTimeZone,
                 ZoneId.of("UTC"));
-        var canary = section.integer("canary", 0, 0, CANARY_MAX);
-        var allowVersionSkip = section.bool("allow_version_skip", false);
+        var options = RolloutOptions.read(section, RolloutOptions.DEFAULTS);
         if (method.orNull() == Method.SCHEDULE && !section.hasValue("cron")) {
             section.addMistake("cron", "missing (expected: " + CronSchedule.EXPECTED + ", with method: schedule)");
         }
@@ -78,17 +60,12 @@ public record RollingUpdateSettings(
         }
         section.rejectUnknownKeys();
         mode.get();
-        return new RollingUpdateSettings(
-                method.get(),
-                version.get(),
-                schedule,
-                interval,
-                drainTimeout,
-                healthTimeout,
-                soak,
-                timeZone,
-                canary,
-                allowVersionSkip);
+        return new RollingUpdateSettings(method.get(), version.get(), schedule, interval, timeZone, options);
+    }
+
+    static ValueOrReportedMistake<String> readVersion(ConfigSection section) {
+        return section.value(
+                "version", "1 to 64 letters, digits, '.', '_', '+' or '-'", RollingUpdateSettings::parseVersion);
     }
 
     /// When the schedule is due next, strictly after `moment`. Empty with [Method#IMMEDIATE].
@@ -106,12 +83,8 @@ public record RollingUpdateSettings(
             values.put("cron", schedule.toString());
         }
         values.put("interval", DurationAndSizeFormat.format(interval));
-        values.put("drain_timeout", DurationAndSizeFormat.format(drainTimeout));
-        values.put("health_timeout", DurationAndSizeFormat.format(healthTimeout));
-        values.put("soak", DurationAndSizeFormat.format(soak));
         values.put("time_zone", timeZone.getId());
-        values.put("canary", canary);
-        values.put("allow_version_skip", allowVersionSkip);
+        values.putAll(options.values());
         return values;
     }
 

@@ -3,6 +3,7 @@ package dev.usher.gateway.data.observability;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
+import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import dev.usher.gateway.data.state.DirectorStateRegistry;
 import io.micrometer.core.instrument.Clock;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -43,6 +44,7 @@ public final class GatewayMeters {
     volatile Supplier<Map<ClusterName, Boolean>> quorum = Map::of;
     volatile Supplier<Map<ClusterName, Duration>> rosterAges = Map::of;
     volatile Supplier<Map<ClusterName, Map<String, Long>>> rosterRejections = Map::of;
+    volatile Supplier<Map<ClusterName, ClusterUpdateStatus>> updateStatuses = Map::of;
     volatile LongSupplier accessLogDropped = () -> 0;
     private @Nullable PrometheusMeterRegistry registry;
 
@@ -71,6 +73,11 @@ public final class GatewayMeters {
     /// Sets the source of which clusters have a quorum; clusters where this is unknown are not in the map.
     public void quorum(Supplier<Map<ClusterName, Boolean>> supplier) {
         quorum = supplier;
+    }
+
+    /// Sets the source of how far each cluster is with its updates.
+    public void updateStatuses(Supplier<Map<ClusterName, ClusterUpdateStatus>> supplier) {
+        updateStatuses = supplier;
     }
 
     /// Sets the source of the time since each cluster's roster was last read.

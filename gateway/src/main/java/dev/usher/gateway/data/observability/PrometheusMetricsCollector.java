@@ -3,6 +3,7 @@ package dev.usher.gateway.data.observability;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.snapshot.Director;
+import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
@@ -51,6 +52,7 @@ final class PrometheusMetricsCollector {
         addExchangeMetrics();
         addDirectorMetrics();
         addClusterMetrics();
+        addRolloutMetrics();
         var build =
                 Labels.of("version", meters.version, "java", Runtime.version().toString());
         metrics.add(InfoSnapshot.builder()
@@ -171,6 +173,19 @@ final class PrometheusMetricsCollector {
             case WITHDRAWN_BY_SIDECAR -> "withdrawn";
             case ELIGIBLE -> state.healthStatus().health().label();
         };
+    }
+
+    private void addRolloutMetrics() {
+        var step = gauge("usher_rollout_step", "Number of the latest step of a cluster's rollout; 0 while none runs.");
+        var state = gauge("usher_rollout_state", "1 for the state of a cluster's updates, 0 for the other states.");
+        var pending = gauge("usher_rollout_pending_directors", "Directors that are going to get another version.");
+        meters.updateStatuses.get().forEach((cluster, status) -> {
+            step.add(status.step(), labels(cluster));
+            pending.add(status.scheduledVersions().size(), labels(cluster));
+            for (var each : ClusterUpdateStatus.State.values()) {
+                state.add(each == status.state() ? 1 : 0, labels(cluster).add("state", each.label()));
+            }
+        });
     }
 
     private void addClusterMetrics() {

@@ -26,6 +26,7 @@ tags:
   - {name: Directors, description: Collectors that receive telemetry}
   - {name: Clusters, description: Groups of Directors that share the traffic and replace each other}
   - {name: Access, description: Allow-lists and access tokens of clusters}
+  - {name: Rollouts, description: "Rolling updates of a cluster, one Director at a time"}
   - {name: Devices, description: "Senders of telemetry: firewalls, switches, appliances"}
   - {name: Gateway, description: "This gateway, login sessions, events and the activity log"}
 paths:
@@ -803,6 +804,237 @@ paths:
         "404": {$ref: "#/components/responses/NotFound"}
         "409": {$ref: "#/components/responses/Conflict"}
         "503": {$ref: "#/components/responses/Unavailable"}
+  /clusters/{name}/rollout:
+    parameters:
+      - {$ref: "#/components/parameters/Cluster"}
+    get:
+      operationId: getRollout
+      summary: The latest rollout of a cluster
+      description: While the store is unreachable, a rollout that has not ended is shown as it was last read, as waiting.
+      tags: [Rollouts]
+      x-permissions: [CLUSTER_READ]
+      responses:
+        "200":
+          description: The rollout, and the version that comes next
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/RolloutStatus"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Conflict"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+  /clusters/{name}/rollouts:
+    parameters:
+      - {$ref: "#/components/parameters/Cluster"}
+    get:
+      operationId: listRollouts
+      summary: The rollouts of a cluster
+      description: The last 50 are kept.
+      tags: [Rollouts]
+      x-permissions: [CLUSTER_READ]
+      parameters:
+        - {$ref: "#/components/parameters/Cursor"}
+        - {$ref: "#/components/parameters/Limit"}
+      responses:
+        "200":
+          description: Newest first
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Rollouts"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Conflict"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+  /clusters/{name}/rollout/start:
+    parameters:
+      - {$ref: "#/components/parameters/Cluster"}
+    post:
+      operationId: startRollout
+      summary: Start a rollout
+      description: What the body leaves out comes from the cluster's update settings. During another rollout it is queued, in place of any that was queued. A version other than update.version stops automatic updates until update changes.
+      tags: [Rollouts]
+      x-permissions: [CLUSTER_UPDATE]
+      parameters:
+        - {$ref: "#/components/parameters/DryRun"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/RolloutStart"}
+            example: {version: 2.5.0, canary: 1}
+      responses:
+        "202":
+          description: Stored; the coordinator carries it out
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/RolloutStatus"}
+        "200":
+          description: The result of the dry run
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/DryRun"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Conflict"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/MediaType"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+  /clusters/{name}/rollout/pause:
+    parameters:
+      - {$ref: "#/components/parameters/Cluster"}
+    post:
+      operationId: pauseRollout
+      summary: Pause the rollout
+      description: A drain is cancelled; an installation and its soak finish.
+      tags: [Rollouts]
+      x-permissions: [CLUSTER_UPDATE]
+      parameters:
+        - {$ref: "#/components/parameters/DryRun"}
+      responses:
+        "202":
+          description: Stored; the coordinator carries it out
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/RolloutStatus"}
+        "200":
+          description: The result of the dry run
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/DryRun"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Conflict"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+  /clusters/{name}/rollout/resume:
+    parameters:
+      - {$ref: "#/components/parameters/Cluster"}
+    post:
+      operationId: resumeRollout
+      summary: Resume the rollout
+      description: Also after the pause that follows the canaries.
+      tags: [Rollouts]
+      x-permissions: [CLUSTER_UPDATE]
+      parameters:
+        - {$ref: "#/components/parameters/DryRun"}
+      responses:
+        "202":
+          description: Stored; the coordinator carries it out
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/RolloutStatus"}
+        "200":
+          description: The result of the dry run
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/DryRun"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Conflict"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+  /clusters/{name}/rollout/skip:
+    parameters:
+      - {$ref: "#/components/parameters/Cluster"}
+    post:
+      operationId: skipRollout
+      summary: Leave a Director out of the rollout
+      description: Its step is cancelled. If its sidecar does not answer, the rollout goes on without it after 15 s.
+      tags: [Rollouts]
+      x-permissions: [CLUSTER_UPDATE]
+      parameters:
+        - {$ref: "#/components/parameters/DryRun"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/RolloutSkip"}
+            example: {director: north-3}
+      responses:
+        "202":
+          description: Stored; the coordinator carries it out
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/RolloutStatus"}
+        "200":
+          description: The result of the dry run
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/DryRun"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Conflict"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/MediaType"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+  /clusters/{name}/rollout/abort:
+    parameters:
+      - {$ref: "#/components/parameters/Cluster"}
+    post:
+      operationId: abortRollout
+      summary: Abort the rollout
+      description: The current Director goes back; those that are done keep the new version. A queued rollout is dropped.
+      tags: [Rollouts]
+      x-permissions: [CLUSTER_UPDATE]
+      parameters:
+        - {$ref: "#/components/parameters/DryRun"}
+      responses:
+        "202":
+          description: Stored; the coordinator carries it out
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/RolloutStatus"}
+        "200":
+          description: The result of the dry run
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/DryRun"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Conflict"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+  /clusters/{name}/rollout/undo:
+    parameters:
+      - {$ref: "#/components/parameters/Cluster"}
+    post:
+      operationId: undoRollout
+      summary: Undo the latest rollout
+      description: All its Directors go back, one at a time; also after its end. A queued rollout is dropped.
+      tags: [Rollouts]
+      x-permissions: [CLUSTER_UPDATE]
+      parameters:
+        - {$ref: "#/components/parameters/DryRun"}
+      responses:
+        "202":
+          description: Stored; the coordinator carries it out
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/RolloutStatus"}
+        "200":
+          description: The result of the dry run
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/DryRun"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Conflict"}
+        "503": {$ref: "#/components/responses/Unavailable"}
   /devices:
     get:
       operationId: listDevices
@@ -1080,7 +1312,7 @@ components:
         state: {type: string}
         enabled: {type: boolean}
         version: {type: [string, "null"]}
-        scheduled_version: {type: [string, "null"]}
+        scheduled_version: {type: [string, "null"], description: The version that a running or scheduled rollout is going to give it}
         config_revision: {type: [integer, "null"], description: Revision of the configuration that its sidecar runs}
         drift: {type: [boolean, "null"], description: Whether that differs from the revision it should run}
         in_flight: {type: integer}
@@ -1250,7 +1482,7 @@ components:
         retry: {type: object}
         services: {$ref: "#/components/schemas/ServiceSettings"}
         update: {$ref: "#/components/schemas/Update"}
-        cluster_update_status: {type: [string, "null"]}
+        cluster_update_status: {enum: [idle, scheduled, running, waiting, paused, rolling_back, completed, failed, aborted, undone], description: "The state of the latest rollout; scheduled if none runs and one is going to start"}
         created_at: {$ref: "#/components/schemas/OptionalTime"}
     ClusterUpdate:
       type: object
@@ -1328,6 +1560,89 @@ components:
       properties:
         connections_closed: {type: integer}
         gateways_unreachable: {type: array, items: {type: string}}
+    RolloutStart:
+      type: object
+      additionalProperties: false
+      properties:
+        version: {type: string, description: Required unless the cluster has update settings}
+        drain_timeout: {type: string}
+        health_timeout: {type: string}
+        soak: {type: string}
+        canary: {type: integer, minimum: 0, maximum: 14}
+        allow_version_skip: {type: boolean}
+    RolloutSkip:
+      type: object
+      additionalProperties: false
+      required: [director]
+      properties:
+        director: {$ref: "#/components/schemas/Name"}
+    Ledger:
+      type: object
+      description: The cluster's authorised traffic, summed over all gateways
+      properties:
+        requests_in: {type: integer, description: "Exchanges that began, other than streams"}
+        streams_in: {type: integer, description: WebSockets and gRPC calls that began}
+        handed_over: {type: integer, description: Exchanges that a Director served to their end}
+        failed: {type: integer, description: "Exchanges that the gateway ended with an error, or that a Director answered with 5xx"}
+        retried: {type: integer, description: Attempts at another Director}
+        possibly_duplicated: {type: integer, description: Attempts that broke off after data was sent}
+        longest_wait_ms: {type: integer, description: The longest time from a complete request to the start of its response}
+    RolloutStep:
+      type: object
+      required: [number, director, state, ledger]
+      properties:
+        number: {type: integer}
+        director: {$ref: "#/components/schemas/Name"}
+        rollback: {type: boolean, description: Whether it takes an earlier step back}
+        from: {type: string}
+        to: {type: string}
+        state: {enum: [draining, installing, cancelling, soaking, done, cancelled, rolled_back, failed, skipped]}
+        problem: {type: [string, "null"]}
+        output: {type: [string, "null"], description: "What the update driver printed: start and end, 8 KiB at most"}
+        unconfirmed_gateways: {type: array, items: {type: string}, description: Gateways that had not confirmed the drain by its timeout}
+        started_at: {$ref: "#/components/schemas/Time"}
+        ended_at: {$ref: "#/components/schemas/OptionalTime"}
+        ledger: {$ref: "#/components/schemas/Ledger"}
+    Rollout:
+      type: object
+      required: [id, state, reason, steps]
+      properties:
+        id: {type: [string, "null"], description: "Null, with the state idle, before the first rollout"}
+        state: {enum: [idle, running, waiting, paused, rolling_back, completed, failed, aborted, undone]}
+        reason: {type: [string, "null"], description: "What it waits for, why it is paused or has failed, and who was left out"}
+        from: {type: [string, "null"]}
+        to: {type: string}
+        started_by: {type: string, description: An e-mail address; usher for the update settings}
+        started_at: {$ref: "#/components/schemas/Time"}
+        ended_at: {$ref: "#/components/schemas/OptionalTime"}
+        settings: {$ref: "#/components/schemas/RolloutStart"}
+        skipped: {type: array, items: {$ref: "#/components/schemas/Name"}}
+        ledger: {$ref: "#/components/schemas/Ledger"}
+        steps: {type: array, items: {$ref: "#/components/schemas/RolloutStep"}}
+    RolloutStatus:
+      allOf:
+        - {$ref: "#/components/schemas/Rollout"}
+        - type: object
+          required: [cluster, coordinator, next, directors]
+          properties:
+            cluster: {$ref: "#/components/schemas/Name"}
+            coordinator: {type: [string, "null"], description: The gateway that holds the lease}
+            next:
+              type: [object, "null"]
+              description: A version that waits
+              properties:
+                version: {type: string}
+                reason: {type: string}
+                starts_at: {$ref: "#/components/schemas/OptionalTime"}
+                queued: {type: boolean, description: Whether an operator asked for it during this rollout}
+            directors:
+              type: array
+              items:
+                type: object
+                properties:
+                  name: {$ref: "#/components/schemas/Name"}
+                  version: {type: [string, "null"]}
+                  scheduled_version: {type: [string, "null"]}
     DeviceUpdate:
       type: object
       additionalProperties: false
@@ -1389,6 +1704,10 @@ components:
       allOf:
         - $ref: "#/components/schemas/Page"
         - {type: object, properties: {items: {type: array, items: {$ref: "#/components/schemas/Device"}}}}
+    Rollouts:
+      allOf:
+        - $ref: "#/components/schemas/Page"
+        - {type: object, properties: {items: {type: array, items: {$ref: "#/components/schemas/Rollout"}}}}
     Activities:
       allOf:
         - $ref: "#/components/schemas/Page"

@@ -3,9 +3,12 @@ package dev.usher.gateway.control.api;
 import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.change.ChangeResult;
 import dev.usher.gateway.control.cluster.ClusterEditor;
+import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.DeviceEditor;
 import dev.usher.gateway.control.cluster.DirectorEditor;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
+import dev.usher.gateway.control.rollout.ClusterObserver;
+import dev.usher.gateway.control.rollout.RolloutRepository;
 import dev.usher.gateway.control.store.InternalStateTransaction;
 import dev.usher.gateway.control.store.SecretEncryptor;
 import dev.usher.gateway.control.store.StoreCopyCache;
@@ -73,6 +76,7 @@ public final class StoredTestEstate implements AutoCloseable {
                 store.writeInternalState(StoredTestEstate::recordNoClosedConnections);
             }
         });
+        var clusterStates = new ClusterStateTracker(configuration.clusters(), ticker);
         this.storeDependencies = new StoreApiDependencies(
                 store,
                 copyCache,
@@ -80,6 +84,12 @@ public final class StoredTestEstate implements AutoCloseable {
                 new ClusterEditor(
                         store, SecretEncryptor.of(SecretEncryptor.newKey()), this::declarations, _ -> true, ticker),
                 new DeviceEditor(store, this::declarations, ticker),
+                new RolloutRepository(
+                        store,
+                        clusterStates,
+                        this::declarations,
+                        new ClusterObserver(GATEWAY_NAME, clusterStates, List::of, ticker),
+                        ticker),
                 new AccessTokenLifecycle(
                         store,
                         () -> new AccessTokenLifecycle.DeclaredConfiguration(

@@ -11,6 +11,7 @@ import dev.usher.gateway.control.store.DrainRow;
 import dev.usher.gateway.control.store.InternalStateTransaction;
 import dev.usher.gateway.control.store.LoginSessionRow;
 import dev.usher.gateway.control.store.ReadTransaction;
+import dev.usher.gateway.control.store.RolloutRowReader;
 import dev.usher.gateway.control.store.SidecarAssignmentRow;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.StoreChangeCounters;
@@ -216,6 +217,11 @@ public final class MemoryStore implements Store {
         public void removeDrain(DirectorName director) {
             changed = true;
             drains.remove(director);
+        }
+
+        @Override
+        public RolloutRowReader rollouts() {
+            throw new UnsupportedOperationException();
         }
 
         @Override

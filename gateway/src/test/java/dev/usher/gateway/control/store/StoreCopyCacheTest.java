@@ -42,6 +42,6 @@ class StoreCopyCacheTest {
     }
 
     private static StoreChangeCounters counters(long changes) {
-        return new StoreChangeCounters(changes, 0, 0, 0, 0, 1);
+        return new StoreChangeCounters(changes, 0, 0, 0, 0, 0, 1);
     }
 }

@@ -210,7 +210,7 @@ class StoreCopyFileTest {
                         new SidecarAssignmentRow(director, WEST, 7, ""),
                         new SidecarAssignmentRow(new DirectorName("d-2"), null, 8, ""),
                         new SidecarAssignmentRow(new DirectorName("d-3"), EAST, 9, "sha256:1")),
-                new StoreChangeCounters(1, 2, 3, 4, 5, 6),
+                new StoreChangeCounters(1, 2, 3, 4, 5, 0, 6),
                 14);
     }
 

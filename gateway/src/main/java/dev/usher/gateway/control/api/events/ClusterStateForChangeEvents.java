@@ -10,6 +10,7 @@ import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.net.IpAllowList;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
+import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import dev.usher.gateway.core.status.DirectorStatus;
 import java.util.HashMap;
 import java.util.List;
@@ -36,6 +37,7 @@ record ClusterStateForChangeEvents(
             boolean rosterConnected,
             @Nullable Long targetRevision,
             @Nullable Boolean hasDrift,
+            ClusterUpdateStatus updateStatus,
             @Nullable IpAllowList allowList,
             boolean tokensRequired) {}
 
@@ -50,6 +52,7 @@ record ClusterStateForChangeEvents(
             boolean rosterEntryFresh,
             @Nullable String rosterState,
             @Nullable String version,
+            @Nullable String scheduledVersion,
             @Nullable Long configRevision,
             @Nullable String health,
             @Nullable String healthReason) {}
@@ -74,7 +77,12 @@ record ClusterStateForChangeEvents(
             clusters.put(view.settings().name(), visibleCluster(view, snapshot));
             for (var director : view.directors()) {
                 var name = director.settings().name();
-                directors.put(name, visibleDirector(director, statusByName.get(name)));
+                directors.put(
+                        name,
+                        visibleDirector(
+                                director,
+                                statusByName.get(name),
+                                view.updateStatus().scheduledVersions().get(name)));
             }
         }
         return new ClusterStateForChangeEvents(clusters, directors);
@@ -90,6 +98,7 @@ record ClusterStateForChangeEvents(
                 roster != null && roster.connected(),
                 view.targetRevision(),
                 view.hasDrift(),
+                view.updateStatus(),
                 snapshotCluster == null ? null : snapshotCluster.allowList(),
                 snapshotCluster != null && snapshotCluster.tokensRequired());
     }
@@ -105,12 +114,14 @@ record ClusterStateForChangeEvents(
                 true,
                 null,
                 report == null ? null : report.version(),
+                null,
                 report == null ? null : report.configRevision(),
                 null,
                 null);
     }
 
-    private static VisibleDirector visibleDirector(DirectorWithCurrentState view, @Nullable DirectorStatus status) {
+    private static VisibleDirector visibleDirector(
+            DirectorWithCurrentState view, @Nullable DirectorStatus status, @Nullable String scheduledVersion) {
         var drain = view.drain();
         var rosterEntry = view.rosterEntry();
         return new VisibleDirector(
@@ -123,6 +134,7 @@ record ClusterStateForChangeEvents(
                 view.rosterEntryFresh(),
                 rosterEntry == null ? null : rosterEntry.state().label(),
                 view.version(),
+                scheduledVersion,
                 view.configRevision(),
                 status == null ? null : status.health(),
                 status == null ? null : status.reason());

@@ -34,6 +34,10 @@ final class ChangeCounterUpdater {
         kinds.add("closures");
     }
 
+    void markRolloutsChanged() {
+        kinds.add("rollouts");
+    }
+
     boolean hasChanges() {
         return !kinds.isEmpty();
     }

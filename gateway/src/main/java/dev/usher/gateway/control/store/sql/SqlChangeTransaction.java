@@ -115,6 +115,7 @@ final class SqlChangeTransaction extends SqlReadTransaction implements ChangeTra
 
     @Override
     public void removeCluster(ClusterName name) {
+        new SqlRolloutRowWriter(sql, counters, ticker).removeAll(name);
         sql.update("delete from closure where token in (select id from token where cluster = ?)", name);
         if (sql.update("delete from token where cluster = ?", name) > 0) {
             counters.markTokensChanged();

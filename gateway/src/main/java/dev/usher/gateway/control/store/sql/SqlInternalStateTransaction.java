@@ -3,10 +3,12 @@ package dev.usher.gateway.control.store.sql;
 import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows;
 import dev.usher.gateway.control.store.InternalStateTransaction;
 import dev.usher.gateway.control.store.LoginSessionRow;
+import dev.usher.gateway.control.store.RolloutRowWriter;
 import dev.usher.gateway.control.store.RowFormat;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.membership.time.Ticker;
 import java.util.Collection;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -23,11 +25,18 @@ final class SqlInternalStateTransaction extends SqlReadTransaction implements In
 
     private final SqlStatementRunner sql;
     private final ChangeCounterUpdater counters;
+    private final Ticker ticker;
 
-    SqlInternalStateTransaction(SqlStatementRunner sql, ChangeCounterUpdater counters) {
+    SqlInternalStateTransaction(SqlStatementRunner sql, ChangeCounterUpdater counters, Ticker ticker) {
         super(sql);
         this.sql = sql;
         this.counters = counters;
+        this.ticker = ticker;
+    }
+
+    @Override
+    public RolloutRowWriter rollouts() {
+        return new SqlRolloutRowWriter(sql, counters, ticker);
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.usher.gateway.control.store.DirectorRow;
 import dev.usher.gateway.control.store.DrainRow;
 import dev.usher.gateway.control.store.LoginSessionRow;
 import dev.usher.gateway.control.store.ReadTransaction;
+import dev.usher.gateway.control.store.RolloutRowReader;
 import dev.usher.gateway.control.store.RowFormat;
 import dev.usher.gateway.control.store.SidecarAssignmentRow;
 import dev.usher.gateway.control.store.StoreChangeCounters;
@@ -52,7 +53,13 @@ class SqlReadTransaction implements ReadTransaction {
                 counters.getOrDefault("tokens", 0L),
                 counters.getOrDefault("devices", 0L),
                 counters.getOrDefault("closures", 0L),
+                counters.getOrDefault("rollouts", 0L),
                 counters.getOrDefault("store", 0L));
+    }
+
+    @Override
+    public RolloutRowReader rollouts() {
+        return new SqlRolloutRowReader(sql);
     }
 
     @Override

@@ -137,7 +137,7 @@ public final class SqlStore implements Store {
 
     @Override
     public <T> CompletableFuture<T> writeInternalState(Function<InternalStateTransaction, T> work) {
-        return write((sql, counters) -> work.apply(new SqlInternalStateTransaction(sql, counters)));
+        return write((sql, counters) -> work.apply(new SqlInternalStateTransaction(sql, counters, ticker)));
     }
 
     private <T> CompletableFuture<T> write(BiFunction<SqlStatementRunner, ChangeCounterUpdater, T> work) {

@@ -99,6 +99,7 @@ final class StoreChangeNotifier {
                 Math.max(one.tokens(), other.tokens()),
                 Math.max(one.devices(), other.devices()),
                 Math.max(one.closedConnections(), other.closedConnections()),
+                Math.max(one.rollouts(), other.rollouts()),
                 other.storeId());
     }
 }

@@ -16,6 +16,8 @@ import dev.usher.gateway.control.cluster.DeviceEditor;
 import dev.usher.gateway.control.cluster.DirectorEditor;
 import dev.usher.gateway.control.cluster.SidecarStatusReport;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
+import dev.usher.gateway.control.rollout.ClusterObserver;
+import dev.usher.gateway.control.rollout.RolloutRepository;
 import dev.usher.gateway.control.store.EncryptionKeyLoader;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.StoreCopyCache;
@@ -33,6 +35,7 @@ import dev.usher.gateway.core.net.IpAllowList;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.DirectorRosterEntry;
 import dev.usher.gateway.core.status.TokenUsageProvider;
+import dev.usher.membership.protocol.proto.Status;
 import dev.usher.membership.time.Ticker;
 import dev.usher.membership.time.Timers;
 import io.vertx.core.Vertx;
@@ -90,7 +93,14 @@ public final class ApiServerProcess {
         IntStream.rangeClosed(1, DIRECTOR_COUNT)
                 .forEach(number -> clusterStates.putSidecarReport(
                         new DirectorName("d-" + number),
-                        new SidecarStatusReport(DirectorRosterEntry.State.HEALTHY, "", 0, 0, 0, ticker.nanos())));
+                        new SidecarStatusReport(
+                                DirectorRosterEntry.State.HEALTHY,
+                                "",
+                                0,
+                                0,
+                                0,
+                                Status.getDefaultInstance(),
+                                ticker.nanos())));
         return TestApiDependencies.of(
                 new GatewayInfo("edge-1", "0.1.0", ticker.epochMillis()),
                 clusterStates,
@@ -132,6 +142,12 @@ public final class ApiServerProcess {
                         name -> clusterStates.sidecarReport(name).isPresent(),
                         ticker),
                 new DeviceEditor(store, () -> declarations, ticker),
+                new RolloutRepository(
+                        store,
+                        clusterStates,
+                        () -> declarations,
+                        new ClusterObserver("api", clusterStates, List::of, ticker),
+                        ticker),
                 new AccessTokenLifecycle(
                         store,
                         () -> new AccessTokenLifecycle.DeclaredConfiguration(

@@ -408,8 +408,8 @@ abstract class AnyStoreIT extends AnyStoreActivityLogIT {
         });
         writeInternalState(state -> state.recordClosedConnections("t1", "edge-1", 1));
 
-        var last =
-                new StoreChangeCounters(1, 1, 1, 0, 1, store().changeCounters().storeId());
+        var last = new StoreChangeCounters(
+                1, 1, 1, 0, 1, 0, store().changeCounters().storeId());
         assertThat(store().changeCounters()).isEqualTo(last);
         assertThat(read(ReadTransaction::changeCounters)).isEqualTo(last);
         Eventually.holds("the listener is notified of the last change", LIMIT, () -> received.contains(last));

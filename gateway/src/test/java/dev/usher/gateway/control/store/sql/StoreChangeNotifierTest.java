@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 
 class StoreChangeNotifierTest {
 
-    private static final StoreChangeCounters OPENED = new StoreChangeCounters(1, 0, 0, 0, 0, 7);
-    private static final StoreChangeCounters CHANGED = new StoreChangeCounters(2, 0, 0, 0, 0, 7);
+    private static final StoreChangeCounters OPENED = new StoreChangeCounters(1, 0, 0, 0, 0, 0, 7);
+    private static final StoreChangeCounters CHANGED = new StoreChangeCounters(2, 0, 0, 0, 0, 0, 7);
 
     private final ArrayDeque<Runnable> notifications = new ArrayDeque<>();
     private final StoreChangeNotifier notifier = new StoreChangeNotifier(notifications::add);

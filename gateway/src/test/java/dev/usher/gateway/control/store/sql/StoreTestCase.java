@@ -60,6 +60,7 @@ abstract class StoreTestCase {
                 counters.tokens(),
                 counters.devices(),
                 counters.closedConnections(),
+                counters.rollouts(),
                 0);
     }
 

@@ -1,0 +1,124 @@
+package dev.usher.gateway.control.rollout;
+
+import dev.usher.gateway.control.cluster.ClusterStateTracker;
+import dev.usher.gateway.control.cluster.DirectorWithCurrentState;
+import dev.usher.gateway.control.rollout.plan.ObservedCluster;
+import dev.usher.gateway.control.rollout.plan.ObservedDirector;
+import dev.usher.gateway.control.rollout.plan.ObservedDirector.Health;
+import dev.usher.gateway.control.store.DrainRow;
+import dev.usher.gateway.control.store.ReadTransaction;
+import dev.usher.gateway.core.config.ClusterSettings;
+import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.snapshot.Director.Eligibility;
+/// Joins health checks, holds, roster and sidecars' reports into the planner's view of a cluster.
+/// *Thread-safe:* a concurrent map, with entries for configured Directors only.
+import dev.usher.gateway.core.status.DataPlaneDirectorStatuses;
+import dev.usher.gateway.core.status.DirectorRosterEntry;
+import dev.usher.gateway.core.status.DirectorStatus;
+import dev.usher.membership.time.Ticker;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+public final class ClusterObserver {
+    private final String gateway;
+    private final ClusterStateTracker clusterStates;
+    private final DataPlaneDirectorStatuses statuses;
+    private final Ticker ticker;
+    private final Map<DirectorName, Long> availableSinceNanos = new ConcurrentHashMap<>();
+
+    /// @param gateway this gateway's name
+    public ClusterObserver(
+            String gateway, ClusterStateTracker clusterStates, DataPlaneDirectorStatuses statuses, Ticker ticker) {
+        this.gateway = gateway;
+        this.clusterStates = clusterStates;
+        this.statuses = statuses;
+        this.ticker = ticker;
+    }
+
+    String gateway() {
+        return gateway;
+    }
+
+    /// The data plane's view of all Directors now, for [#observe].
+    Map<DirectorName, DirectorStatus> directorStatuses() {
+        var byName = new HashMap<DirectorName, DirectorStatus>();
+        statuses.directorStatuses().forEach(status -> byName.put(status.director(), status));
+        availableSinceNanos.keySet().retainAll(byName.keySet());
+        return byName;
+    }
+
+    /// Within a transaction: also with the drains that other gateways have stored a moment ago.
+    ObservedCluster observe(ClusterSettings cluster, StoredClusterUpdate stored, ReadTransaction transaction) {
+        var drained = transaction.drains().stream().map(DrainRow::director).collect(Collectors.toSet());
+        return observe(cluster, stored.liveGateways(), directorStatuses(), drained);
+    }
+
+    ObservedCluster observe(
+            ClusterSettings cluster,
+            Set<String> liveGateways,
+            Map<DirectorName, DirectorStatus> byName,
+            Set<DirectorName> drained) {
+        var directors = new ArrayList<ObservedDirector>();
+        for (var director : clusterStates.view(cluster).directors()) {
+            var name = director.settings().name();
+            directors.add(observeDirector(director, byName.get(name), drained.contains(name)));
+        }
+        var gateways = new HashSet<>(liveGateways);
+        gateways.add(gateway);
+        return new ObservedCluster(cluster.enabled(), directors, gateways);
+    }
+
+    private ObservedDirector observeDirector(
+            DirectorWithCurrentState view, @Nullable DirectorStatus status, boolean drained) {
+        var name = view.settings().name();
+        var report = view.sidecarReport();
+        var reported = EnumSet.noneOf(DirectorRosterEntry.State.class);
+        if (report != null) {
+            reported.add(report.state());
+        }
+        if (view.eligibility() == Eligibility.WITHDRAWN_BY_SIDECAR && view.rosterEntry() != null) {
+            reported.add(view.rosterEntry().state());
+        }
+        boolean enabled =
+                view.eligibility() != Eligibility.DISABLED && !reported.contains(DirectorRosterEntry.State.DISABLED);
+        boolean takenOut = drained
+                || view.drain() != null
+                || reported.contains(DirectorRosterEntry.State.DRAINING)
+                || reported.contains(DirectorRosterEntry.State.UPDATING);
+        var health = reported.contains(DirectorRosterEntry.State.UNHEALTHY) ? Health.UNHEALTHY : health(status);
+        return new ObservedDirector(
+                name,
+                Objects.requireNonNullElse(view.version(), ""),
+                enabled,
+                health,
+                takenOut,
+                status == null ? 0 : status.inFlight(),
+                availableMillis(name, enabled && !takenOut && health == Health.HEALTHY),
+                report == null ? null : report.updateStatus());
+    }
+
+    private static Health health(@Nullable DirectorStatus status) {
+        if (status == null || status.health().equals("unknown")) {
+            return Health.UNKNOWN;
+        }
+        return status.healthy() ? Health.HEALTHY : Health.UNHEALTHY;
+    }
+
+    private long availableMillis(DirectorName director, boolean available) {
+        if (!available) {
+            availableSinceNanos.remove(director);
+            return 0;
+        }
+        long now = ticker.nanos();
+        return TimeUnit.NANOSECONDS.toMillis(now - availableSinceNanos.computeIfAbsent(director, _ -> now));
+    }
+}

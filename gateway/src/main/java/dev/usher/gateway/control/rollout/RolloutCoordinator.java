@@ -1,0 +1,290 @@
+package dev.usher.gateway.control.rollout;
+
+import dev.usher.gateway.control.channel.DirectiveResult;
+import dev.usher.gateway.control.rollout.plan.ClusterUpdateState;
+import dev.usher.gateway.control.rollout.plan.CoordinatorLease;
+import dev.usher.gateway.control.rollout.plan.CoordinatorRules;
+import dev.usher.gateway.control.rollout.plan.ObservedCluster;
+import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows;
+import dev.usher.gateway.control.store.GatewayInstance;
+import dev.usher.gateway.control.store.InternalStateTransaction;
+import dev.usher.gateway.core.config.ClusterSettings;
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.status.DirectorStatus;
+import dev.usher.gateway.core.status.TrafficLedger;
+import dev.usher.membership.log.ProblemMemory;
+import dev.usher.membership.protocol.UpdateStepRules;
+import dev.usher.membership.protocol.proto.Directive;
+import dev.usher.membership.protocol.proto.Outcome;
+import dev.usher.membership.protocol.proto.Update;
+import dev.usher.membership.time.Ticker;
+import java.lang.System.Logger.Level;
+/// This gateway's part in the rollouts of one cluster. It always holds Directors and counts traffic; while it has
+/// the lease it also decides, and sends the orders.
+///
+/// Each decision is made within a transaction that renews the lease, and its order is sent after the commit. So
+/// the store knows of every order, and a successor repeats it. *Confined to the scheduler's thread,* except for
+/// [#decide], which reads no field that changes.
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+final class RolloutCoordinator {
+    private static final System.Logger LOG = System.getLogger(RolloutCoordinator.class.getName());
+    private static final CoordinatorRules RULES = new CoordinatorRules();
+
+    /// While a rollout runs, each gateway uses the store this often: for the lease, its ledger and repeated orders.
+    private static final long ROUND_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /// After an outage of the store, other gateways need this long to show by a heartbeat that they are alive.
+    private static final long AFTER_OUTAGE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /// How long a gateway has to reach more than the holder of the lease before it takes over.
+    private static final long BETTER_REACH_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private final ClusterName name;
+    private final RolloutDependencies dependencies;
+    private final Ticker ticker;
+    private final Executor ownThread;
+    private final RolloutHolds holds;
+    private final StepLedgers ledgers = new StepLedgers();
+    private final ProblemMemory problems = new ProblemMemory();
+
+    private @Nullable StoredClusterUpdate stored;
+    private long storedChangeCount = -1;
+    private boolean mustWrite;
+    private long term;
+    private long lastRoundNanos;
+    private long storeAwayNanos;
+    private long notBetterNanos;
+    private String unansweredDirective = "";
+
+    /// @param directive to send to the Director of the open step; null for none
+    private record Round(
+            StoredClusterUpdate stored, @Nullable Directive directive) {}
+
+    RolloutCoordinator(ClusterName name, RolloutDependencies dependencies, Executor ownThread) {
+        this.name = name;
+        this.dependencies = dependencies;
+        this.ticker = dependencies.ticker();
+        this.ownThread = ownThread;
+        this.holds = new RolloutHolds(dependencies.clusterStates());
+        this.lastRoundNanos = ticker.nanos() - ROUND_NANOS;
+        this.storeAwayNanos = ticker.nanos() - AFTER_OUTAGE_NANOS;
+        this.notBetterNanos = ticker.nanos();
+    }
+
+    /// Applies holds, counts traffic, and finds out whether there is something to write.
+    ///
+    /// @return null until the store was read
+    @Nullable
+    RolloutView check(ClusterSettings cluster, Map<DirectorName, DirectorStatus> statuses) {
+        var known = stored;
+        boolean storeReachable = dependencies.store().availability().reachable();
+        if (!storeReachable) {
+            storeAwayNanos = ticker.nanos();
+        }
+        var observed = dependencies
+                .observer()
+                .observe(cluster, known == null ? Set.of() : known.liveGateways(), statuses, Set.of());
+        holds.apply(observed, known != null && storeReachable ? known.state() : null);
+        ledgers.add(
+                dependencies.takeTraffic().apply(name),
+                known == null ? null : known.state().active());
+        if (known == null) {
+            return null;
+        }
+        if (known.state().active() == null
+                || known.state().reach(observed) <= known.state().lease().reach()) {
+            notBetterNanos = ticker.nanos();
+        }
+        long now = known.nowMillis(ticker);
+        mustWrite =
+                ticker.nanos() - storeAwayNanos >= AFTER_OUTAGE_NANOS && hasWork(known.state(), cluster, observed, now);
+        var view = RolloutView.of(cluster, known, observed, now);
+        return storeReachable ? view : view.withoutStore();
+    }
+
+    /// Tries the decision on what was read last; the one that counts is made again in the transaction.
+    private boolean hasWork(ClusterUpdateState state, ClusterSettings cluster, ObservedCluster observed, long now) {
+        if (state.active() != null
+                ? ticker.nanos() - lastRoundNanos >= ROUND_NANOS
+                : !ledgers.unsaved().isEmpty()) {
+            return true;
+        }
+        var next = next(state, candidate(state.lease().epoch()), cluster, observed, now)
+                .state();
+        return !next.withLease(state.lease()).equals(state);
+    }
+
+    private CoordinatorLease.Candidate candidate(long epoch) {
+        return new CoordinatorLease.Candidate(
+                dependencies.self().toString(), epoch, term, ticker.nanos() - notBetterNanos >= BETTER_REACH_NANOS);
+    }
+
+    private CoordinatorRules.Result next(
+            ClusterUpdateState state,
+            CoordinatorLease.Candidate self,
+            ClusterSettings cluster,
+            ObservedCluster observed,
+            long now) {
+        var update = cluster.policies().update();
+        return RULES.next(state.withSettingsOf(dependencies.self().name(), update, now), self, update, observed, now);
+    }
+
+    boolean needsStore() {
+        var store = dependencies.store();
+        return store.availability().reachable()
+                && (mustWrite || storedChangeCount != store.changeCounters().rollouts());
+    }
+
+    /// Runs one transaction; completes when its result was applied.
+    CompletableFuture<?> useStore() {
+        var store = dependencies.store();
+        long changeCount = store.changeCounters().rollouts();
+        var unsaved = mustWrite ? ledgers.unsaved() : Map.<StepLedgers.StepKey, TrafficLedger>of();
+        CompletableFuture<Round> round;
+        if (mustWrite) {
+            var self = candidate(0);
+            lastRoundNanos = ticker.nanos();
+            round = store.writeInternalState(transaction -> decide(transaction, self, unsaved));
+        } else {
+            round = store.read(transaction -> new Round(StoredClusterUpdate.read(transaction, name, ticker), null));
+        }
+        return round.thenAcceptAsync(
+                        result -> {
+                            storedChangeCount = changeCount;
+                            ledgers.markSaved(unsaved);
+                            apply(result);
+                        },
+                        ownThread)
+                .whenComplete((_, failure) -> logOnce(failure));
+    }
+
+    /// Runs on a thread of the store.
+    private Round decide(
+            InternalStateTransaction transaction,
+            CoordinatorLease.Candidate self,
+            Map<StepLedgers.StepKey, TrafficLedger> unsaved) {
+        var rows = transaction.rollouts();
+        unsaved.forEach((key, ledger) -> rows.putLedger(name, key.rollout(), key.step(), self.gateway(), ledger));
+        var before = StoredClusterUpdate.read(transaction, name, ticker);
+        var cluster = dependencies.repository().cluster(transaction, name).orElse(null);
+        if (cluster == null) {
+            return new Round(before, null);
+        }
+        // There is no estate before a gateway has had a control channel, and then no sidecar to send an order to.
+        var estate = transaction.estate().orElse(new CertificateAuthorityAndEnrolmentRows.EstateRow("", 0));
+        var observed = dependencies.observer().observe(cluster, before, transaction);
+        var result = next(before.state(), self.withEpoch(estate.epoch()), cluster, observed, before.readMillis());
+        before.write(rows, name, result.state());
+        RolloutActivity.between(name, before.state().rollout(), result.state().rollout())
+                .forEach(rows::logActivity);
+        var order = result.order();
+        return new Round(
+                before.withState(result.state()),
+                order == null
+                        ? null
+                        : directive(order, estate.name(), result.state().lease()));
+    }
+
+    private static Directive directive(Update order, String estate, CoordinatorLease lease) {
+        return Directive.newBuilder()
+                .setId(UpdateStepRules.stepId(order) + "/"
+                        + order.getOrder().name().toLowerCase(Locale.ROOT))
+                .setEstate(estate)
+                .setEpoch(lease.epoch())
+                .setTerm(lease.term())
+                .setUpdate(order)
+                .build();
+    }
+
+    private void apply(Round round) {
+        var state = round.stored.state();
+        if (stored != null) {
+            logChanges(stored.state(), state);
+        }
+        stored = round.stored;
+        term = state.lease().holder().equals(dependencies.self().toString())
+                ? state.lease().term()
+                : 0;
+        var step = state.openStep();
+        if (round.directive != null && step != null) {
+            send(step.director(), round.directive);
+        }
+    }
+
+    private void send(DirectorName director, Directive directive) {
+        var channel = dependencies.channel().get();
+        if (channel == null || directive.getId().equals(unansweredDirective)) {
+            return;
+        }
+        unansweredDirective = directive.getId();
+        channel.sendUpdate(director, directive)
+                .thenAcceptAsync(
+                        result -> {
+                            if (directive.getId().equals(unansweredDirective)) {
+                                unansweredDirective = "";
+                            }
+                            if (result instanceof DirectiveResult.Answered answer
+                                    && answer.outcome() == Outcome.STALE_TERM) {
+                                // Only the store gives a new term, and only if no other gateway holds the lease.
+                                term = 0;
+                            }
+                        },
+                        ownThread);
+    }
+
+    private void logChanges(ClusterUpdateState before, ClusterUpdateState after) {
+        var rollout = after.rollout();
+        if (rollout == null) {
+            return;
+        }
+        var subject = "cluster " + name + ", rollout " + rollout.number() + " to " + rollout.to();
+        var holder = after.lease().holder();
+        if (!holder.isEmpty() && !holder.equals(before.lease().holder())) {
+            LOG.log(
+                    Level.INFO,
+                    "{0}: coordinated by {1}",
+                    subject,
+                    GatewayInstance.parse(holder).name());
+        }
+        var earlier = before.rollout();
+        if (!rollout.steps().isEmpty() && (earlier == null || !earlier.steps().equals(rollout.steps()))) {
+            LOG.log(
+                    Level.INFO,
+                    "{0}: {1}",
+                    subject,
+                    RolloutActivity.describe(rollout.steps().getLast()));
+        }
+        if (earlier == null
+                || earlier.state() != rollout.state()
+                || !earlier.reason().equals(rollout.reason())) {
+            boolean fine = rollout.reason().isEmpty();
+            LOG.log(
+                    fine ? Level.INFO : Level.WARNING,
+                    "{0}: {1}{2}",
+                    subject,
+                    rollout.state().label(),
+                    fine ? "" : "; " + rollout.reason());
+        }
+    }
+
+    private void logOnce(@Nullable Throwable failure) {
+        if (failure == null) {
+            problems.forget();
+        } else if (!(failure.getCause() instanceof RejectedExecutionException) && problems.isNew(failure.toString())) {
+            if (RolloutRepository.isStoreAway(failure)) {
+                LOG.log(Level.INFO, "cluster {0}: rollouts wait for the store", name);
+            } else {
+                LOG.log(Level.ERROR, "cluster " + name + ": cannot go on with its rollouts", failure);
+            }
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package dev.usher.gateway.control.rollout;
+
+import dev.usher.gateway.control.cluster.ClusterStateTracker;
+import dev.usher.gateway.control.cluster.HoldReason;
+import dev.usher.gateway.control.rollout.plan.ClusterUpdateState;
+import dev.usher.gateway.control.rollout.plan.ObservedCluster;
+import dev.usher.gateway.control.rollout.plan.ObservedDirector;
+import dev.usher.gateway.control.rollout.plan.Rollout;
+import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.membership.protocol.UpdateStepRules;
+import dev.usher.membership.protocol.proto.Status;
+import java.time.Duration;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Holds the Director of a rollout's step out of rotation at this gateway, whether it coordinates or not.
+///
+/// A connected sidecar decides, so a gateway that has lost its store follows too. Without a stream the store's
+/// record decides; without both, a hold stays as it is. *Confined to one thread.*
+final class RolloutHolds {
+    private final ClusterStateTracker clusterStates;
+
+    RolloutHolds(ClusterStateTracker clusterStates) {
+        this.clusterStates = clusterStates;
+    }
+
+    /// @param state null while the store cannot be read
+    void apply(ObservedCluster cluster, @Nullable ClusterUpdateState state) {
+        for (var director : cluster.directors()) {
+            var sidecar = director.sidecar();
+            if (sidecar != null) {
+                followSidecar(director.name(), sidecar);
+            } else if (isLastHealthy(director, cluster)) {
+                // Its sidecar may be dead, and traffic must not depend on sidecars.
+                release(director.name());
+            } else if (state != null) {
+                followRecord(director.name(), state.active());
+            }
+        }
+    }
+
+    private void followSidecar(DirectorName director, Status sidecar) {
+        var step = sidecar.getUpdateStep();
+        if (UpdateStepRules.isOpen(step.getPhase())) {
+            hold(
+                    director,
+                    Duration.ofMillis(Integer.toUnsignedLong(step.getUpdate().getDrainTimeoutMillis())));
+        } else {
+            release(director);
+        }
+    }
+
+    private void followRecord(DirectorName director, @Nullable Rollout rollout) {
+        var step = rollout == null ? null : rollout.openStep();
+        if (rollout != null && step != null && step.director().equals(director) && step.holdsDirector()) {
+            hold(director, rollout.options().drainTimeout());
+        } else {
+            release(director);
+        }
+    }
+
+    private static boolean isLastHealthy(ObservedDirector director, ObservedCluster cluster) {
+        return director.health() == ObservedDirector.Health.HEALTHY
+                && cluster.directors().stream()
+                        .noneMatch(other -> !other.name().equals(director.name())
+                                && (other.isAvailable()
+                                        || (other.enabled() && other.health() == ObservedDirector.Health.UNKNOWN)));
+    }
+
+    /// The planner has checked the majority.
+    private void hold(DirectorName director, Duration drainTimeout) {
+        if (clusterStates.deadline(director, HoldReason.ROLLOUT).isEmpty()) {
+            clusterStates.hold(director, HoldReason.ROLLOUT, drainTimeout, true, Set.of());
+        }
+    }
+
+    private void release(DirectorName director) {
+        if (clusterStates.deadline(director, HoldReason.ROLLOUT).isPresent()) {
+            clusterStates.release(director, HoldReason.ROLLOUT);
+        }
+    }
+}

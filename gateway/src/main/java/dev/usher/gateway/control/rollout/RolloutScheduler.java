@@ -1,0 +1,91 @@
+package dev.usher.gateway.control.rollout;
+
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.membership.time.Timers;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// Drives the [RolloutCoordinator] of each cluster. It never waits for the store, so holds follow sidecars during an
+/// outage too. *Confined to the thread of its timers.*
+public final class RolloutScheduler {
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
+    private static final long FIRST_READ_SECONDS_MAX = 5;
+
+    private final RolloutDependencies dependencies;
+    private final Timers timers;
+    private final Map<ClusterName, RolloutCoordinator> coordinators = new HashMap<>();
+
+    /// Those that need the store, in their order. One transaction runs at a time, so that many clusters do not fill
+    /// the store's queue.
+    private final Set<RolloutCoordinator> waitingForStore = new LinkedHashSet<>();
+
+    private final CompletableFuture<Boolean> firstReadsDone = new CompletableFuture<>();
+    private @Nullable RolloutCoordinator usingStore;
+
+    public RolloutScheduler(RolloutDependencies dependencies, Timers timers) {
+        this.dependencies = dependencies;
+        this.timers = timers;
+    }
+
+    /// Returns once the rollouts were read, so that a gateway that starts during a step does not use its Director.
+    public Timers.ScheduledTask start() {
+        timers.after(Duration.ZERO, this::checkClusters);
+        var checks = timers.every(CHECK_INTERVAL, this::checkClusters);
+        firstReadsDone
+                .completeOnTimeout(false, FIRST_READ_SECONDS_MAX, TimeUnit.SECONDS)
+                .join();
+        return checks;
+    }
+
+    private void checkClusters() {
+        var statuses = dependencies.observer().directorStatuses();
+        var names = new HashSet<ClusterName>();
+        var views = new HashMap<ClusterName, RolloutView>();
+        for (var cluster : dependencies.clusterStates().settings()) {
+            names.add(cluster.name());
+            var coordinator = coordinators.computeIfAbsent(
+                    cluster.name(), name -> new RolloutCoordinator(name, dependencies, this::post));
+            var view = coordinator.check(cluster, statuses);
+            if (view != null) {
+                views.put(cluster.name(), view);
+                dependencies.clusterStates().setUpdateStatus(cluster.name(), view.status());
+            }
+            if (coordinator.needsStore() && coordinator != usingStore) {
+                waitingForStore.add(coordinator);
+            }
+        }
+        coordinators.keySet().retainAll(names);
+        dependencies.repository().remember(views);
+        if (views.size() == names.size() || !dependencies.store().availability().reachable()) {
+            firstReadsDone.complete(true);
+        }
+        startNextTransaction();
+    }
+
+    private void startNextTransaction() {
+        if (usingStore != null || waitingForStore.isEmpty()) {
+            return;
+        }
+        var next = waitingForStore.iterator().next();
+        waitingForStore.remove(next);
+        var transaction = next.useStore();
+        usingStore = next;
+        transaction.whenCompleteAsync(
+                (_, _) -> {
+                    usingStore = null;
+                    startNextTransaction();
+                },
+                this::post);
+    }
+
+    private void post(Runnable task) {
+        timers.after(Duration.ZERO, task);
+    }
+}

@@ -1,0 +1,45 @@
+package dev.usher.gateway.control.rollout;
+
+import dev.usher.gateway.control.rollout.plan.ObservedCluster;
+import dev.usher.gateway.control.rollout.plan.UpcomingRollout;
+import dev.usher.gateway.control.store.GatewayInstance;
+import dev.usher.gateway.core.config.ClusterSettings;
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.status.ClusterUpdateStatus;
+import org.jspecify.annotations.Nullable;
+
+/// The updates of one cluster as operators see them at one moment. *Immutable.*
+///
+/// @param upcoming null if no version waits
+/// @param coordinator name of the gateway that holds the lease; null if none does
+public record RolloutView(
+        ClusterName cluster,
+        StoredClusterUpdate stored,
+        ObservedCluster observed,
+        @Nullable UpcomingRollout upcoming,
+        @Nullable String coordinator) {
+
+    static RolloutView of(ClusterSettings cluster, StoredClusterUpdate stored, ObservedCluster observed, long now) {
+        var lease = stored.state().lease();
+        return new RolloutView(
+                cluster.name(),
+                stored,
+                observed,
+                stored.state().upcoming(cluster.policies().update(), observed, now),
+                lease.isValid(now) ? GatewayInstance.parse(lease.holder()).name() : null);
+    }
+
+    /// The same for a gateway that cannot read the store, and so cannot say more than what it read last.
+    RolloutView withoutStore() {
+        var active = stored.state().active();
+        if (active == null) {
+            return this;
+        }
+        var waiting = stored.state().withRollout(active.waitingFor("this gateway cannot reach the store"));
+        return new RolloutView(cluster, stored.withState(waiting), observed, upcoming, coordinator);
+    }
+
+    public ClusterUpdateStatus status() {
+        return stored.state().status(upcoming, observed);
+    }
+}

@@ -1,0 +1,51 @@
+package dev.usher.gateway.control.rollout;
+
+import dev.usher.gateway.control.rollout.plan.Rollout;
+import dev.usher.gateway.core.status.TrafficLedger;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// What this gateway has counted during each step of one cluster's rollout, until the store has it. While the store
+/// is away no new step is known, so the number of entries is limited. *Confined to one thread.*
+final class StepLedgers {
+    private final Map<StepKey, TrafficLedger> unsaved = new HashMap<>();
+    private @Nullable StepKey current;
+    private TrafficLedger total = TrafficLedger.EMPTY;
+
+    record StepKey(int rollout, int step) {}
+
+    /// Adds the traffic since the last call to the latest step. A step counts until the next one begins, or the
+    /// rollout ends, pauses or waits.
+    void add(TrafficLedger traffic, @Nullable Rollout active) {
+        var next = countingStep(active);
+        if (current != null && !traffic.equals(TrafficLedger.EMPTY)) {
+            total = total.plus(traffic);
+            unsaved.put(current, total);
+        }
+        if (!Objects.equals(next, current)) {
+            current = next;
+            total = TrafficLedger.EMPTY;
+        }
+    }
+
+    private @Nullable StepKey countingStep(@Nullable Rollout active) {
+        if (active == null) {
+            return null;
+        }
+        var step = active.openStep();
+        if (step != null) {
+            return new StepKey(active.number(), step.number());
+        }
+        return active.intent().isPaused() || !active.reason().isEmpty() ? null : current;
+    }
+
+    Map<StepKey, TrafficLedger> unsaved() {
+        return Map.copyOf(unsaved);
+    }
+
+    void markSaved(Map<StepKey, TrafficLedger> saved) {
+        saved.forEach(unsaved::remove);
+    }
+}

@@ -1,0 +1,69 @@
+package dev.usher.gateway.control.rollout;
+
+import dev.usher.gateway.control.rollout.plan.ClusterUpdateState;
+import dev.usher.gateway.control.store.GatewayInstance;
+import dev.usher.gateway.control.store.ReadTransaction;
+import dev.usher.gateway.control.store.RolloutRowWriter;
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.status.TrafficLedger;
+import dev.usher.membership.time.Ticker;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/// A cluster's update state as one transaction has read or written it. *Immutable.*
+///
+/// @param ledgers of the latest rollout, by the number of the step
+/// @param liveGateways names of those with a recent heartbeat
+/// @param readMillis by the database's clock
+/// @param readNanos the same moment by this gateway's monotonic clock
+public record StoredClusterUpdate(
+        ClusterUpdateState state,
+        Map<Integer, TrafficLedger> ledgers,
+        Set<String> liveGateways,
+        long readMillis,
+        long readNanos) {
+
+    static StoredClusterUpdate read(ReadTransaction transaction, ClusterName cluster, Ticker ticker) {
+        var rows = transaction.rollouts();
+        var rollout = rows.records(cluster, Integer.MAX_VALUE, 1).stream()
+                .map(StoredRolloutFormat::decodeRollout)
+                .findFirst()
+                .orElse(null);
+        var state = rows.updateState(cluster)
+                .map(text -> StoredRolloutFormat.decodeState(text, rollout))
+                .orElse(ClusterUpdateState.NONE);
+        var liveGateways = transaction.activeGateways().stream()
+                .map(gateway -> GatewayInstance.parse(gateway).name())
+                .collect(Collectors.toUnmodifiableSet());
+        var ledgers = rollout == null ? Map.<Integer, TrafficLedger>of() : rows.ledgers(cluster, rollout.number());
+        return new StoredClusterUpdate(state, ledgers, liveGateways, rows.nowMillis(), ticker.nanos());
+    }
+
+    /// Writes what differs in `next`.
+    void write(RolloutRowWriter rows, ClusterName cluster, ClusterUpdateState next) {
+        if (next.equals(state)) {
+            return;
+        }
+        rows.putUpdateState(
+                cluster,
+                StoredRolloutFormat.encode(next),
+                !next.withLease(state.lease()).equals(state));
+        var rollout = next.rollout();
+        if (rollout != null && !rollout.equals(state.rollout())) {
+            rows.putRecord(cluster, rollout.number(), StoredRolloutFormat.encode(rollout));
+        }
+    }
+
+    StoredClusterUpdate withState(ClusterUpdateState next) {
+        var rollout = next.rollout();
+        boolean hasSteps = rollout != null && !rollout.steps().isEmpty();
+        return new StoredClusterUpdate(next, hasSteps ? ledgers : Map.of(), liveGateways, readMillis, readNanos);
+    }
+
+    /// What the database's clock shows now.
+    long nowMillis(Ticker ticker) {
+        return readMillis + TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - readNanos);
+    }
+}

@@ -1,0 +1,160 @@
+package dev.usher.gateway.control.rollout.plan;
+
+import dev.usher.gateway.control.change.RuleViolation;
+import dev.usher.gateway.control.change.RuleViolation.Code;
+/// All that the store has about the updates of one cluster, without earlier rollouts. *Immutable.*
+///
+/// @param queued what an operator has asked for while another rollout runs
+/// @param rollout the latest one; null before the first
+import dev.usher.gateway.core.config.RollingUpdateSettings;
+import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.status.ClusterUpdateStatus;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+public record ClusterUpdateState(
+        AutomaticUpdates automatic,
+        @Nullable RolloutRequest queued,
+        CoordinatorLease lease,
+        @Nullable Rollout rollout) {
+    public static final ClusterUpdateState NONE =
+            new ClusterUpdateState(AutomaticUpdates.NONE, null, CoordinatorLease.NONE, null);
+
+    /// The rollout that has not ended, if there is one.
+    public @Nullable Rollout active() {
+        return rollout == null || rollout.hasEnded() ? null : rollout;
+    }
+
+    public @Nullable RolloutStep openStep() {
+        return rollout == null ? null : rollout.openStep();
+    }
+
+    /// Ranks a gateway as coordinator: first by its stream to the sidecar of the open step, then by the other
+    /// Directors that it reaches.
+    public int reach(ObservedCluster cluster) {
+        var step = openStep();
+        int reach = 0;
+        for (var director : cluster.directors()) {
+            if (director.sidecar() != null) {
+                reach += step != null && step.director().equals(director.name()) ? 100 : 1;
+                reach += director.health() == ObservedDirector.Health.HEALTHY ? 1 : 0;
+            }
+        }
+        return reach;
+    }
+
+    /// The next rollout that an operator or the settings ask for; null if there is none.
+    public @Nullable UpcomingRollout upcoming(
+            @Nullable RollingUpdateSettings update, ObservedCluster cluster, long now) {
+        var active = active();
+        var busy = active == null ? "" : "the rollout of " + active.to() + " has to end first";
+        if (queued != null) {
+            return new UpcomingRollout(queued, active == null ? "it starts now" : busy, now);
+        }
+        if (update == null || !needsRollout(update.version(), cluster)) {
+            return null;
+        }
+        var request = new RolloutRequest(update.version(), update.options(), RolloutRequest.AUTOMATIC);
+        if (!automatic.isInForce(update)) {
+            return new UpcomingRollout(request, "the update settings of another gateway are newer", Long.MAX_VALUE);
+        }
+        if (!automatic.suspendedBecause().isEmpty()) {
+            var reason = automatic.suspendedBecause() + "; it starts when update changes, or by rollout start";
+            return new UpcomingRollout(request, reason, Long.MAX_VALUE);
+        }
+        var problem = active == null ? startProblem(request, cluster) : null;
+        if (problem != null) {
+            return new UpcomingRollout(request, problem.detail(), Long.MAX_VALUE);
+        }
+        long firing = automatic.nextFiringMillis(update, rollout == null ? 0 : rollout.endedMillis(), now);
+        return new UpcomingRollout(request, active == null ? "it is not due yet" : busy, firing);
+    }
+
+    private boolean needsRollout(String version, ObservedCluster cluster) {
+        if (rollout != null && !rollout.hasEnded()) {
+            return !rollout.to().equals(version);
+        }
+        var skipped = rollout != null && rollout.isUpdating() && rollout.to().equals(version)
+                ? rollout.intent().skipped()
+                : Set.<DirectorName>of();
+        return outdated(version, cluster).anyMatch(director -> !skipped.contains(director.name()));
+    }
+
+    /// The Directors that are known to run another version.
+    private static Stream<ObservedDirector> outdated(String version, ObservedCluster cluster) {
+        return cluster.directors().stream()
+                .filter(director -> director.enabled() && director.sidecar() != null)
+                .filter(director ->
+                        !director.version().isEmpty() && !director.version().equals(version));
+    }
+
+    /// What would stop a rollout half-way, and does not pass by itself; null if nothing is known.
+    static @Nullable RuleViolation startProblem(RolloutRequest request, ObservedCluster cluster) {
+        for (var director : outdated(request.version(), cluster).toList()) {
+            if (!Objects.requireNonNull(director.sidecar()).getCanUpdate()) {
+                return new RuleViolation("", Code.NO_UPDATE_DRIVER, RolloutPlanner.noDriver(director));
+            }
+            if (!request.options().allowVersionSkip()
+                    && !VersionChange.areAdjacent(director.version(), request.version())) {
+                return new RuleViolation(
+                        "/version", Code.VERSION_NOT_ADJACENT, RolloutPlanner.notAdjacent(director, request.version()));
+            }
+        }
+        return null;
+    }
+
+    /// What operators see of it in clusters, Directors, events and metrics.
+    public ClusterUpdateStatus status(@Nullable UpcomingRollout upcoming, ObservedCluster cluster) {
+        var scheduled = new HashMap<DirectorName, String>();
+        var state = rollout == null ? ClusterUpdateStatus.State.IDLE : rollout.state();
+        var active = active();
+        if (active != null) {
+            active.remainingChanges(cluster).forEach(change -> scheduled.put(change.director(), change.to()));
+        } else if (upcoming != null && upcoming.startsByItself()) {
+            state = ClusterUpdateStatus.State.SCHEDULED;
+            var version = upcoming.request().version();
+            outdated(version, cluster).forEach(director -> scheduled.put(director.name(), version));
+        }
+        int step = active == null ? 0 : active.steps().size();
+        return new ClusterUpdateStatus(state, step, scheduled, Objects.hash(rollout, queued));
+    }
+
+    /// Notes the `update` settings that a gateway has now.
+    public ClusterUpdateState withSettingsOf(String gateway, @Nullable RollingUpdateSettings update, long now) {
+        return withAutomatic(automatic.withSettingsOf(gateway, update, now));
+    }
+
+    ClusterUpdateState start(RolloutRequest request, ObservedCluster cluster, long now) {
+        var versions = outdated(request.version(), cluster)
+                .map(ObservedDirector::version)
+                .toList();
+        var from = versions.stream()
+                .max(Comparator.comparingInt(version -> Collections.frequency(versions, version)))
+                .orElse("");
+        int number = rollout == null ? 1 : rollout.number() + 1;
+        return withQueued(null)
+                .withRollout(new Rollout(number, request, from, now, RolloutIntent.INITIAL, List.of(), "", 0));
+    }
+
+    public ClusterUpdateState withRollout(Rollout next) {
+        return new ClusterUpdateState(automatic, queued, lease, next);
+    }
+
+    public ClusterUpdateState withLease(CoordinatorLease next) {
+        return new ClusterUpdateState(automatic, queued, next, rollout);
+    }
+
+    ClusterUpdateState withQueued(@Nullable RolloutRequest request) {
+        return new ClusterUpdateState(automatic, request, lease, rollout);
+    }
+
+    ClusterUpdateState withAutomatic(AutomaticUpdates next) {
+        return new ClusterUpdateState(next, queued, lease, rollout);
+    }
+}

@@ -1,0 +1,50 @@
+package dev.usher.gateway.control.rollout.plan;
+
+/// The right of one gateway process to coordinate a cluster's rollout. *Immutable.*
+///
+/// Safety does not depend on its expiry: every decision is a transaction that checks the holder, and sidecars
+/// reject older terms.
+///
+/// @param holder empty while no rollout runs
+/// @param epoch the estate's, when the term began
+/// @param term grows with each new holder. It is at least the time of its start, so it also grows across a restored
+/// backup or a cluster that is created again, and no gateway has to learn it from a sidecar.
+/// @param reach how much of the cluster the holder reaches; see [ClusterUpdateState#reach]
+public record CoordinatorLease(String holder, long epoch, long term, long expiresMillis, int reach) {
+    static final CoordinatorLease NONE = new CoordinatorLease("", 0, 0, 0, 0);
+    static final long DURATION_MILLIS = 5_000;
+
+    /// A gateway that wants the lease.
+    ///
+    /// @param epoch the estate's, as this transaction has read it
+    /// @param term the one that it believes to hold; 0 for none
+    /// @param mayReplaceHolder whether it has reached more than the holder for some time
+    public record Candidate(String gateway, long epoch, long term, boolean mayReplaceHolder) {
+        public Candidate withEpoch(long current) {
+            return new Candidate(gateway, current, term, mayReplaceHolder);
+        }
+    }
+
+    public boolean isValid(long now) {
+        return now < expiresMillis;
+    }
+
+    /// Renews the lease or takes it; returns this one if another gateway keeps it.
+    CoordinatorLease claim(Candidate candidate, int candidateReach, long now) {
+        boolean own = holder.equals(candidate.gateway);
+        if (!own && isValid(now) && !(candidate.mayReplaceHolder && candidateReach > reach)) {
+            return this;
+        }
+        boolean renewed = own && isValid(now) && epoch == candidate.epoch && term == candidate.term;
+        return new CoordinatorLease(
+                candidate.gateway,
+                candidate.epoch,
+                renewed ? term : Math.max(term + 1, now),
+                now + DURATION_MILLIS,
+                candidateReach);
+    }
+
+    CoordinatorLease released() {
+        return new CoordinatorLease("", epoch, term, 0, 0);
+    }
+}

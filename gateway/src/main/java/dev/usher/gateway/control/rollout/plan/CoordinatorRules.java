@@ -1,0 +1,79 @@
+package dev.usher.gateway.control.rollout.plan;
+
+import dev.usher.gateway.core.config.RollingUpdateSettings;
+import dev.usher.membership.protocol.proto.Update;
+import org.jspecify.annotations.Nullable;
+
+/// What one transaction of a gateway does about a cluster: start a rollout that is due, claim the lease, and as its
+/// holder take the rollout further. *Immutable.*
+public final class CoordinatorRules {
+    /// A rollout without a coordinator for so long may be from a restored backup, or of a cluster that was removed
+    /// from the configuration file and has come back.
+    private static final long ABANDONED_MILLIS = 3_600_000;
+
+    private final RolloutPlanner planner;
+
+    /// @param order to send to the Director of the open step once `state` is stored, with epoch and term of its lease
+    public record Result(ClusterUpdateState state, @Nullable Update order) {}
+
+    public CoordinatorRules() {
+        this(new RolloutGates());
+    }
+
+    CoordinatorRules(RolloutGates gates) {
+        this.planner = new RolloutPlanner(gates);
+    }
+
+    /// @param update the cluster's settings at this gateway; null for none
+    public Result next(
+            ClusterUpdateState state,
+            CoordinatorLease.Candidate self,
+            @Nullable RollingUpdateSettings update,
+            ObservedCluster cluster,
+            long now) {
+        var upcoming = state.upcoming(update, cluster, now);
+        var due = upcoming != null && upcoming.dueMillis() <= now ? upcoming.request() : null;
+        var rollout = state.active();
+        if (rollout == null) {
+            return new Result(due == null ? state : state.start(due, cluster, now), null);
+        }
+        var lease = state.lease().claim(self, state.reach(cluster), now);
+        if (!lease.holder().equals(self.gateway())) {
+            return new Result(state, null);
+        }
+        if (!state.lease().holder().isEmpty() && now - state.lease().expiresMillis() > ABANDONED_MILLIS) {
+            rollout = rollout.withIntent(rollout.intent().withPauseReason("it had no coordinator for over an hour"));
+        }
+        var decision = planner.next(rollout, cluster, due != null, now);
+        var next = state.withLease(lease).withRollout(decision.rollout());
+        if (decision.rollout().hasEnded()) {
+            return new Result(afterEnd(next, decision.rollout()), null);
+        }
+        return new Result(next, decision.order() == null ? null : order(decision.rollout(), decision.order()));
+    }
+
+    /// Releases the lease, so that each rollout has terms of its own.
+    private static ClusterUpdateState afterEnd(ClusterUpdateState state, Rollout ended) {
+        var released = state.withLease(state.lease().released());
+        return ended.isUpdating() || !ended.to().equals(state.automatic().version())
+                ? released
+                : released.withAutomatic(state.automatic()
+                        .suspended("its last rollout ended as " + ended.state().label()));
+    }
+
+    private static Update order(Rollout rollout, Update.Order order) {
+        var step = rollout.steps().getLast();
+        return Update.newBuilder()
+                .setRollout(rollout.uniqueId())
+                .setStep(step.number())
+                .setOrder(order)
+                .setVersion(step.change().to())
+                .setPreviousVersion(step.change().from())
+                .setRollback(step.change().rollback())
+                .setDrainTimeoutMillis(
+                        Math.toIntExact(rollout.options().drainTimeout().toMillis()))
+                .setHealthTimeoutMillis(
+                        Math.toIntExact(rollout.options().healthTimeout().toMillis()))
+                .build();
+    }
+}

@@ -1,0 +1,44 @@
+package dev.usher.gateway.control.rollout.plan;
+
+import dev.usher.gateway.core.model.DirectorName;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// A cluster as a gateway sees it now. *Immutable.*
+///
+/// @param directors all that are configured
+/// @param liveGateways names of those with a recent heartbeat in the store
+public record ObservedCluster(boolean enabled, List<ObservedDirector> directors, Set<String> liveGateways) {
+    public ObservedCluster {
+        directors = List.copyOf(directors);
+        liveGateways = Set.copyOf(liveGateways);
+    }
+
+    @Nullable
+    ObservedDirector director(DirectorName name) {
+        for (var director : directors) {
+            if (director.name().equals(name)) {
+                return director;
+            }
+        }
+        return null;
+    }
+
+    public int count(Predicate<ObservedDirector> condition) {
+        int count = 0;
+        for (var director : directors) {
+            count += condition.test(director) ? 1 : 0;
+        }
+        return count;
+    }
+
+    String names(Predicate<ObservedDirector> condition) {
+        return directors.stream()
+                .filter(condition)
+                .map(director -> director.name().value())
+                .collect(Collectors.joining(", "));
+    }
+}

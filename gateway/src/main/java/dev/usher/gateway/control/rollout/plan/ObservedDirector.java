@@ -1,0 +1,39 @@
+package dev.usher.gateway.control.rollout.plan;
+
+import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.membership.protocol.proto.Status;
+import org.jspecify.annotations.Nullable;
+
+/// One Director as a gateway sees it now. *Immutable.*
+///
+/// @param version empty if unknown
+/// @param health by the gateway's own checks, live traffic and the sidecar's checks together
+/// @param takenOut whether a drain or a step of a rollout keeps it out of rotation
+/// @param inFlight its exchanges at this gateway
+/// @param availableMillis how long it has been available without a break
+/// @param sidecar the latest status; null without a control stream to this gateway
+public record ObservedDirector(
+        DirectorName name,
+        String version,
+        boolean enabled,
+        Health health,
+        boolean takenOut,
+        int inFlight,
+        long availableMillis,
+        @Nullable Status sidecar) {
+
+    public enum Health {
+        UNKNOWN,
+        HEALTHY,
+        UNHEALTHY
+    }
+
+    /// Whether it takes traffic.
+    public boolean isAvailable() {
+        return enabled && health == Health.HEALTHY && !takenOut;
+    }
+
+    boolean servesVersion(String expected) {
+        return sidecar != null && isAvailable() && version.equals(expected);
+    }
+}

@@ -1,0 +1,198 @@
+package dev.usher.gateway.control.rollout.plan;
+
+import static dev.usher.gateway.control.rollout.plan.RolloutDecision.withoutOrder;
+
+import dev.usher.gateway.control.rollout.plan.RolloutStep.State;
+import dev.usher.membership.protocol.UpdateStepRules;
+import dev.usher.membership.protocol.proto.Status;
+import dev.usher.membership.protocol.proto.Update;
+import dev.usher.membership.protocol.proto.UpdateStep;
+import dev.usher.membership.protocol.proto.UpdateStep.Phase;
+/// One decision about the open step of a rollout. *Immutable.*
+///
+/// A step ends only when the sidecar has reported its end, or an operator skips the Director. From then on the
+/// sidecar ignores late orders about it, so the next Director is the only one that is out.
+import org.jspecify.annotations.Nullable;
+
+final class OpenStepPlanner {
+    /// How long a sidecar may take to report a step, before the step is cancelled or may be skipped.
+    static final long REPORT_TIMEOUT_MILLIS = 15_000;
+
+    /// The gateway's own health checks get at least this long to find what those of the sidecar have found.
+    private static final long HEALTH_TIMEOUT_MILLIS_MIN = 10_000;
+
+    private final RolloutGates gates;
+    private final Rollout rollout;
+    private final RolloutStep step;
+    private final ObservedCluster cluster;
+    private final ObservedDirector target;
+    private final long now;
+
+    OpenStepPlanner(RolloutGates gates, Rollout rollout, ObservedCluster cluster, ObservedDirector target, long now) {
+        this.gates = gates;
+        this.rollout = rollout;
+        this.step = rollout.steps().getLast();
+        this.cluster = cluster;
+        this.target = target;
+        this.now = now;
+    }
+
+    RolloutDecision next() {
+        if (step.state() == State.SOAKING) {
+            return withoutOrder(soak());
+        }
+        var sidecar = target.sidecar();
+        if (sidecar == null
+                || !UpdateStepRules.stepId(sidecar.getUpdateStep().getUpdate()).equals(rollout.stepId(step))) {
+            return withoutReport();
+        }
+        var report = sidecar.getUpdateStep();
+        if (!UpdateStepRules.isOpen(report.getPhase())) {
+            return withoutOrder(afterEnd(report));
+        }
+        if (step.state() == State.CANCELLING) {
+            return new RolloutDecision(rollout, report.getPhase() == Phase.ROLLING_BACK ? null : Update.Order.CANCEL);
+        }
+        if (report.getPhase() == Phase.DRAINING) {
+            return drain(sidecar);
+        }
+        var unwanted = whyUnwanted();
+        return unwanted != null
+                ? cancel(unwanted)
+                : withoutOrder(rollout.withStep(step.withProblem(report.getProblem())));
+    }
+
+    /// The sidecar is not connected, or does not know this step.
+    private RolloutDecision withoutReport() {
+        boolean connected = target.sidecar() != null;
+        boolean overdue = now - step.sinceMillis() >= REPORT_TIMEOUT_MILLIS;
+        var silence = connected
+                ? "the sidecar of " + target.name() + " does not follow the gateway's orders"
+                : RolloutPlanner.notConnected(target);
+        var waiting = connected && !overdue ? rollout : rollout.waitingFor(silence);
+        if (step.state() == State.CANCELLING) {
+            return isSkipped() && overdue
+                    ? withoutOrder(rollout.withStep(step.enter(State.SKIPPED, now)))
+                    : new RolloutDecision(waiting, Update.Order.CANCEL);
+        }
+        var problem = step.isDrained() ? whyUnwanted() : whyNotDrain();
+        if (problem != null) {
+            return cancel(problem);
+        }
+        // A sidecar that installs needs no gateway: it is waited for.
+        if (overdue && (connected || !step.isDrained())) {
+            return cancel(silence);
+        }
+        return new RolloutDecision(waiting, step.isDrained() ? null : Update.Order.DRAIN);
+    }
+
+    /// Also when the order to install was lost: it is repeated only if all gates are still open.
+    private RolloutDecision drain(Status sidecar) {
+        var problem = whyNotDrain();
+        if (problem != null) {
+            return cancel(problem);
+        }
+        var unconfirmed = gates.unconfirmedGateways(sidecar, cluster.liveGateways());
+        if (!unconfirmed.isEmpty() && !sidecar.getDrainTimedOut()) {
+            return withoutOrder(rollout);
+        }
+        var installing = step.isDrained() ? step : step.enter(State.INSTALLING, now);
+        return new RolloutDecision(
+                rollout.withStep(installing.withUnconfirmedGateways(unconfirmed)), Update.Order.INSTALL);
+    }
+
+    private @Nullable String whyNotDrain() {
+        var unwanted = whyUnwanted();
+        if (unwanted != null) {
+            return unwanted;
+        }
+        if (rollout.intent().isPaused() && !step.isDrained()) {
+            return "the rollout was paused";
+        }
+        var closedGate = gates.beforeInstall(cluster, target, step.change().rollback());
+        var sidecar = target.sidecar();
+        return closedGate != null || sidecar == null || step.change().rollback()
+                ? closedGate
+                : RolloutPlanner.noQuorum(target, sidecar);
+    }
+
+    /// Why an operator no longer wants this step; null if it is wanted.
+    private @Nullable String whyUnwanted() {
+        if (isSkipped()) {
+            return "it was skipped";
+        }
+        if (rollout.isUpdating() || step.change().rollback()) {
+            return null;
+        }
+        return rollout.intent().goal() == RolloutIntent.Goal.UNDO
+                ? "the rollout was undone"
+                : "the rollout was aborted";
+    }
+
+    private boolean isSkipped() {
+        return rollout.intent().skipped().contains(target.name());
+    }
+
+    private RolloutDecision cancel(String problem) {
+        return new RolloutDecision(
+                rollout.withStep(step.withProblem(problem).enter(State.CANCELLING, now)), Update.Order.CANCEL);
+    }
+
+    private Rollout afterEnd(UpdateStep report) {
+        boolean cancelled = step.state() == State.CANCELLING;
+        var ended = step.withOutput(report.getOutput()).withProblem(cancelled ? step.problem() : report.getProblem());
+        return switch (report.getPhase()) {
+            case INSTALLED -> rollout.withStep(ended.withProblem("").enter(State.SOAKING, now));
+            case CANCELLED -> rollout.withStep(ended.enter(State.CANCELLED, now));
+            case ROLLED_BACK ->
+                cancelled || !rollout.isUpdating()
+                        ? rollout.withStep(ended.enter(State.ROLLED_BACK, now))
+                        : fail(ended.enter(State.ROLLED_BACK, now), false);
+            case ROLLBACK_FAILED, DRAINING, INSTALLING, ROLLING_BACK, PHASE_UNSPECIFIED, UNRECOGNIZED ->
+                fail(ended.withProblem(report.getProblem()).enter(State.FAILED, now), false);
+        };
+    }
+
+    private Rollout fail(RolloutStep failed, boolean rollBack) {
+        int fromStep = rollBack ? step.number() : step.number() + 1;
+        return rollout.withStep(failed).withIntent(rollout.intent().withGoal(RolloutIntent.Goal.FAIL, fromStep));
+    }
+
+    /// Each failed health check starts the soak again; after the health timeout it fails the step.
+    private Rollout soak() {
+        var change = step.change();
+        if (whyUnwanted() != null) {
+            return rollout.withStep(step.enter(isSkipped() ? State.SKIPPED : State.DONE, now));
+        }
+        long soakMillis = change.rollback() ? 0 : rollout.options().soak().toMillis();
+        if (gates.hasSoaked(target, step, Math.max(soakMillis, RolloutPlanner.RETURN_MILLIS), now)) {
+            return pauseAfterCanaries(rollout.withStep(step.enter(State.DONE, now)));
+        }
+        if (target.sidecar() == null) {
+            return rollout.waitingFor(RolloutPlanner.notConnected(target));
+        }
+        long millis = now - step.sinceMillis();
+        if (target.servesVersion(change.to()) || millis < HEALTH_TIMEOUT_MILLIS_MIN) {
+            return rollout;
+        }
+        boolean otherVersion = !target.version().isEmpty() && !target.version().equals(change.to());
+        boolean broken = target.enabled() && (otherVersion || target.health() == ObservedDirector.Health.UNHEALTHY);
+        if (broken && millis >= rollout.options().healthTimeout().toMillis()) {
+            var failed =
+                    step.withProblem("did not stay healthy at " + change.to()).enter(State.FAILED, now);
+            return fail(failed, !change.rollback());
+        }
+        return rollout.waitingFor(
+                target.name() + (broken ? " is not healthy at " : " is not in rotation at ") + change.to());
+    }
+
+    private static Rollout pauseAfterCanaries(Rollout next) {
+        long updated =
+                next.steps().stream().filter(each -> each.state() == State.DONE).count();
+        return next.isUpdating() && updated == next.options().canary()
+                ? next.withIntent(next.intent()
+                        .withPauseReason(
+                                updated == 1 ? "the canary is updated" : "the " + updated + " canaries are updated"))
+                : next;
+    }
+}

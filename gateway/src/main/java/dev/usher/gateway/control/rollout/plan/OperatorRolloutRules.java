@@ -1,0 +1,130 @@
+package dev.usher.gateway.control.rollout.plan;
+
+import dev.usher.gateway.control.change.ChangeResult;
+import dev.usher.gateway.control.change.RuleViolation;
+import dev.usher.gateway.control.change.RuleViolation.Code;
+import dev.usher.gateway.control.rollout.plan.RolloutIntent.Goal;
+/// What each command of an operator makes of a cluster's update state. Commands change only what is wanted; the
+/// coordinator carries it out. A repeated command changes nothing. *Immutable.*
+///
+/// @param user the operator's e-mail address
+import dev.usher.gateway.core.config.RolloutOptions;
+import dev.usher.gateway.core.model.DirectorName;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+
+public record OperatorRolloutRules(ClusterUpdateState state, ObservedCluster cluster, String user, long now) {
+
+    /// Starts a rollout, or queues it behind the one that runs, in place of any that was queued.
+    public ChangeResult<ClusterUpdateState> start(String version, RolloutOptions options) {
+        var request = new RolloutRequest(version, options, user);
+        var active = state.active();
+        // Otherwise the settings would take this version back at once.
+        var next = state.withAutomatic(state.automatic()
+                .suspended(version.equals(state.automatic().version()) ? "" : user + " has asked for " + version));
+        if (active != null) {
+            if (active.isUpdating() && active.to().equals(version)) {
+                return done(next.withQueued(null));
+            }
+            return !active.isUpdating() || options.allowVersionSkip() || VersionChange.areAdjacent(active.to(), version)
+                    ? done(next.withQueued(request))
+                    : rejected(
+                            "/version",
+                            Code.VERSION_NOT_ADJACENT,
+                            "version: " + version + " (expected: a minor version next to " + active.to()
+                                    + ", which is being rolled out, or allow_version_skip)");
+        }
+        if (cluster.count(director -> !director.version().equals(version)) == 0) {
+            return rejected(
+                    "/version",
+                    Code.NOTHING_TO_UPDATE,
+                    "version: " + version + " (expected: another one; all Directors run it)");
+        }
+        var problem = ClusterUpdateState.startProblem(request, cluster);
+        return problem == null
+                ? done(next.start(request, cluster, now))
+                : new ChangeResult.Rejected<>(List.of(problem));
+    }
+
+    public ChangeResult<ClusterUpdateState> pause() {
+        return changeActive(rollout -> rollout.intent().isPaused()
+                ? rollout.intent()
+                : rollout.intent().withPauseReason("requested by " + user));
+    }
+
+    public ChangeResult<ClusterUpdateState> resume() {
+        return changeActive(rollout -> rollout.intent().withPauseReason(""));
+    }
+
+    /// Takes the current Director back and leaves the others. Stops an undo after the current Director.
+    public ChangeResult<ClusterUpdateState> abort() {
+        var rollout = state.active();
+        if (rollout == null) {
+            return noActiveRollout();
+        }
+        int currentStep = rollout.steps().size() + (rollout.openStep() == null ? 1 : 0);
+        var intent = switch (rollout.intent().goal()) {
+            case UPDATE, UNDO -> rollout.intent().withGoal(Goal.ABORT, currentStep);
+            case FAIL, ABORT -> rollout.intent().withPauseReason("");
+        };
+        return done(withIntent(rollout, intent).withQueued(null));
+    }
+
+    /// Takes all Directors of the latest rollout back, also after its end.
+    public ChangeResult<ClusterUpdateState> undo() {
+        var rollout = state.rollout();
+        if (rollout == null) {
+            return rejected("", Code.NO_ROLLOUT, "rollout: none (expected: one to undo)");
+        }
+        boolean undoing = rollout.intent().goal() == Goal.UNDO && !rollout.hasEnded();
+        var intent = rollout.intent().withGoal(Goal.UNDO, 1);
+        return done(withIntent(rollout, undoing ? intent : intent.withSkipped(Set.of()))
+                .withQueued(null));
+    }
+
+    public ChangeResult<ClusterUpdateState> skip(DirectorName director) {
+        var rollout = state.active();
+        if (rollout == null) {
+            return noActiveRollout();
+        }
+        var skipped = new HashSet<>(rollout.intent().skipped());
+        var remaining = new HashSet<DirectorName>();
+        rollout.remainingChanges(cluster).forEach(change -> remaining.add(change.director()));
+        rollout.steps().stream().filter(RolloutStep::isOpen).forEach(step -> remaining.add(step.director()));
+        if (skipped.add(director) && !remaining.contains(director)) {
+            return rejected(
+                    "/director",
+                    Code.INVALID_VALUE,
+                    "director: " + director + " (expected: one that the rollout has yet to finish: "
+                            + cluster.names(each -> remaining.contains(each.name())) + ")");
+        }
+        return done(withIntent(rollout, rollout.intent().withSkipped(skipped)));
+    }
+
+    private ChangeResult<ClusterUpdateState> changeActive(Function<Rollout, RolloutIntent> change) {
+        var rollout = state.active();
+        return rollout == null ? noActiveRollout() : done(withIntent(rollout, change.apply(rollout)));
+    }
+
+    private ClusterUpdateState withIntent(Rollout rollout, RolloutIntent intent) {
+        return intent.equals(rollout.intent()) ? state : state.withRollout(rollout.withIntent(intent));
+    }
+
+    private ChangeResult<ClusterUpdateState> noActiveRollout() {
+        var last = state.rollout();
+        return rejected(
+                "",
+                Code.NO_ROLLOUT,
+                "rollout: " + (last == null ? "none" : last.state().label()) + " (expected: one that has not ended)");
+    }
+
+    private ChangeResult<ClusterUpdateState> done(ClusterUpdateState next) {
+        return new ChangeResult.Done<>(next, !next.equals(state), List.of());
+    }
+
+    private static ChangeResult<ClusterUpdateState> rejected(String pointer, Code code, String detail) {
+        return new ChangeResult.Rejected<>(List.of(new RuleViolation(pointer, code, detail)));
+    }
+}

@@ -1,0 +1,139 @@
+package dev.usher.gateway.control.rollout.plan;
+
+import dev.usher.gateway.core.config.RolloutOptions;
+import dev.usher.gateway.core.status.ClusterUpdateStatus;
+import dev.usher.membership.protocol.UpdateStepRules;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The record of one rolling update. Only its last step can be open. *Immutable.*
+///
+/// @param number counts the rollouts of the cluster from 1
+/// @param from the most common version among the Directors to update; empty if none was known
+/// @param reason what it waits for, or how it ended; else empty
+/// @param endedMillis 0 until it has ended
+public record Rollout(
+        int number,
+        RolloutRequest request,
+        String from,
+        long startedMillis,
+        RolloutIntent intent,
+        List<RolloutStep> steps,
+        String reason,
+        long endedMillis) {
+
+    public Rollout {
+        steps = List.copyOf(steps);
+    }
+
+    /// Names it to sidecars. The number alone returns when a cluster is created again, or a backup is restored.
+    public String uniqueId() {
+        return number + "-" + startedMillis;
+    }
+
+    public String stepId(RolloutStep step) {
+        return UpdateStepRules.stepId(uniqueId(), step.number());
+    }
+
+    public String to() {
+        return request.version();
+    }
+
+    public RolloutOptions options() {
+        return request.options();
+    }
+
+    public boolean hasEnded() {
+        return endedMillis != 0;
+    }
+
+    public @Nullable RolloutStep openStep() {
+        return steps.isEmpty() || !steps.getLast().isOpen() ? null : steps.getLast();
+    }
+
+    public ClusterUpdateStatus.State state() {
+        if (hasEnded()) {
+            return switch (intent.goal()) {
+                case UPDATE -> ClusterUpdateStatus.State.COMPLETED;
+                case FAIL -> ClusterUpdateStatus.State.FAILED;
+                case ABORT -> ClusterUpdateStatus.State.ABORTED;
+                case UNDO -> ClusterUpdateStatus.State.UNDONE;
+            };
+        }
+        if (intent.isPaused()) {
+            return ClusterUpdateStatus.State.PAUSED;
+        }
+        if (!reason.isEmpty()) {
+            return ClusterUpdateStatus.State.WAITING;
+        }
+        return isUpdating() ? ClusterUpdateStatus.State.RUNNING : ClusterUpdateStatus.State.ROLLING_BACK;
+    }
+
+    boolean isUpdating() {
+        return intent.goal() == RolloutIntent.Goal.UPDATE;
+    }
+
+    /// The changes between the cluster as it is and the rollout's goal.
+    List<VersionChange> remainingChanges(ObservedCluster cluster) {
+        var changes = new ArrayList<VersionChange>();
+        for (var director : cluster.directors()) {
+            var change = isUpdating() ? updateOf(director) : rollbackOf(director);
+            if (change != null && !intent.skipped().contains(director.name())) {
+                changes.add(change);
+            }
+        }
+        return changes;
+    }
+
+    private @Nullable VersionChange updateOf(ObservedDirector director) {
+        boolean updated = director.version().equals(to())
+                || steps.stream()
+                        .anyMatch(step ->
+                                step.director().equals(director.name()) && step.state() == RolloutStep.State.DONE);
+        return updated ? null : new VersionChange(director.name(), director.version(), to(), false);
+    }
+
+    private @Nullable VersionChange rollbackOf(ObservedDirector director) {
+        for (var step : steps.reversed()) {
+            if (step.number() < intent.rollBackFromStep() || !step.director().equals(director.name())) {
+                continue;
+            }
+            if (!step.change().rollback()) {
+                boolean changed = switch (step.state()) {
+                    case DRAINING, CANCELLED, ROLLED_BACK -> false;
+                    case SOAKING, DONE -> true;
+                    case INSTALLING, CANCELLING, FAILED, SKIPPED ->
+                        step.isDrained()
+                                && !director.servesVersion(step.change().from());
+                };
+                return changed ? step.change().reversed() : null;
+            }
+            if (step.state() == RolloutStep.State.DONE) {
+                return null;
+            }
+        }
+        return null;
+    }
+
+    /// Replaces the step with this number, or adds it.
+    Rollout withStep(RolloutStep step) {
+        var next = new ArrayList<>(steps.subList(0, step.number() - 1));
+        next.add(step);
+        var knownFrom = from.isEmpty() ? step.change().from() : from;
+        return new Rollout(number, request, knownFrom, startedMillis, intent, next, "", 0);
+    }
+
+    /// Also opens a rollout again that had ended.
+    Rollout withIntent(RolloutIntent next) {
+        return new Rollout(number, request, from, startedMillis, next, steps, "", 0);
+    }
+
+    public Rollout waitingFor(String text) {
+        return new Rollout(number, request, from, startedMillis, intent, steps, text, 0);
+    }
+
+    Rollout end(String text, long now) {
+        return new Rollout(number, request, from, startedMillis, intent.withPauseReason(""), steps, text, now);
+    }
+}

@@ -1,0 +1,75 @@
+package dev.usher.gateway.control.rollout.plan;
+
+import dev.usher.membership.protocol.proto.Status;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// The conditions under which a rollout may go on. One method for each, so that the simulation can disable each
+/// alone and prove that it is needed. A text says why a gate is closed; null means open. *Immutable: no state.*
+class RolloutGates {
+    private static final int HEALTHY_MIN = 3;
+
+    /// Why no step may begin for `target` because of the rest of the cluster.
+    final @Nullable String beforeDrain(ObservedCluster cluster, ObservedDirector target, boolean rollback) {
+        var reason = rollback ? null : tooFewHealthy(cluster);
+        return reason != null ? reason : beforeInstall(cluster, target, rollback);
+    }
+
+    /// Why `target` may not stay out of rotation. Rolling an unhealthy Director back takes nothing from the cluster.
+    final @Nullable String beforeInstall(ObservedCluster cluster, ObservedDirector target, boolean rollback) {
+        if (rollback && target.health() == ObservedDirector.Health.UNHEALTHY) {
+            return null;
+        }
+        if (!cluster.enabled()) {
+            return "the cluster is disabled";
+        }
+        var reason = anotherIsOut(cluster, target);
+        return reason != null ? reason : noMajorityWithout(cluster, target);
+    }
+
+    @Nullable
+    String tooFewHealthy(ObservedCluster cluster) {
+        int healthy = cluster.count(ObservedDirector::isAvailable);
+        return healthy >= HEALTHY_MIN
+                ? null
+                : "healthy Directors: " + healthy + " (expected: at least " + HEALTHY_MIN
+                        + "); unhealthy, drained or disabled: " + cluster.names(director -> !director.isAvailable());
+    }
+
+    @Nullable
+    String anotherIsOut(ObservedCluster cluster, ObservedDirector target) {
+        Predicate<ObservedDirector> isOut =
+                director -> director.takenOut() && !director.name().equals(target.name());
+        return cluster.count(isOut) == 0 ? null : "a drain keeps " + cluster.names(isOut) + " out of rotation";
+    }
+
+    @Nullable
+    String noMajorityWithout(ObservedCluster cluster, ObservedDirector target) {
+        Predicate<ObservedDirector> isOther = director -> !director.name().equals(target.name());
+        int remaining = cluster.count(isOther.and(ObservedDirector::isAvailable));
+        int majority = cluster.directors().size() / 2 + 1;
+        return remaining >= majority
+                ? null
+                : "healthy Directors while one is out: " + remaining + " (expected: a majority, " + majority
+                        + "); unhealthy or disabled: "
+                        + cluster.names(isOther.and(director -> !director.isAvailable()));
+    }
+
+    /// The gateways that may still send to a Director whose sidecar drains it, sorted.
+    List<String> unconfirmedGateways(Status sidecar, Set<String> liveGateways) {
+        var unconfirmed = new TreeSet<>(liveGateways);
+        sidecar.getGatewayDrainsList().forEach(gateway -> unconfirmed.remove(gateway.getGateway()));
+        sidecar.getGatewayDrainsList().stream()
+                .filter(gateway -> !gateway.getDrained())
+                .forEach(gateway -> unconfirmed.add(gateway.getGateway()));
+        return List.copyOf(unconfirmed);
+    }
+
+    boolean hasSoaked(ObservedDirector target, RolloutStep step, long soakMillis, long now) {
+        return target.servesVersion(step.change().to())
+                && Math.min(target.availableMillis(), now - step.sinceMillis()) >= soakMillis;
+    }
+}

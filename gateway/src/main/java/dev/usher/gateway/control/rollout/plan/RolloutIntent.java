@@ -1,0 +1,41 @@
+package dev.usher.gateway.control.rollout.plan;
+
+import dev.usher.gateway.core.model.DirectorName;
+import java.util.Set;
+
+/// Where a rollout is heading now; operators and failures change it. *Immutable.*
+///
+/// @param rollBackFromStep with any goal but `UPDATE`: this step and all later ones are taken back
+/// @param pauseReason empty unless it is paused
+/// @param skipped Directors that are left as they are
+public record RolloutIntent(Goal goal, int rollBackFromStep, String pauseReason, Set<DirectorName> skipped) {
+    static final RolloutIntent INITIAL = new RolloutIntent(Goal.UPDATE, 0, "", Set.of());
+
+    public enum Goal {
+        UPDATE,
+        FAIL,
+        ABORT,
+        UNDO
+    }
+
+    public RolloutIntent {
+        skipped = Set.copyOf(skipped);
+    }
+
+    public boolean isPaused() {
+        return !pauseReason.isEmpty();
+    }
+
+    /// Also ends a pause.
+    RolloutIntent withGoal(Goal next, int fromStep) {
+        return new RolloutIntent(next, fromStep, "", skipped);
+    }
+
+    RolloutIntent withPauseReason(String reason) {
+        return new RolloutIntent(goal, rollBackFromStep, reason, skipped);
+    }
+
+    RolloutIntent withSkipped(Set<DirectorName> directors) {
+        return new RolloutIntent(goal, rollBackFromStep, pauseReason, directors);
+    }
+}

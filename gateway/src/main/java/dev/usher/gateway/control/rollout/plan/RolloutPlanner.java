@@ -1,0 +1,174 @@
+package dev.usher.gateway.control.rollout.plan;
+
+import dev.usher.gateway.control.rollout.plan.RolloutStep.State;
+/// Decides what a rollout does next, from its record, the cluster and the time. It remembers nothing, so any
+/// gateway can go on where another has stopped. *Immutable.*
+///
+/// This class chooses the next Director, or ends the rollout; [OpenStepPlanner] takes a step to its end.
+import dev.usher.gateway.core.config.RolloutOptions;
+import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.membership.protocol.proto.Status;
+import dev.usher.membership.protocol.proto.Update;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+final class RolloutPlanner {
+    /// How long all gateways get to use a Director again before the next one is taken out.
+    static final long RETURN_MILLIS = 2_000;
+
+    /// Cancelled steps are repeated; this limits the record. Rolling back may take as many again.
+    static final int STEPS_MAX = 100;
+
+    /// Unhealthy Directors are only ever rolled back, and that is urgent.
+    private static final Comparator<ObservedDirector> FIRST_TO_GO = Comparator.<ObservedDirector, Boolean>comparing(
+                    director -> director.health() != ObservedDirector.Health.UNHEALTHY)
+            .thenComparingInt(ObservedDirector::inFlight);
+
+    private final RolloutGates gates;
+
+    RolloutPlanner(RolloutGates gates) {
+        this.gates = gates;
+    }
+
+    /// @param rollout one that has not ended
+    /// @param successorDue whether another version waits; then Directors that cannot be updated are left out
+    RolloutDecision next(Rollout rollout, ObservedCluster cluster, boolean successorDue, long now) {
+        var step = rollout.openStep();
+        if (step == null) {
+            var next = betweenSteps(rollout, cluster, successorDue, now);
+            return new RolloutDecision(next, next.openStep() == null ? null : Update.Order.DRAIN);
+        }
+        var target = cluster.director(step.director());
+        if (target == null) {
+            var skipped = step.withProblem("it was removed from the cluster").enter(State.SKIPPED, now);
+            return RolloutDecision.withoutOrder(rollout.withStep(skipped));
+        }
+        return new OpenStepPlanner(gates, rollout.waitingFor(""), cluster, target, now).next();
+    }
+
+    private Rollout betweenSteps(Rollout rollout, ObservedCluster cluster, boolean successorDue, long now) {
+        var possible = new LinkedHashMap<DirectorName, VersionChange>();
+        var obstacles = new ArrayList<String>();
+        for (var change : rollout.remainingChanges(cluster)) {
+            var director = Objects.requireNonNull(cluster.director(change.director()));
+            if (!cluster.enabled()) {
+                return rollout.waitingFor("the cluster is disabled");
+            }
+            var obstacle = obstacle(director, change, rollout.options());
+            if (director.enabled() && obstacle == null) {
+                possible.put(director.name(), change);
+            } else if (director.enabled()) {
+                obstacles.add(obstacle);
+            }
+        }
+        if (possible.isEmpty() && (obstacles.isEmpty() || (successorDue && mayLeaveRestOut(rollout, cluster)))) {
+            return rollout.end(summary(rollout, cluster), now);
+        }
+        if (rollout.intent().isPaused() || isLastDirectorReturning(rollout, now)) {
+            return rollout.waitingFor("");
+        }
+        var target = cluster.directors().stream()
+                .filter(director -> possible.containsKey(director.name()))
+                .min(FIRST_TO_GO)
+                .orElse(null);
+        if (target == null) {
+            return rollout.waitingFor(String.join("; ", obstacles));
+        }
+        var change = Objects.requireNonNull(possible.get(target.name()));
+        var closedGate = gates.beforeDrain(cluster, target, change.rollback());
+        return closedGate == null ? beginStep(rollout, change, now) : rollout.waitingFor(closedGate);
+    }
+
+    /// Why this Director cannot make its change now, whatever the others do; null if it can.
+    static @Nullable String obstacle(ObservedDirector director, VersionChange change, RolloutOptions options) {
+        var sidecar = director.sidecar();
+        if (sidecar == null) {
+            return notConnected(director);
+        }
+        if (!sidecar.getCanUpdate()) {
+            return noDriver(director);
+        }
+        if (change.rollback()) {
+            return null;
+        }
+        if (!director.isAvailable()) {
+            return director.name() + (director.takenOut() ? " is drained" : " is not healthy");
+        }
+        if (change.from().isEmpty()) {
+            return "the version of " + director.name() + " is unknown";
+        }
+        if (!options.allowVersionSkip() && !VersionChange.areAdjacent(change.from(), change.to())) {
+            return notAdjacent(director, change.to());
+        }
+        return noQuorum(director, sidecar);
+    }
+
+    static String notConnected(ObservedDirector director) {
+        return "the sidecar of " + director.name() + " is not connected";
+    }
+
+    static String noDriver(ObservedDirector director) {
+        return "the sidecar of " + director.name() + " has no update driver (expected: section update in its file)";
+    }
+
+    static String notAdjacent(ObservedDirector director, String version) {
+        return "version: " + version + " (expected: a minor version next to " + director.version() + ", which "
+                + director.name() + " runs, or allow_version_skip)";
+    }
+
+    static @Nullable String noQuorum(ObservedDirector director, Status sidecar) {
+        return sidecar.getPresent() > sidecar.getConfigured() / 2
+                ? null
+                : "the sidecar of " + director.name() + " has no quorum: " + sidecar.getPresent() + " of "
+                        + sidecar.getConfigured() + " are present";
+    }
+
+    /// A majority at the new version shows that the rest is missing, and that not this gateway is cut off.
+    private static boolean mayLeaveRestOut(Rollout rollout, ObservedCluster cluster) {
+        return rollout.isUpdating()
+                && !rollout.intent().isPaused()
+                && cluster.count(director -> director.servesVersion(rollout.to()))
+                        > cluster.directors().size() / 2;
+    }
+
+    private static boolean isLastDirectorReturning(Rollout rollout, long now) {
+        if (rollout.steps().isEmpty()) {
+            return false;
+        }
+        var last = rollout.steps().getLast();
+        boolean soaked = last.state() == State.DONE
+                && (rollout.isUpdating() || last.change().rollback());
+        return !soaked && now - last.sinceMillis() < RETURN_MILLIS;
+    }
+
+    private static Rollout beginStep(Rollout rollout, VersionChange change, long now) {
+        int number = rollout.steps().size() + 1;
+        if (number > (change.rollback() ? 2 * STEPS_MAX : STEPS_MAX)) {
+            return rollout.withIntent(rollout.intent().withGoal(RolloutIntent.Goal.FAIL, number))
+                    .end("given up after " + rollout.steps().size() + " steps", now);
+        }
+        return rollout.withStep(RolloutStep.begin(number, change, now));
+    }
+
+    /// Why a rollout failed, and which Directors it left out.
+    private static String summary(Rollout rollout, ObservedCluster cluster) {
+        var parts = new ArrayList<String>();
+        if (rollout.intent().goal() == RolloutIntent.Goal.FAIL) {
+            rollout.steps().reversed().stream()
+                    .filter(step -> step.state() == State.FAILED || step.state() == State.ROLLED_BACK)
+                    .findFirst()
+                    .ifPresent(step -> parts.add(step.director() + ": " + step.problem()));
+        }
+        var leftOut = new HashSet<>(rollout.intent().skipped());
+        rollout.remainingChanges(cluster).forEach(change -> leftOut.add(change.director()));
+        var names = cluster.names(director -> leftOut.contains(director.name()));
+        if (!names.isEmpty()) {
+            parts.add("left out: " + names);
+        }
+        return String.join("; ", parts);
+    }
+}

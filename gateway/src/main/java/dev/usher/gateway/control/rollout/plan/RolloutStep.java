@@ -1,0 +1,88 @@
+package dev.usher.gateway.control.rollout.plan;
+
+import dev.usher.gateway.core.model.DirectorName;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/// One attempt to change the version of one Director. *Immutable.*
+///
+/// @param number counts the steps of the rollout from 1
+/// @param sinceMillis when it entered its state
+/// @param unconfirmedGateways those that had not confirmed the drain by its timeout; null until the drain has finished
+/// @param problem why it did not succeed; else empty
+/// @param output what the sidecar's update driver printed
+public record RolloutStep(
+        int number,
+        VersionChange change,
+        long startedMillis,
+        State state,
+        long sinceMillis,
+        @Nullable List<String> unconfirmedGateways,
+        String problem,
+        String output) {
+
+    public enum State {
+        DRAINING,
+        /// The sidecar installs the version and verifies it, or goes back because that failed.
+        INSTALLING,
+        /// The sidecar was told to stop, and has not reported the end yet.
+        CANCELLING,
+        /// The Director is in rotation again, and has to stay healthy.
+        SOAKING,
+        DONE,
+        /// Ended before anything was installed.
+        CANCELLED,
+        /// Ended with the Director healthy at its previous version.
+        ROLLED_BACK,
+        /// Ended with the Director not healthy.
+        FAILED,
+        /// Ended without a result, as the Director was skipped or removed.
+        SKIPPED;
+
+        public String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    static RolloutStep begin(int number, VersionChange change, long now) {
+        return new RolloutStep(number, change, now, State.DRAINING, now, null, "", "");
+    }
+
+    public DirectorName director() {
+        return change.director();
+    }
+
+    public boolean isOpen() {
+        return switch (state) {
+            case DRAINING, INSTALLING, CANCELLING, SOAKING -> true;
+            case DONE, CANCELLED, ROLLED_BACK, FAILED, SKIPPED -> false;
+        };
+    }
+
+    /// Whether the sidecar may have been told to install.
+    public boolean isDrained() {
+        return unconfirmedGateways != null;
+    }
+
+    /// Whether a gateway that has no stream to the sidecar holds the Director out of rotation.
+    public boolean holdsDirector() {
+        return state == State.DRAINING || state == State.INSTALLING || (state == State.CANCELLING && isDrained());
+    }
+
+    RolloutStep enter(State next, long now) {
+        return new RolloutStep(number, change, startedMillis, next, now, unconfirmedGateways, problem, output);
+    }
+
+    RolloutStep withUnconfirmedGateways(List<String> gateways) {
+        return new RolloutStep(number, change, startedMillis, state, sinceMillis, gateways, problem, output);
+    }
+
+    RolloutStep withProblem(String text) {
+        return new RolloutStep(number, change, startedMillis, state, sinceMillis, unconfirmedGateways, text, output);
+    }
+
+    RolloutStep withOutput(String text) {
+        return new RolloutStep(number, change, startedMillis, state, sinceMillis, unconfirmedGateways, problem, text);
+    }
+}

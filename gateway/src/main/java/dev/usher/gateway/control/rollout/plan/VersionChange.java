@@ -1,0 +1,25 @@
+package dev.usher.gateway.control.rollout.plan;
+
+import dev.usher.gateway.core.model.DirectorName;
+import java.util.regex.Pattern;
+
+/// What one step does. *Immutable.*
+///
+/// @param rollback whether it takes an earlier step back
+public record VersionChange(DirectorName director, String from, String to, boolean rollback) {
+    private static final Pattern MAJOR_AND_MINOR = Pattern.compile("v?(\\d{1,9})\\.(\\d{1,9})(\\D.*)?");
+
+    VersionChange reversed() {
+        return new VersionChange(director, to, from, true);
+    }
+
+    /// Whether both have the same major number, and minor numbers that differ by one at most.
+    static boolean areAdjacent(String version, String other) {
+        var first = MAJOR_AND_MINOR.matcher(version);
+        var second = MAJOR_AND_MINOR.matcher(other);
+        return first.matches()
+                && second.matches()
+                && Integer.parseInt(first.group(1)) == Integer.parseInt(second.group(1))
+                && Math.abs(Integer.parseInt(first.group(2)) - Integer.parseInt(second.group(2))) <= 1;
+    }
+}

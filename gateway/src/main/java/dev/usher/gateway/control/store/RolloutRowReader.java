@@ -1,0 +1,22 @@
+package dev.usher.gateway.control.store;
+
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.status.TrafficLedger;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Reads the rows about rolling updates within a transaction. Their texts are JSON that `control.rollout` writes.
+public interface RolloutRowReader {
+    /// The time by the database's clock, which all gateways share.
+    long nowMillis();
+
+    /// The cluster's lease and what starts its rollouts; empty if it never had update settings or a rollout.
+    Optional<String> updateState(ClusterName cluster);
+
+    /// Records of the rollouts with a number below `beforeNumber`, newest first.
+    List<String> records(ClusterName cluster, int beforeNumber, int limit);
+
+    /// The sums of all gateways' ledgers, by the number of the step.
+    Map<Integer, TrafficLedger> ledgers(ClusterName cluster, int rollout);
+}

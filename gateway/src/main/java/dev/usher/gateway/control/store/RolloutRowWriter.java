@@ -1,0 +1,21 @@
+package dev.usher.gateway.control.store;
+
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.status.TrafficLedger;
+
+/// Writes the rows about rolling updates within a transaction.
+public interface RolloutRowWriter extends RolloutRowReader {
+    /// How many rollouts of a cluster are kept.
+    int RECORDS_MAX = 50;
+
+    /// @param notifyGateways false if only the lease was renewed
+    void putUpdateState(ClusterName cluster, String state, boolean notifyGateways);
+
+    /// Removes the oldest records beyond [#RECORDS_MAX], with their ledgers.
+    void putRecord(ClusterName cluster, int number, String record);
+
+    /// Replaces what one gateway process has counted during one step. Does nothing if the rollout no longer exists.
+    void putLedger(ClusterName cluster, int rollout, int step, String gateway, TrafficLedger ledger);
+
+    void logActivity(ActivityLogEntry entry);
+}

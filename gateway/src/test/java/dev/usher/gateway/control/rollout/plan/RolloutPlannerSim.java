@@ -1,0 +1,142 @@
+package dev.usher.gateway.control.rollout.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+/// Runs [RolloutSimulation] with many seeds: never two Directors out, never below a majority on purpose, never an
+/// update without a finished drain, always an end or a reason for waiting. Then breaks each gate, to show that the
+/// simulation would notice.
+
+import dev.usher.gateway.testkit.SeededRuns;
+import dev.usher.membership.protocol.proto.Status;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class RolloutPlannerSim {
+    private static final int SCHEDULES = 100_000;
+
+    @Test
+    void aFewSchedulesKeepEveryPromise() {
+        simulate(3_000);
+    }
+
+    @Test
+    @Tag("full")
+    void allSchedulesKeepEveryPromise() {
+        simulate(SCHEDULES);
+    }
+
+    private static void simulate(int schedules) {
+        var ends = new TreeMap<String, Integer>();
+        var steps = new TreeMap<String, Integer>();
+
+        SeededRuns.forAll(schedules, random -> {
+            var rollout = new RolloutSimulation(random, new RolloutGates(), true).run();
+            ends.merge(rollout.state().label(), 1, Integer::sum);
+            rollout.steps().forEach(step -> steps.merge(step.state().label(), 1, Integer::sum));
+        });
+
+        System.out.println(schedules + " simulated rollouts: " + ends + "; steps: " + steps);
+        assertThat(ends).containsOnlyKeys("completed", "failed", "aborted", "undone");
+        assertThat(steps).containsOnlyKeys("done", "cancelled", "rolled_back", "failed", "skipped");
+    }
+
+    @Test
+    void findsAMissingMajorityGate() {
+        assertFinds("below a majority on purpose", new RolloutGates() {
+            @Override
+            @Nullable
+            String noMajorityWithout(ObservedCluster cluster, ObservedDirector target) {
+                return null;
+            }
+        });
+    }
+
+    /// A majority without the target is two at least, so the majority gate alone would hide this one.
+    @Test
+    void findsAMissingMinimumOfThree() {
+        assertFinds("fewer than three healthy", new RolloutGates() {
+            @Override
+            @Nullable
+            String tooFewHealthy(ObservedCluster cluster) {
+                return null;
+            }
+
+            @Override
+            @Nullable
+            String noMajorityWithout(ObservedCluster cluster, ObservedDirector target) {
+                boolean hidden = target.isAvailable() && super.tooFewHealthy(cluster) != null;
+                return hidden ? null : super.noMajorityWithout(cluster, target);
+            }
+        });
+    }
+
+    @Test
+    void findsAStepBesideADrain() {
+        assertFinds("a step beside a drain", new RolloutGates() {
+            @Override
+            @Nullable
+            String anotherIsOut(ObservedCluster cluster, ObservedDirector target) {
+                return null;
+            }
+        });
+    }
+
+    @Test
+    void findsADrainThatIgnoresGatewaysWithoutAStream() {
+        assertFinds("without a finished drain", new RolloutGates() {
+            @Override
+            List<String> unconfirmedGateways(Status sidecar, Set<String> liveGateways) {
+                return super.unconfirmedGateways(sidecar, Set.of());
+            }
+        });
+    }
+
+    @Test
+    void findsADrainThatIgnoresGatewaysWithoutTheStore() {
+        assertFinds("without a finished drain", new RolloutGates() {
+            @Override
+            List<String> unconfirmedGateways(Status sidecar, Set<String> liveGateways) {
+                return super.unconfirmedGateways(sidecar, liveGateways).stream()
+                        .filter(liveGateways::contains)
+                        .toList();
+            }
+        });
+    }
+
+    @Test
+    void findsAMissingSoak() {
+        assertFinds("done without a soak", new RolloutGates() {
+            @Override
+            boolean hasSoaked(ObservedDirector target, RolloutStep step, long soakMillis, long now) {
+                return super.hasSoaked(target, step, 0, now);
+            }
+        });
+    }
+
+    @Test
+    void findsSidecarsThatObeyADeposedCoordinator() {
+        assertFinds("two Directors are out", new RolloutGates(), false);
+    }
+
+    private static void assertFinds(String violation, RolloutGates gates) {
+        assertFinds(violation, gates, true);
+    }
+
+    /// A broken gate may break other promises first; those schedules are passed over.
+    private static void assertFinds(String violation, RolloutGates gates, boolean sidecarsCheckTerms) {
+        assertThatThrownBy(() -> SeededRuns.forAll(SCHEDULES, random -> {
+                    try {
+                        new RolloutSimulation(random, gates, sidecarsCheckTerms).run();
+                    } catch (AssertionError found) {
+                        if (String.valueOf(found.getMessage()).contains(violation)) {
+                            throw found;
+                        }
+                    }
+                }))
+                .hasMessageContaining(violation);
+    }
+}

@@ -1,0 +1,333 @@
+package dev.usher.gateway.control.rollout.plan;
+
+import dev.usher.gateway.control.change.ChangeResult;
+import dev.usher.gateway.core.config.RolloutOptions;
+import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.membership.protocol.proto.Update;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/// One seeded schedule: two gateways roll a cluster out by the real [CoordinatorRules], second by second. For the
+/// first minute Directors, sidecars and gateways crash, links and the store are cut, orders are lost, repeated and
+/// late, reports are late, and an operator gives random commands. Then everything is repaired.
+///
+/// The checks use what is true in the simulated world, not what a gateway sees. *Confined to one thread.*
+final class RolloutSimulation {
+    static final String OLD = "2.4.0";
+    static final String NEW = "2.5.0";
+    static final List<String> GATEWAYS = List.of("gateway-1", "gateway-2");
+
+    private static final int[] SIZES = {3, 3, 3, 3, 3, 3, 5, 5, 5, 5, 5, 5, 5, 5, 7, 15};
+    private static final int FAULT_SECONDS = 60;
+    private static final int SECONDS_MAX = 600;
+    private static final long SOAK_MILLIS = 3_000;
+    private static final long UNEXPLAINED_SECONDS_MAX = 40;
+
+    private final Random random;
+    private final CoordinatorRules rules;
+    private final boolean sidecarsCheckTerms;
+    private final List<SimulatedDirector> directors = new ArrayList<>();
+    private final GatewayState[] gateways = {new GatewayState(), new GatewayState()};
+    private final PriorityQueue<Message> network =
+            new PriorityQueue<>(Comparator.comparingLong(Message::arrivalMillis));
+    private ClusterUpdateState store = ClusterUpdateState.NONE;
+    private long now = 1_000_000;
+    private boolean faulty = true;
+    private int unexplainedSeconds;
+
+    private record Message(SimulatedDirector director, Update order, long term, long arrivalMillis) {}
+
+    private static final class GatewayState {
+        boolean alive = true;
+        boolean storeCut;
+        int starts;
+        long term;
+
+        boolean usesStore() {
+            return alive && !storeCut;
+        }
+    }
+
+    RolloutSimulation(Random seeded, RolloutGates gates, boolean sidecarsCheckTerms) {
+        // The first numbers of neighbouring seeds are alike.
+        this.random = new Random(seeded.nextLong());
+        this.rules = new CoordinatorRules(gates);
+        this.sidecarsCheckTerms = sidecarsCheckTerms;
+        for (int number = SIZES[random.nextInt(SIZES.length)]; number > 0; number--) {
+            var director = new SimulatedDirector(number);
+            director.installFails = random.nextInt(30) == 0;
+            director.failsInSoak = random.nextInt(30) == 0;
+            director.rollbackFails = random.nextInt(30) == 0;
+            directors.add(director);
+        }
+    }
+
+    static void require(boolean condition, String violation) {
+        if (!condition) {
+            throw new AssertionError(violation);
+        }
+    }
+
+    /// Returns the rollout at its end.
+    Rollout run() {
+        exchangeReports();
+        var options = new RolloutOptions(
+                Duration.ofSeconds(8),
+                Duration.ofSeconds(10),
+                Duration.ofMillis(SOAK_MILLIS),
+                random.nextInt(8) == 0 ? 1 : 0,
+                false);
+        command(operator -> operator.start(NEW, options));
+        int secondsPerFault = 1 + random.nextInt(6);
+        for (int second = 0; second < SECONDS_MAX; second++) {
+            now += 1_000;
+            faulty = second < FAULT_SECONDS;
+            if (!faulty) {
+                repair();
+            } else if (random.nextInt(secondsPerFault) == 0) {
+                injectFault();
+            }
+            advance();
+            if (!faulty
+                    && rollout().hasEnded()
+                    && network.isEmpty()
+                    && directors.stream().noneMatch(SimulatedDirector::isOut)) {
+                checkEnd();
+                return rollout();
+            }
+        }
+        throw new AssertionError("no end after all was repaired: " + rollout());
+    }
+
+    private Rollout rollout() {
+        return Objects.requireNonNull(store.rollout());
+    }
+
+    private void advance() {
+        deliverOrders();
+        directors.forEach(director -> director.work(random, now));
+        exchangeReports();
+        var before = rollout();
+        int first = random.nextInt(2);
+        coordinate(first);
+        coordinate(1 - first);
+        boolean explained = before.hasEnded()
+                || !before.reason().isEmpty()
+                || before.intent().isPaused();
+        boolean coordinated = gateways[0].usesStore() || gateways[1].usesStore();
+        unexplainedSeconds = explained || !coordinated || !before.equals(rollout()) ? 0 : unexplainedSeconds + 1;
+        require(unexplainedSeconds <= UNEXPLAINED_SECONDS_MAX, "waiting without a reason");
+    }
+
+    private void injectFault() {
+        var step = store.openStep();
+        var director = step != null && random.nextBoolean()
+                ? director(step.director())
+                : directors.get(random.nextInt(directors.size()));
+        int index = random.nextInt(2);
+        var gateway = gateways[index];
+        switch (random.nextInt(24)) {
+            case 0, 1, 2 -> director.alive = !director.alive;
+            case 3, 4 -> director.sidecarAlive = !director.sidecarAlive;
+            case 5, 6, 7 -> director.links[index].cut = !director.links[index].cut;
+            case 8, 9 -> gateway.storeCut = !gateway.storeCut;
+            case 10, 11, 12 -> {
+                gateway.alive = !gateway.alive;
+                gateway.starts++;
+                gateway.term = 0;
+            }
+            case 13 -> director.drainedByOperator = !director.drainedByOperator;
+            case 14 -> command(OperatorRolloutRules::pause);
+            case 15 -> command(random.nextBoolean() ? OperatorRolloutRules::abort : OperatorRolloutRules::undo);
+            case 16 -> {
+                command(operator -> operator.skip(director.name));
+                director.everSkipped |= rollout().intent().skipped().contains(director.name);
+            }
+            default -> repair();
+        }
+    }
+
+    private void repair() {
+        for (int i = 0; i < gateways.length; i++) {
+            gateways[i].alive = true;
+            gateways[i].storeCut = false;
+            for (var director : directors) {
+                director.links[i].cut = false;
+                director.alive = true;
+                director.sidecarAlive = true;
+                director.drainedByOperator = false;
+                director.failsInSoak &= !director.everSkipped;
+            }
+        }
+        if (rollout().intent().isPaused()) {
+            command(OperatorRolloutRules::resume);
+        }
+    }
+
+    private void command(Function<OperatorRolloutRules, ChangeResult<ClusterUpdateState>> command) {
+        if (command.apply(new OperatorRolloutRules(store, observe(0), "ops@example.com", now))
+                instanceof ChangeResult.Done<ClusterUpdateState> done) {
+            store = done.value();
+        }
+    }
+
+    private void deliverOrders() {
+        while (!network.isEmpty() && network.element().arrivalMillis <= now) {
+            var message = network.remove();
+            if (message.director.sidecarAlive
+                    && (!sidecarsCheckTerms || message.term >= message.director.highestTerm)) {
+                message.director.receive(message.order, message.term, now);
+                require(count(director -> director.isOut() && !wasGivenUp(director)) <= 1, "two Directors are out");
+            }
+        }
+    }
+
+    /// An operator has told the rollout not to wait for its sidecar; from then on it counts as a failed machine.
+    private boolean wasGivenUp(SimulatedDirector director) {
+        return director.isOut()
+                && rollout()
+                                .steps()
+                                .get(director.step.getUpdate().getStep() - 1)
+                                .state()
+                        == RolloutStep.State.SKIPPED;
+    }
+
+    private void exchangeReports() {
+        int present = count(director -> director.sidecarAlive);
+        var step = store.openStep();
+        for (var director : directors) {
+            for (int i = 0; i < gateways.length; i++) {
+                var link = director.links[i];
+                link.lostStore |= !gateways[i].usesStore();
+                if (link.cut || !gateways[i].alive || !director.sidecarAlive) {
+                    link.received = null;
+                    link.drainReported = false;
+                    link.lostStream = true;
+                    link.held = step != null && step.director().equals(director.name) && step.holdsDirector();
+                } else if (link.received == null || !faulty || random.nextInt(4) != 0) {
+                    link.lostStream |= link.received == null;
+                    link.held = director.isOut();
+                    link.drainReported = link.drained;
+                    link.received = director.status(present, directors.size(), now);
+                }
+                link.drained |= link.held && (!faulty || random.nextBoolean());
+            }
+        }
+    }
+
+    private ObservedCluster observe(int gateway) {
+        var observed = new ArrayList<ObservedDirector>(directors.size());
+        directors.forEach(director -> observed.add(director.observe(gateway, random.nextInt(4), now)));
+        var self = GATEWAYS.get(gateway);
+        return new ObservedCluster(
+                true,
+                observed,
+                gateways[1 - gateway].usesStore() ? Set.of(self, GATEWAYS.get(1 - gateway)) : Set.of(self));
+    }
+
+    private void coordinate(int index) {
+        var gateway = gateways[index];
+        var before = rollout();
+        if (!gateway.usesStore() || before.hasEnded()) {
+            return;
+        }
+        var self = new CoordinatorLease.Candidate(
+                GATEWAYS.get(index) + " " + gateway.starts, 1, gateway.term, random.nextInt(3) == 0);
+        var result = rules.next(store, self, null, observe(index), now);
+        store = result.state();
+        gateway.term =
+                store.lease().holder().equals(self.gateway()) ? store.lease().term() : 0;
+        checkSoak(before);
+        var order = result.order();
+        if (order != null) {
+            var target = director(rollout().steps().getLast().director());
+            checkOrder(order, target, rollout().steps().size() > before.steps().size());
+            if (target.links[index].received != null) {
+                send(target, order, gateway.term);
+            }
+        }
+    }
+
+    private void send(SimulatedDirector target, Update order, long term) {
+        for (int copies = faulty ? random.nextInt(3) : 1; copies > 0; copies--) {
+            long delay = faulty && random.nextInt(4) == 0 ? random.nextInt(40_000) : 0;
+            network.add(new Message(target, order, term, now + delay));
+        }
+    }
+
+    private void checkOrder(Update order, SimulatedDirector target, boolean beginsStep) {
+        if (order.getOrder() == Update.Order.CANCEL || (order.getRollback() && !target.isHealthy())) {
+            return;
+        }
+        Predicate<SimulatedDirector> serves =
+                director -> director.isAvailable() || (director.isHealthy() && wasGivenUp(director));
+        require(count(other -> other != target && other.drainedByOperator) == 0, "a step beside a drain");
+        require(!beginsStep || order.getRollback() || count(serves) >= 3, "fewer than three healthy");
+        require(count(serves.and(other -> other != target)) > directors.size() / 2, "below a majority on purpose");
+    }
+
+    private void checkSoak(Rollout before) {
+        var step = before.openStep();
+        if (step != null
+                && rollout().isUpdating()
+                && rollout().steps().getLast().state() == RolloutStep.State.DONE) {
+            var director = director(step.director());
+            require(
+                    director.version.equals(NEW) && now - director.availableSince >= SOAK_MILLIS,
+                    "done without a soak");
+        }
+    }
+
+    /// Each Director runs what the record says, unless it was skipped or its rollback has failed.
+    private void checkEnd() {
+        var goal = rollout().intent().goal();
+        require(goal != RolloutIntent.Goal.FAIL || !rollout().reason().isEmpty(), "failed without a reason");
+        for (var director : directors) {
+            var last = rollout().steps().reversed().stream()
+                    .filter(step -> step.director().equals(director.name))
+                    .findFirst()
+                    .orElse(null);
+            var expected = switch (goal) {
+                case UPDATE -> NEW;
+                case UNDO -> OLD;
+                case FAIL, ABORT -> last == null ? OLD : versionAfter(last, director);
+            };
+            if (!director.everSkipped && !director.version.equals(expected)) {
+                throw new AssertionError(director.name + " ends at " + director.version + ": " + rollout());
+            }
+        }
+    }
+
+    private static String versionAfter(RolloutStep step, SimulatedDirector director) {
+        if (step.state() == RolloutStep.State.FAILED
+                || (step.change().rollback() && step.state() == RolloutStep.State.CANCELLED)) {
+            return director.version;
+        }
+        return step.state() == RolloutStep.State.DONE
+                ? step.change().to()
+                : step.change().from();
+    }
+
+    private SimulatedDirector director(DirectorName name) {
+        return directors.stream()
+                .filter(each -> each.name.equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private int count(Predicate<SimulatedDirector> condition) {
+        int count = 0;
+        for (var director : directors) {
+            count += condition.test(director) ? 1 : 0;
+        }
+        return count;
+    }
+}

@@ -1,0 +1,169 @@
+package dev.usher.gateway.control.rollout.plan;
+
+import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.membership.protocol.UpdateStepRules;
+import dev.usher.membership.protocol.proto.GatewayDrain;
+import dev.usher.membership.protocol.proto.Status;
+import dev.usher.membership.protocol.proto.Update;
+import dev.usher.membership.protocol.proto.UpdateStep;
+import dev.usher.membership.protocol.proto.UpdateStep.Phase;
+/// A Director with its sidecar, which follows orders by the real [UpdateStepRules], and what each gateway does with
+/// it. *Confined to the simulation's thread.*
+import java.util.Random;
+import org.jspecify.annotations.Nullable;
+
+final class SimulatedDirector {
+    private static final long DRAIN_ABANDONED_MILLIS = 60_000;
+
+    final DirectorName name;
+    final Link[] links = {new Link(), new Link()};
+    String version = RolloutSimulation.OLD;
+    UpdateStep step = UpdateStep.getDefaultInstance();
+    boolean alive = true;
+    boolean sidecarAlive = true;
+    boolean drainedByOperator;
+    boolean everSkipped;
+    boolean installFails;
+    boolean rollbackFails;
+    /// The new version passes the sidecar's verification, and is unhealthy from then on.
+    boolean failsInSoak;
+    long availableSince;
+    long highestTerm;
+
+    private long phaseSince;
+    private Status status = Status.getDefaultInstance();
+
+    /// Between one gateway and this Director.
+    static final class Link {
+        boolean cut;
+        /// The last status that has arrived at the gateway; null without a stream.
+        @Nullable
+        Status received;
+
+        boolean held;
+        /// All of the following are about the current step.
+        boolean drained;
+        boolean drainReported;
+        boolean lostStream;
+        boolean lostStore;
+    }
+
+    SimulatedDirector(int number) {
+        this.name = new DirectorName("director-" + number);
+    }
+
+    boolean isOut() {
+        return UpdateStepRules.isOpen(step.getPhase());
+    }
+
+    private boolean driverRuns() {
+        return step.getPhase() == Phase.INSTALLING || step.getPhase() == Phase.ROLLING_BACK;
+    }
+
+    boolean isHealthy() {
+        return alive && !driverRuns() && !(failsInSoak && version.equals(RolloutSimulation.NEW));
+    }
+
+    boolean isAvailable() {
+        return isHealthy() && !isOut() && !drainedByOperator;
+    }
+
+    void receive(Update order, long term, long now) {
+        highestTerm = Math.max(highestTerm, term);
+        var next = UpdateStepRules.afterOrder(step, order, term);
+        boolean newStep = !next.getUpdate().equals(step.getUpdate());
+        if (next.getPhase() == Phase.INSTALLING && step.getPhase() != Phase.INSTALLING) {
+            for (var link : links) {
+                // Nobody can know of a gateway that reaches neither sidecar nor store.
+                RolloutSimulation.require(
+                        !newStep && (link.drained || drainTimedOut(now) || (link.lostStream && link.lostStore)),
+                        "an update without a finished drain");
+            }
+        }
+        if (newStep || next.getPhase() != step.getPhase()) {
+            phaseSince = now;
+        }
+        if (newStep) {
+            for (var link : links) {
+                link.drained = false;
+                link.drainReported = false;
+                link.lostStream = false;
+                link.lostStore = false;
+            }
+        }
+        step = next;
+    }
+
+    private boolean drainTimedOut(long now) {
+        return now - phaseSince >= step.getUpdate().getDrainTimeoutMillis();
+    }
+
+    /// What the sidecar does by itself.
+    void work(Random random, long now) {
+        if (sidecarAlive && step.getPhase() == Phase.DRAINING && drainTimedOut(now - DRAIN_ABANDONED_MILLIS)) {
+            enter(Phase.CANCELLED, now);
+        } else if (sidecarAlive && driverRuns() && (random.nextBoolean() || now - phaseSince > 5_000)) {
+            finishDriver(now);
+        }
+        if (!isAvailable()) {
+            availableSince = now;
+        }
+    }
+
+    private void finishDriver(long now) {
+        var update = step.getUpdate();
+        boolean installing = step.getPhase() == Phase.INSTALLING;
+        if (installing && !update.getRollback()) {
+            version = update.getVersion();
+            enter(installFails || !alive ? Phase.ROLLING_BACK : Phase.INSTALLED, now);
+        } else if (rollbackFails || !alive) {
+            enter(Phase.ROLLBACK_FAILED, now);
+        } else {
+            version = installing ? update.getVersion() : update.getPreviousVersion();
+            enter(installing ? Phase.INSTALLED : Phase.ROLLED_BACK, now);
+        }
+    }
+
+    private void enter(Phase phase, long now) {
+        step = step.toBuilder().setPhase(phase).build();
+        phaseSince = now;
+    }
+
+    Status status(int present, int configured, long now) {
+        if (step.getPhase() != Phase.DRAINING
+                && status.getPresent() == present
+                && status.getUpdateStep().equals(step)) {
+            return status;
+        }
+        var next = Status.newBuilder()
+                .setCanUpdate(true)
+                .setVersion(version)
+                .setPresent(present)
+                .setConfigured(configured)
+                .setUpdateStep(step)
+                .setDrainTimedOut(drainTimedOut(now));
+        for (int i = 0; i < links.length; i++) {
+            if (links[i].received != null) {
+                next.addGatewayDrains(GatewayDrain.newBuilder()
+                        .setGateway(RolloutSimulation.GATEWAYS.get(i))
+                        .setDrained(links[i].drainReported));
+            }
+        }
+        status = next.build();
+        return status;
+    }
+
+    ObservedDirector observe(int gateway, int inFlight, long now) {
+        var link = links[gateway];
+        var received = link.received;
+        return new ObservedDirector(
+                name,
+                received == null ? "" : received.getVersion(),
+                true,
+                isHealthy() ? ObservedDirector.Health.HEALTHY : ObservedDirector.Health.UNHEALTHY,
+                link.held || drainedByOperator,
+                inFlight,
+                now - availableSince,
+                received);
+    }
+}
