@@ -64,3 +64,22 @@ version_of_director: {command: ["/opt/director/bin/director", "--version"]}
 # How long the sidecar waits on SIGTERM for the gateways to drain its Director: they send it no new requests, and let those in
 # flight finish. Only while a majority of the cluster is present. With 0s the Director continues to get requests.
 shutdown: {drain_timeout: 0s}
+
+# How the sidecar changes its Director's version in a rolling update. Default: it cannot. No shell reads the arguments.
+# {director} is the Director's name: in arguments, in `directory`, and in version_of_director.command.
+update:
+  driver: command                     # command | release_dir
+  # Required. Installs the version, restarts the Director, and exits with 0. It runs again if the sidecar ends meanwhile.
+  # Needs version_of_director.command; of a line with spaces, such as "otelcol version v0.98.0", the number counts: 0.98.0.
+  command: ["/opt/director/bin/update", "{version}"]
+  # Goes back from {version} to {previous_version}. Default: `command`, with the old version as {version}.
+  rollback: ["/opt/director/bin/update", "{previous_version}"]
+  timeout: 5m                         # 100ms..1h; then SIGTERM to it and all that it started, and SIGKILL 5 s later
+
+# Or the sidecar runs the Director itself. Its version is the name of its release's folder.
+# update:
+#   driver: release_dir
+#   directory: /opt/director          # required; a folder for each version, and the symbolic link `current` to one of them
+#   run: [bin/director, --name, "{director}"]   # required; started in the release's folder; must stay in the foreground
+#   stop_timeout: 30s                 # 0s..1h, from SIGTERM to SIGKILL
+#   restart: always                   # when it has ended, with pauses of up to 30 s; never: only with the sidecar or an update

@@ -50,7 +50,7 @@ final class GatewayMessageListener implements ControlChannelClientListener {
     @Override
     public void onConnected(String gateway, Welcome welcome) {
         LOG.log(Level.INFO, "gateway {0} at {1}: connected", welcome.getGateway(), gateway);
-        post(new SidecarEvent.GatewayConnected(gateway));
+        post(new SidecarEvent.GatewayConnected(gateway, welcome.getGateway()));
     }
 
     @Override
@@ -81,7 +81,8 @@ final class GatewayMessageListener implements ControlChannelClientListener {
     @Override
     public void onHeartbeat(String gateway, Heartbeat heartbeat) {
         var inFlight = Integer.toUnsignedLong(heartbeat.getInFlight());
-        post(new SidecarEvent.InFlightReported(gateway, inFlight, heartbeat.getOutOfRotation()));
+        post(new SidecarEvent.InFlightReported(
+                gateway, inFlight, heartbeat.getOutOfRotation(), heartbeat.getHeldForStep()));
     }
 
     @Override

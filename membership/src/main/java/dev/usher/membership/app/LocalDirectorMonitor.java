@@ -1,19 +1,22 @@
 package dev.usher.membership.app;
 
-import dev.usher.membership.config.DirectorVersionSettings;
 import dev.usher.membership.config.ProbeSettings;
 import dev.usher.membership.config.SidecarConfigDirectorEntry;
 import dev.usher.membership.probe.PeriodicProbe;
+import dev.usher.membership.probe.Probe;
 import dev.usher.membership.probe.ProbeIntervalAndThresholds;
 import dev.usher.membership.probe.ProbeResult;
 import dev.usher.membership.probe.ProbeTarget;
 import dev.usher.membership.probe.ProbedHealth;
 import dev.usher.membership.probe.UnverifiedTls;
 import dev.usher.membership.statemachine.SidecarEvent;
+import dev.usher.membership.time.Ticker;
+import dev.usher.membership.update.DirectorUpdater;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Checks the health of the own Director periodically, and reads its version at the start and whenever it
@@ -21,14 +24,14 @@ import org.jspecify.annotations.Nullable;
 final class LocalDirectorMonitor {
 
     private static final Logger LOG = System.getLogger(LocalDirectorMonitor.class.getName());
-    private static final Duration VERSION_TIMEOUT = Duration.ofSeconds(5);
 
     private final SidecarTaskExecutor loop;
     private final String director;
-    private final DirectorVersionReader versionReader;
+    private final Supplier<String> versionReader;
     private final Consumer<SidecarEvent> events;
     private @Nullable ProbeParameters parameters;
     private @Nullable PeriodicProbe periodicProbe;
+    private volatile DirectorUpdater.@Nullable HealthCheck healthCheck;
     private int generation; // Changes with each start and stop: results of closed probes are ignored.
     private boolean healthKnown;
     private boolean readingVersion;
@@ -39,10 +42,10 @@ final class LocalDirectorMonitor {
     /// @param events receives [SidecarEvent.DirectorUp], [SidecarEvent.DirectorDown] and
     /// [SidecarEvent.VersionRead], on the event loop
     LocalDirectorMonitor(
-            SidecarTaskExecutor loop, String director, DirectorVersionSettings source, Consumer<SidecarEvent> events) {
+            SidecarTaskExecutor loop, String director, Supplier<String> versionReader, Consumer<SidecarEvent> events) {
         this.loop = loop;
         this.director = director;
-        this.versionReader = new DirectorVersionReader(source, VERSION_TIMEOUT);
+        this.versionReader = versionReader;
         this.events = events;
     }
 
@@ -51,19 +54,37 @@ final class LocalDirectorMonitor {
     void startChecking(SidecarConfigDirectorEntry self, ProbeSettings probe) {
         var schedule = new ProbeIntervalAndThresholds(probe.interval(), probe.healthyAfter(), probe.unhealthyAfter());
         var newParameters = new ProbeParameters(target(self, probe), probe.timeout(), schedule);
-        if (newParameters.equals(parameters)) {
-            return;
+        if (!newParameters.equals(parameters)) {
+            var check = new Probe(newParameters.target(), probe.timeout(), Ticker.system());
+            healthCheck = new DirectorUpdater.HealthCheck(check::run, probe.healthyAfter());
+            start(newParameters);
+            readVersion();
         }
+    }
+
+    /// The last health check that was configured, or null. May be called on any thread.
+    DirectorUpdater.@Nullable HealthCheck healthCheck() {
+        return healthCheck;
+    }
+
+    /// Starts anew after an update, and ignores the health check and the version command that are under way.
+    void restart() {
+        readVersionAgain = readingVersion;
+        if (parameters != null) {
+            start(parameters);
+        }
+    }
+
+    private void start(ProbeParameters newParameters) {
         stop();
         parameters = newParameters;
         var startedGeneration = ++generation;
         periodicProbe = PeriodicProbe.start(
                 newParameters.target(),
                 newParameters.timeout(),
-                schedule,
+                newParameters.schedule(),
                 loop.timers(),
                 (health, result) -> loop.post(() -> handleHealthChange(startedGeneration, health, result)));
-        readVersion();
     }
 
     void stop() {
@@ -84,7 +105,7 @@ final class LocalDirectorMonitor {
         }
         readingVersion = true;
         loop.runOnNewThread("version-of-director", () -> {
-            var version = versionReader.read();
+            var version = versionReader.get();
             loop.post(() -> handleVersion(version));
         });
     }
@@ -109,10 +130,11 @@ final class LocalDirectorMonitor {
 
     private void handleVersion(String version) {
         readingVersion = false;
-        events.accept(new SidecarEvent.VersionRead(version));
         if (readVersionAgain) {
             readVersionAgain = false;
             readVersion();
+        } else {
+            events.accept(new SidecarEvent.VersionRead(version));
         }
     }
 

@@ -8,15 +8,20 @@ import dev.usher.membership.config.ProbeSettings;
 import dev.usher.membership.config.SidecarClusterSettings;
 import dev.usher.membership.config.SidecarConfigDirectorEntry;
 import dev.usher.membership.config.SidecarSettings;
+import dev.usher.membership.protocol.UpdateStepRules;
 import dev.usher.membership.protocol.proto.ClusterConfiguration;
 import dev.usher.membership.protocol.proto.Directive;
 import dev.usher.membership.protocol.proto.DirectorState;
 import dev.usher.membership.protocol.proto.Hello;
 import dev.usher.membership.protocol.proto.SidecarState;
+import dev.usher.membership.protocol.proto.Update.Order;
+import dev.usher.membership.protocol.proto.UpdateStep;
+import dev.usher.membership.protocol.proto.UpdateStep.Phase;
 import dev.usher.membership.statemachine.SidecarAction;
 import dev.usher.membership.statemachine.SidecarEvent;
 import dev.usher.membership.statemachine.SidecarStateMachine;
 import dev.usher.membership.time.Ticker;
+import dev.usher.membership.update.DirectorUpdater;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -34,6 +39,7 @@ final class SidecarRuntime {
 
     private static final Logger LOG = System.getLogger(SidecarRuntime.class.getName());
     private static final Duration TICK_INTERVAL = Duration.ofMillis(500);
+    private static final Duration VERSION_TIMEOUT = Duration.ofSeconds(5);
 
     private final SidecarSettings settings;
     private final String director;
@@ -44,6 +50,7 @@ final class SidecarRuntime {
     private final SidecarTaskExecutor loop = new SidecarTaskExecutor();
     private final CompletableFuture<Boolean> shutdownComplete = new CompletableFuture<>();
     private final LocalDirectorMonitor directorMonitor;
+    private final @Nullable DirectorUpdater updater;
     private final HazelcastClusterJoiner membership;
     private final SidecarState initialState;
 
@@ -72,15 +79,25 @@ final class SidecarRuntime {
         stateFile.write(initialState);
         var cluster = settings.cluster();
         var clusterFromFile = cluster == null ? null : ClusterSettingsFromGateway.toProto(cluster);
+        var update = settings.update();
         this.stateMachine = new SidecarStateMachine(
-                new SidecarStateMachine.Settings(director, clusterFromFile, settings.drainTimeout()), initialState);
+                new SidecarStateMachine.Settings(director, clusterFromFile, settings.drainTimeout(), update != null),
+                initialState);
         this.sinceEpochMillis = ticker.epochMillis();
-        this.directorMonitor = new LocalDirectorMonitor(loop, director, settings.directorVersionSource(), this::handle);
+        var versionReader =
+                new DirectorVersionReader(settings.directorVersionSource().forDirector(director), VERSION_TIMEOUT);
+        this.updater =
+                update == null ? null : new DirectorUpdater(update, director, folder.path(), versionReader::read);
+        this.directorMonitor = new LocalDirectorMonitor(
+                loop, director, updater == null ? versionReader::read : updater::version, this::handle);
         this.membership =
                 new HazelcastClusterJoiner(loop, initialState.getRun(), event -> loop.post(() -> handle(event)));
     }
 
     void start() {
+        if (updater != null) {
+            updater.start();
+        }
         loop.post(() -> {
             controlChannel = openControlChannel();
             applyInitialConfiguration();
@@ -104,6 +121,9 @@ final class SidecarRuntime {
 
     private void close() {
         loop.close();
+        if (updater != null) {
+            updater.close();
+        }
         controlChannel.close();
         try {
             folder.close();
@@ -149,6 +169,7 @@ final class SidecarRuntime {
                 controlChannel.sendAck(gateway, ack);
             }
             case SidecarAction.Reconfigure(var cluster) -> applyConfiguration(cluster);
+            case SidecarAction.RunUpdatePhase(var step) -> runUpdatePhase(step);
             case SidecarAction.LeaveCluster _ -> {
                 unusableConfiguration = null;
                 directorMonitor.stop();
@@ -164,6 +185,24 @@ final class SidecarRuntime {
                         String.join(", ", gateways));
             case SidecarAction.Stop _ -> shutdownComplete.complete(true);
         }
+    }
+
+    private void runUpdatePhase(UpdateStep step) {
+        if (updater == null) {
+            var problem = "update: removed from the sidecar's file (expected: a driver until the step has ended)";
+            loop.post(() -> {
+                handle(new SidecarEvent.UpdatePhaseEnded(step, "", "", problem));
+                directorMonitor.readVersion();
+            });
+            return;
+        }
+        updater.run(
+                step,
+                directorMonitor::healthCheck,
+                result -> loop.post(() -> {
+                    directorMonitor.restart();
+                    handle(result);
+                }));
     }
 
     private void persist(SidecarState state) {
@@ -195,6 +234,7 @@ final class SidecarRuntime {
             sinceEpochMillis = ticker.epochMillis();
         }
         if (!hello.equals(reportedHello)) {
+            logUpdatePhase(hello.getStatus().getUpdateStep());
             reportedHello = hello;
             var helloWithTime = hello.toBuilder();
             helloWithTime.getStatusBuilder().setSinceEpochMillis(sinceEpochMillis);
@@ -203,6 +243,23 @@ final class SidecarRuntime {
         var entry = stateMachine.desiredRosterEntry();
         if (entry != null) {
             membership.publishIfDue(entry, sinceEpochMillis, ticker.nanos());
+        }
+    }
+
+    private void logUpdatePhase(UpdateStep step) {
+        var before = reportedHello == null
+                ? Phase.PHASE_UNSPECIFIED
+                : reportedHello.getStatus().getUpdateStep().getPhase();
+        if (step.getPhase() != before) {
+            var problem = step.getProblem();
+            LOG.log(
+                    problem.isEmpty() ? Level.INFO : Level.WARNING,
+                    "{0}: update to {1} (step {2}) is {3}{4}",
+                    director,
+                    step.getUpdate().getVersion(),
+                    UpdateStepRules.stepId(step.getUpdate()),
+                    step.getPhase(),
+                    problem.isEmpty() ? "" : ": " + problem);
         }
     }
 
@@ -256,6 +313,9 @@ final class SidecarRuntime {
 
     /// Why this directive cannot be carried out, or null.
     private @Nullable String findProblem(Directive directive) {
+        if (directive.getUpdate().getOrder() == Order.DRAIN && directorMonitor.healthCheck() == null) {
+            return "probe: missing (expected: a health check, to verify the update)";
+        }
         return directive.hasConfigure()
                         && parse(directive.getConfigure().getCluster()) instanceof ParseResult.Rejected(var problem)
                 ? problem

@@ -19,6 +19,13 @@ public sealed interface DirectorVersionSettings {
     /// No version is configured.
     record Unknown() implements DirectorVersionSettings {}
 
+    /// These settings with `{director}` replaced.
+    default DirectorVersionSettings forDirector(String director) {
+        return this instanceof Command(var command)
+                ? new Command(ArgumentPlaceholders.replace(command, ArgumentPlaceholders.DIRECTOR, director))
+                : this;
+    }
+
     static DirectorVersionSettings read(ConfigSection section) {
         var version = section.optional("version", "1..64 printable ASCII characters", DirectorVersionSettings::version);
         var command = section.values("command", "a program and its arguments", DirectorVersionSettings::argument);
@@ -43,7 +50,7 @@ public sealed interface DirectorVersionSettings {
         return text;
     }
 
-    private static String argument(String text) {
+    static String argument(String text) {
         if (text.indexOf('\0') >= 0) {
             throw new IllegalArgumentException(text);
         }

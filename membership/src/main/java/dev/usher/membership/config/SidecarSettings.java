@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// @param probe null if a gateway sends the health check's settings
 /// @param dataDir folder with one folder for each Director, in which its sidecar keeps its persistent state
 /// @param drainTimeout how long a shutdown waits for gateways to drain the Director; zero for no drain
+/// @param update null if the sidecar cannot update its Director
 public record SidecarSettings(
         @Nullable String director,
         @Nullable SidecarClusterSettings cluster,
@@ -34,7 +35,8 @@ public record SidecarSettings(
         List<GatewayAddress> gateways,
         @Nullable SecretText enrolmentKey,
         Path dataDir,
-        Duration drainTimeout) {
+        Duration drainTimeout,
+        @Nullable UpdateDriverSettings update) {
 
     private static final int GATEWAYS_MAX = 15;
 
@@ -57,7 +59,7 @@ public record SidecarSettings(
         var key = section.oneTimeSecret("enrolment_key");
         var dataDir = section.path("data_dir");
         var drainTimeout = section.section("shutdown", SidecarSettings::readShutdown);
-        section.rejectUnsupported("update");
+        var update = section.optionalSection("update", UpdateDriverSettings::read);
         section.rejectUnknownKeys();
         checkGateways(section, gateways, managed, key != null);
         if (managed) {
@@ -65,8 +67,9 @@ public record SidecarSettings(
         } else {
             checkCluster(section, director, cluster, probe);
         }
+        checkVersionSource(section, update, version.get());
         return new SidecarSettings(
-                director, cluster, probe, version.get(), gateways, key, dataDir.get(), drainTimeout.get());
+                director, cluster, probe, version.get(), gateways, key, dataDir.get(), drainTimeout.get(), update);
     }
 
     public boolean managed() {
@@ -151,6 +154,19 @@ public record SidecarSettings(
                 .filter(each -> !addresses.add(each.address()))
                 .forEach(each ->
                         section.addMistake("gateways", each.address() + " twice (expected: each gateway once)"));
+    }
+
+    private static void checkVersionSource(
+            ConfigSection section, @Nullable UpdateDriverSettings update, DirectorVersionSettings version) {
+        if (update instanceof UpdateDriverSettings.Command && !(version instanceof DirectorVersionSettings.Command)) {
+            section.addMistake(
+                    "version_of_director", "no command (expected: one, to verify what update.command has installed)");
+        }
+        if (update instanceof UpdateDriverSettings.ReleaseDirectory
+                && !(version instanceof DirectorVersionSettings.Unknown)) {
+            section.addWarning(
+                    "version_of_director", "has no effect, as the version is the name of the release's folder");
+        }
     }
 
     private static void checkManaged(ConfigSection section, @Nullable ProbeSettings probe) {

@@ -1,10 +1,12 @@
 package dev.usher.membership.statemachine;
 
+import dev.usher.membership.protocol.UpdateStepRules;
 import dev.usher.membership.protocol.proto.Directive;
 import dev.usher.membership.protocol.proto.Directive.ActionCase;
 import dev.usher.membership.protocol.proto.Outcome;
 import dev.usher.membership.protocol.proto.PastDirective;
 import dev.usher.membership.protocol.proto.SidecarState;
+import dev.usher.membership.protocol.proto.Update.Order;
 import dev.usher.membership.statemachine.SidecarEvent.DirectiveReceived;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -32,6 +34,7 @@ class DirectiveAcceptanceRules {
                 () -> rejectMalformed(received.directive()),
                 () -> rejectWrongEstate(received.directive(), sidecar.currentState()),
                 () -> rejectStaleEpoch(received.directive(), sidecar.currentState()),
+                () -> rejectStaleTerm(received.directive(), sidecar.currentState()),
                 () -> rejectRepeated(received.directive(), sidecar.currentState()),
                 () -> rejectExpired(received, sidecar.nanos()),
                 () -> rejectImpossible(received, sidecar),
@@ -60,6 +63,10 @@ class DirectiveAcceptanceRules {
             return notPossible(
                     "epoch: " + Long.toUnsignedString(epoch) + " (expected: at least 1, at most " + EPOCH_MAX + ")");
         }
+        var problem = directive.hasUpdate() ? UpdateDirectiveValidator.findProblem(directive) : null;
+        if (problem != null) {
+            return notPossible(problem);
+        }
         return directive.getActionCase() == ActionCase.ACTION_NOT_SET
                 ? notPossible("action: unknown to this release")
                 : null;
@@ -83,14 +90,40 @@ class DirectiveAcceptanceRules {
                         "epoch: " + directive.getEpoch() + " (expected: at least " + state.getEpoch() + ")");
     }
 
+    @Nullable
+    OutcomeWithReason rejectStaleTerm(Directive directive, SidecarState state) {
+        return directive.hasUpdate()
+                        && directive.getEpoch() == state.getEpoch()
+                        && directive.getTerm() < state.getTerm()
+                ? new OutcomeWithReason(
+                        Outcome.STALE_TERM,
+                        "term: " + directive.getTerm() + " (expected: at least " + state.getTerm() + ")")
+                : null;
+    }
+
     /// Rejects a directive that was started before, whatever its outcome.
     @Nullable
     OutcomeWithReason rejectRepeated(Directive directive, SidecarState state) {
+        if (directive.hasUpdate()) {
+            return rejectOrderWithoutEffect(directive, state);
+        }
         return state.getPastDirectivesList().stream()
                 .filter(past -> past.getId().equals(directive.getId()))
                 .findFirst()
                 .map(DirectiveAcceptanceRules::repeatedOutcome)
                 .orElse(null);
+    }
+
+    private @Nullable OutcomeWithReason rejectOrderWithoutEffect(Directive directive, SidecarState state) {
+        var raised = raiseEpochAndTerm(state, directive);
+        if (!SidecarStateUpdateFunctions.applyDirective(raised, directive).equals(raised)) {
+            return null;
+        }
+        var step = state.getUpdateStep();
+        var reason = "step " + UpdateStepRules.stepId(step.getUpdate()) + " is " + step.getPhase();
+        return UpdateStepTracker.sameStep(step.getUpdate(), directive.getUpdate())
+                ? new OutcomeWithReason(Outcome.ALREADY_DONE, reason)
+                : notPossible(reason);
     }
 
     /// The time counts from receipt, since clocks of gateway and sidecar may differ.
@@ -112,7 +145,10 @@ class DirectiveAcceptanceRules {
                 sidecar.settings().managed()
                         ? null
                         : notPossible("the sidecar is self-managed (expected: a managed one)");
-            case UPDATE -> notPossible("no update driver (expected: section update in the sidecar's file)");
+            case UPDATE ->
+                sidecar.settings().canUpdate() || cancels(received.directive())
+                        ? null
+                        : notPossible("no update driver (expected: section update in the sidecar's file)");
             case DRAIN, UNDRAIN, DISABLE, ENABLE, ACTION_NOT_SET -> null;
         };
     }
@@ -139,7 +175,7 @@ class DirectiveAcceptanceRules {
     /// Once its state is lost, a sidecar cannot distinguish a former coordinator from the present one.
     @Nullable
     OutcomeWithReason rejectAfterStateLoss(Directive directive, SidecarState state) {
-        return state.getPreviousStateLost() && takesOutOfService(directive.getActionCase())
+        return state.getPreviousStateLost() && takesOutOfService(directive.getActionCase()) && !cancels(directive)
                 ? notPossible("the sidecar has lost its stored state (expected: undrain, enable, release or"
                         + " configure first)")
                 : null;
@@ -148,7 +184,10 @@ class DirectiveAcceptanceRules {
     /// Taking a Director out of service needs a majority; directives that repair a cluster do not.
     @Nullable
     OutcomeWithReason rejectWithoutQuorum(Directive directive, SidecarStateMachine sidecar) {
-        return !needsQuorum(directive.getActionCase()) || sidecar.quorum().reached()
+        var goesBack = cancels(directive) || directive.getUpdate().getRollback();
+        return goesBack
+                        || !needsQuorum(directive.getActionCase())
+                        || sidecar.quorum().reached()
                 ? null
                 : new OutcomeWithReason(Outcome.NO_QUORUM, sidecar.quorum().toString());
     }
@@ -162,6 +201,16 @@ class DirectiveAcceptanceRules {
         return Math.max(epoch, directive.getEpoch());
     }
 
+    /// The state with the highest pair of epoch and term. Only orders of a rollout have a term.
+    SidecarState raiseEpochAndTerm(SidecarState state, Directive directive) {
+        var epoch = raiseEpoch(state.getEpoch(), directive);
+        var next = epoch == state.getEpoch() ? state.toBuilder() : SidecarStateUpdateFunctions.withoutTerm(state);
+        if (directive.hasUpdate() && directive.getEpoch() == epoch) {
+            next.setTerm(Math.max(next.getTerm(), directive.getTerm()));
+        }
+        return next.setEpoch(epoch).build();
+    }
+
     /// The state for a new run, from the state on disk: a directive that the last run had started counts as
     /// failed.
     SidecarState stateForNewRun(SidecarState stored) {
@@ -170,6 +219,10 @@ class DirectiveAcceptanceRules {
             SidecarStateUpdateFunctions.recordOutcome(next, stored.getBegunDirective(), Outcome.FAILED);
         }
         return next.build();
+    }
+
+    private static boolean cancels(Directive directive) {
+        return directive.getUpdate().getOrder() == Order.CANCEL;
     }
 
     private static boolean takesOutOfService(ActionCase action) {

@@ -40,7 +40,7 @@ final class DirectiveProcessor {
     /// What a write to disk is for, and so what follows it.
     sealed interface WritePurpose {
 
-        /// Persists the epoch of a directive that is rejected.
+        /// Persists epoch and term of a directive that is rejected.
         record RejectDirective(DirectiveReceived received, OutcomeWithReason rejection) implements WritePurpose {}
 
         /// Marks a directive as begun before it is carried out.
@@ -158,7 +158,12 @@ final class DirectiveProcessor {
     }
 
     /// Checks the next queued directive, or writes a changed state to disk, unless a write is pending.
-    private void processNext() {
+    void processNext() {
+        // Not during a write: if that fails, the state before it is restored.
+        if (writePurpose == null && currentState.hasUpdateStep()) {
+            var step = stateMachine.advanceUpdateStep(currentState.getUpdateStep());
+            currentState = currentState.toBuilder().setUpdateStep(step).build();
+        }
         while (writePurpose == null && !queue.isEmpty()) {
             check(queue.remove());
         }
@@ -179,15 +184,18 @@ final class DirectiveProcessor {
         var directive = received.directive();
         var rejection = rules.findRejection(received, stateMachine);
         if (rules.rejectMalformed(directive) == null && rules.rejectWrongEstate(directive, currentState) == null) {
-            var epoch = rules.raiseEpoch(currentState.getEpoch(), directive);
-            currentState = currentState.toBuilder().setEpoch(epoch).build();
+            currentState = rules.raiseEpochAndTerm(currentState, directive);
         }
-        if (rejection == null) {
+        if (rejection == null && directive.hasUpdate()) {
+            // One write is enough, as an order has no effect before it is on disk.
+            carryOut(received);
+        } else if (rejection == null) {
             currentState = currentState.toBuilder()
                     .setBegunDirective(directive.getId())
                     .build();
             startWrite(new WritePurpose.BeginDirective(received));
-        } else if (currentState.getEpoch() != persistedEpoch()) {
+        } else if (currentState.getEpoch() != persistedEpoch()
+                || (directive.hasUpdate() && !currentState.equals(persistedState))) {
             startWrite(new WritePurpose.RejectDirective(received, rejection));
         } else {
             sendAnswer(received, rejection);

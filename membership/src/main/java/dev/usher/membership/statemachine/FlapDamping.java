@@ -40,6 +40,11 @@ record FlapDamping(CheckOutcome checkOutcome, int failures, long sinceNanos) {
         };
     }
 
+    /// Forgets the failures that an update has caused.
+    FlapDamping afterUpdate(boolean verified, long nowNanos) {
+        return new FlapDamping(verified ? CheckOutcome.UP : checkOutcome, 0, nowNanos);
+    }
+
     /// Whether the Director is up, but not yet for long enough to be reported as healthy.
     boolean heldUnhealthy(long nowNanos) {
         return checkOutcome == CheckOutcome.UP && nowNanos - sinceNanos < holdNanos();

@@ -4,6 +4,7 @@ import dev.usher.membership.protocol.proto.Ack;
 import dev.usher.membership.protocol.proto.ClusterConfiguration;
 import dev.usher.membership.protocol.proto.Directive;
 import dev.usher.membership.protocol.proto.SidecarState;
+import dev.usher.membership.protocol.proto.UpdateStep;
 import java.util.List;
 
 /// What [SidecarStateMachine] asks its caller to do; the actions that one event returns are carried out in their order.
@@ -21,6 +22,10 @@ public sealed interface SidecarAction {
 
     /// Apply this cluster configuration.
     record Reconfigure(ClusterConfiguration cluster) implements SidecarAction {}
+
+    /// Cancel the phase that is running, carry out that of this step, and send a
+    /// [SidecarEvent.UpdatePhaseEnded] for each, in this order.
+    record RunUpdatePhase(UpdateStep step) implements SidecarAction {}
 
     /// Remove the roster entry and leave the cluster, then send [SidecarEvent.ClusterLeft].
     record LeaveCluster() implements SidecarAction {}

@@ -1,6 +1,7 @@
 package dev.usher.membership.statemachine;
 
 import dev.usher.membership.protocol.proto.Directive;
+import dev.usher.membership.protocol.proto.UpdateStep;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -26,13 +27,16 @@ public sealed interface SidecarEvent {
     /// A gateway enrolled the sidecar in this estate.
     record Enrolled(String estate) implements SidecarEvent {}
 
-    record GatewayConnected(String gateway) implements SidecarEvent {}
+    /// @param name from its `Welcome`
+    record GatewayConnected(String gateway, String name) implements SidecarEvent {}
 
     record GatewayDisconnected(String gateway) implements SidecarEvent {}
 
     /// @param count exchanges that this gateway has in flight with the Director
     /// @param outOfRotation whether the gateway sends it no new ones
-    record InFlightReported(String gateway, long count, boolean outOfRotation) implements SidecarEvent {}
+    /// @param heldForStep the step of a rollout for which it does so; empty for none
+    record InFlightReported(String gateway, long count, boolean outOfRotation, String heldForStep)
+            implements SidecarEvent {}
 
     /// A gateway has finished what it does about a `ShutdownNotice`.
     record GoodbyeReceived(String gateway) implements SidecarEvent {}
@@ -43,6 +47,17 @@ public sealed interface SidecarEvent {
             String gateway,
             Directive directive,
             long receivedNanos,
+            @Nullable String problem) implements SidecarEvent {}
+
+    /// The result of a [SidecarAction.RunUpdatePhase].
+    ///
+    /// @param version of the Director now; empty if it is unknown
+    /// @param output of the driver, 4 KiB at most
+    /// @param problem null if the Director is healthy at the version that the phase should reach
+    record UpdatePhaseEnded(
+            UpdateStep step,
+            String version,
+            String output,
             @Nullable String problem) implements SidecarEvent {}
 
     /// The last requested write succeeded.

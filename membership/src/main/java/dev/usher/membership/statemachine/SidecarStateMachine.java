@@ -1,19 +1,23 @@
 package dev.usher.membership.statemachine;
 
 import dev.usher.membership.protocol.DirectorQuorum;
+import dev.usher.membership.protocol.UpdateStepRules;
 import dev.usher.membership.protocol.proto.ClusterConfiguration;
 import dev.usher.membership.protocol.proto.DirectorConfiguration;
 import dev.usher.membership.protocol.proto.DirectorReport;
 import dev.usher.membership.protocol.proto.DirectorState;
+import dev.usher.membership.protocol.proto.GatewayDrain;
 import dev.usher.membership.protocol.proto.Hello;
 import dev.usher.membership.protocol.proto.SidecarState;
 import dev.usher.membership.protocol.proto.Status;
+import dev.usher.membership.protocol.proto.UpdateStep;
+import dev.usher.membership.protocol.proto.UpdateStep.Phase;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -35,11 +39,13 @@ public final class SidecarStateMachine {
     private final Settings settings;
     private final DirectiveProcessor directives;
     private final List<SidecarAction> actions = new ArrayList<>();
-    private final Map<String, ConnectedGateway> gateways = new HashMap<>();
+    private final Map<String, ConnectedGateway> gateways = new TreeMap<>();
+    private final UpdateStepTracker updates = new UpdateStepTracker();
     private FlapDamping damping = FlapDamping.NONE;
     private String directorVersion = "";
     private Set<String> presentDirectors = Set.of();
     private ShutdownPhase shutdownPhase = ShutdownPhase.NOT_REQUESTED;
+    private boolean clusterLeft;
     private long phaseDeadlineNanos;
     private long nanos;
 
@@ -49,7 +55,9 @@ public final class SidecarStateMachine {
     /// @param clusterFromFile null for a managed sidecar, which gets its cluster from a gateway
     /// @param drainTimeout how long gateways may take to drain the Director before the sidecar ends; zero for
     /// no drain
-    public record Settings(String director, @Nullable ClusterConfiguration clusterFromFile, Duration drainTimeout) {
+    /// @param canUpdate whether it has an update driver
+    public record Settings(
+            String director, @Nullable ClusterConfiguration clusterFromFile, Duration drainTimeout, boolean canUpdate) {
 
         boolean managed() {
             return clusterFromFile == null;
@@ -66,10 +74,10 @@ public final class SidecarStateMachine {
         ENDED
     }
 
-    /// What a connected gateway reported, to decide when the sidecar may shut down.
+    /// What a connected gateway reported, to decide when a drain is finished.
     ///
     /// @param drained whether it sends the Director nothing any more, and has nothing in flight there
-    private record ConnectedGateway(boolean drained, boolean goodbyeReceived) {
+    private record ConnectedGateway(String name, boolean drained, String heldForStep, boolean goodbyeReceived) {
 
         /// Whether this gateway needs the Director no longer.
         boolean allowsShutdown() {
@@ -106,27 +114,32 @@ public final class SidecarStateMachine {
             case SidecarEvent.VersionRead(var version) -> directorVersion = version;
             case SidecarEvent.MembersChanged(var directors) -> presentDirectors = directors;
             case SidecarEvent.Enrolled(var estate) -> directives.onEnrolled(estate);
-            case SidecarEvent.GatewayConnected(var gateway) -> {
+            case SidecarEvent.GatewayConnected(var gateway, var name) -> {
                 if (gateways.size() < GATEWAYS_MAX) {
-                    gateways.put(gateway, new ConnectedGateway(false, false));
+                    gateways.put(gateway, new ConnectedGateway(name, false, "", false));
                 }
             }
             case SidecarEvent.GatewayDisconnected(var gateway) -> gateways.remove(gateway);
-            case SidecarEvent.InFlightReported(var gateway, var count, var outOfRotation) ->
+            case SidecarEvent.InFlightReported(var gateway, var count, var outOfRotation, var step) ->
                 updateGateway(
-                        gateway, known -> new ConnectedGateway(outOfRotation && count == 0, known.goodbyeReceived()));
+                        gateway,
+                        known -> new ConnectedGateway(
+                                known.name(), outOfRotation && count == 0, step, known.goodbyeReceived()));
             case SidecarEvent.GoodbyeReceived(var gateway) ->
-                updateGateway(gateway, known -> new ConnectedGateway(known.drained(), true));
+                updateGateway(
+                        gateway,
+                        known -> new ConnectedGateway(known.name(), known.drained(), known.heldForStep(), true));
             case SidecarEvent.DirectiveReceived received -> directives.onDirective(received);
             case SidecarEvent.StatePersisted _ -> directives.onPersisted();
             case SidecarEvent.StatePersistFailed(var reason) -> directives.onPersistFailed(reason);
             case SidecarEvent.StopRequested _ -> startShutdown();
-            case SidecarEvent.ClusterLeft _ -> {
-                if (shutdownPhase == ShutdownPhase.LEAVING_CLUSTER) {
-                    finishShutdown();
-                }
-            }
+            case SidecarEvent.ClusterLeft _ -> clusterLeft = shutdownPhase == ShutdownPhase.LEAVING_CLUSTER;
+            case SidecarEvent.UpdatePhaseEnded result -> onUpdatePhaseEnded(result);
             case SidecarEvent.Tick _ -> directives.onTick();
+        }
+        var step = directives.persistedState().getUpdateStep();
+        if (updates.beginPhase(step, nanos) && !shuttingDown()) {
+            actions.add(new SidecarAction.RunUpdatePhase(step));
         }
         continueShutdown();
         return List.copyOf(actions);
@@ -134,6 +147,15 @@ public final class SidecarStateMachine {
 
     private void updateGateway(String gateway, UnaryOperator<ConnectedGateway> change) {
         gateways.computeIfPresent(gateway, (_, known) -> change.apply(known));
+    }
+
+    private void onUpdatePhaseEnded(SidecarEvent.UpdatePhaseEnded result) {
+        directorVersion = result.version();
+        if (cluster() != null) {
+            damping = damping.afterUpdate(result.problem() == null, nanos);
+        }
+        updates.onPhaseEnded(result);
+        directives.processNext();
     }
 
     // ---- Shutdown.
@@ -150,6 +172,7 @@ public final class SidecarStateMachine {
         } else {
             enter(ShutdownPhase.AWAITING_GOODBYES, GOODBYE_TIMEOUT_NANOS);
         }
+        directives.processNext();
     }
 
     private void enter(ShutdownPhase phase, long timeoutNanos) {
@@ -176,7 +199,7 @@ public final class SidecarStateMachine {
                 }
             }
             case LEAVING_CLUSTER -> {
-                if (deadlinePassed) {
+                if (deadlinePassed || (clusterLeft && directives.writePurpose() == null)) {
                     finishShutdown();
                 }
             }
@@ -239,7 +262,7 @@ public final class SidecarStateMachine {
                 .setEstate(persistedState.getEstate())
                 .setHighestEpoch(persistedState.getEpoch())
                 .setManaged(settings.managed())
-                .setStatus(Status.newBuilder()
+                .setStatus(statusOfUpdate()
                         .setState(cluster == null ? DirectorState.DIRECTOR_STATE_UNSPECIFIED : state())
                         .setVersion(directorVersion)
                         .putAllServices(services())
@@ -251,12 +274,33 @@ public final class SidecarStateMachine {
                 .build();
     }
 
+    private Status.Builder statusOfUpdate() {
+        var status = Status.newBuilder().setCanUpdate(settings.canUpdate());
+        if (!directives.persistedState().hasUpdateStep()) {
+            return status;
+        }
+        var step = directives.persistedState().getUpdateStep();
+        if (step.getPhase() == Phase.DRAINING) {
+            var id = UpdateStepRules.stepId(step.getUpdate());
+            status.setDrainTimedOut(updates.drainTimedOut(step, nanos));
+            for (var gateway : gateways.values()) {
+                status.addGatewayDrains(GatewayDrain.newBuilder()
+                        .setGateway(gateway.name())
+                        .setDrained(gateway.drained() && gateway.heldForStep().equals(id)));
+            }
+        }
+        return status.setUpdateStep(step);
+    }
+
     private DirectorState state() {
         if (currentState().getDisabled()) {
             return DirectorState.DISABLED;
         }
         if (currentState().getDrained() || shuttingDown()) {
             return DirectorState.DRAINING;
+        }
+        if (UpdateStepRules.isOpen(directives.persistedState().getUpdateStep().getPhase())) {
+            return DirectorState.UPDATING;
         }
         return switch (damping.checkOutcome()) {
             case UNDECIDED -> DirectorState.STARTING;
@@ -306,6 +350,11 @@ public final class SidecarStateMachine {
     /// The persistent state as it is in force now; perhaps not on disk yet.
     SidecarState currentState() {
         return directives.currentState();
+    }
+
+    /// `step` after the results of the driver and the time that has passed.
+    UpdateStep advanceUpdateStep(UpdateStep step) {
+        return updates.advance(step, shuttingDown() || cluster() == null, nanos);
     }
 
     DirectiveProcessor directives() {

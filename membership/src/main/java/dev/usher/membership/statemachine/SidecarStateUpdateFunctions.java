@@ -1,9 +1,12 @@
 package dev.usher.membership.statemachine;
 
+import dev.usher.membership.protocol.UpdateStepRules;
 import dev.usher.membership.protocol.proto.Directive;
 import dev.usher.membership.protocol.proto.Outcome;
 import dev.usher.membership.protocol.proto.PastDirective;
 import dev.usher.membership.protocol.proto.SidecarState;
+import dev.usher.membership.protocol.proto.Update.Order;
+import dev.usher.membership.protocol.proto.UpdateStep.Phase;
 
 /// Pure functions: how directives, outcomes and enrolment change the persistent [SidecarState].
 final class SidecarStateUpdateFunctions {
@@ -22,16 +25,17 @@ final class SidecarStateUpdateFunctions {
             case UNDRAIN -> next.clearDrained().clearPreviousStateLost();
             case ENABLE -> next.clearDisabled().clearPreviousStateLost();
             case RELEASE -> applyRelease(next, directive);
-            case UPDATE, ACTION_NOT_SET -> {} // Always rejected.
+            case UPDATE -> applyUpdate(next, directive);
+            case ACTION_NOT_SET -> {} // Always rejected.
         }
-        return recordOutcome(next, directive.getId(), Outcome.DONE).build();
+        return withOutcome(next, directive, Outcome.DONE);
     }
 
     /// Restores `previousState`, which was in force before `directive`, and records that as failed. Only the
     /// estate may have changed since.
     static SidecarState revertDirective(SidecarState state, SidecarState previousState, Directive directive) {
         var next = changeEstate(previousState, state.getEstate()).toBuilder().clearBegunDirective();
-        return recordOutcome(next, directive.getId(), Outcome.FAILED).build();
+        return withOutcome(next, directive, Outcome.FAILED);
     }
 
     /// Records the outcome of a directive, and drops the oldest one beyond the limit.
@@ -45,7 +49,7 @@ final class SidecarStateUpdateFunctions {
     static SidecarState changeEstate(SidecarState state, String estate) {
         return state.getEstate().equals(estate)
                 ? state
-                : state.toBuilder()
+                : withoutTerm(state)
                         .setEstate(estate)
                         .clearEpoch()
                         .clearConfiguredEpoch()
@@ -60,6 +64,30 @@ final class SidecarStateUpdateFunctions {
             case RELEASE -> directive.getRelease().getRevision();
             case DRAIN, UNDRAIN, DISABLE, ENABLE, UPDATE, ACTION_NOT_SET -> 0;
         };
+    }
+
+    /// Terms start anew in each epoch, so that of the step must not be compared with later ones either.
+    static SidecarState.Builder withoutTerm(SidecarState state) {
+        var next = state.toBuilder().clearTerm();
+        return state.hasUpdateStep()
+                ? next.setUpdateStep(state.getUpdateStep().toBuilder().clearTerm())
+                : next;
+    }
+
+    /// Orders of a rollout are not recorded: the step itself shows whether they were carried out.
+    private static SidecarState withOutcome(SidecarState.Builder next, Directive directive, Outcome outcome) {
+        return (directive.hasUpdate() ? next : recordOutcome(next, directive.getId(), outcome)).build();
+    }
+
+    private static void applyUpdate(SidecarState.Builder next, Directive directive) {
+        var step = UpdateStepRules.afterOrder(next.getUpdateStep(), directive.getUpdate(), directive.getTerm());
+        if (step.getPhase() == Phase.ROLLING_BACK && step.getProblem().isEmpty()) {
+            step = step.toBuilder().setProblem("cancelled").build();
+        }
+        next.setUpdateStep(step);
+        if (directive.getUpdate().getOrder() == Order.CANCEL) {
+            next.clearPreviousStateLost();
+        }
     }
 
     private static void applyRelease(SidecarState.Builder next, Directive directive) {

@@ -63,7 +63,7 @@ class GatewayMessageListenerTest {
                 Heartbeat.newBuilder().setInFlight(-1).setOutOfRotation(true).build());
 
         awaitLoop();
-        assertThat(events).containsExactly(new SidecarEvent.InFlightReported("g", 4_294_967_295L, true));
+        assertThat(events).containsExactly(new SidecarEvent.InFlightReported("g", 4_294_967_295L, true, ""));
     }
 
     /// Blocks the event loop until the future is completed.

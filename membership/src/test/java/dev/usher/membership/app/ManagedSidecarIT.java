@@ -200,7 +200,8 @@ class ManagedSidecarIT {
                 List.of(new GatewayAddress("gateway-1", 8482, folder.resolve("ca.crt"))),
                 null,
                 folder,
-                Duration.ZERO);
+                Duration.ZERO,
+                null);
         var sidecar = new SidecarRuntime(settings, name, gateway, SidecarDataFolder.open(folder, name));
         sidecars.add(sidecar);
         sidecar.start();

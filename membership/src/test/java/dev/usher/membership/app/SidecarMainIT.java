@@ -26,11 +26,7 @@ class SidecarMainIT {
 
         assertThat(code).isEqualTo(78);
         assertThat(output.toString(StandardCharsets.UTF_8))
-                .contains(
-                        "version: 2 (expected: 1)",
-                        "cluster.directors",
-                        "probe.port: 0",
-                        "update: is not supported yet");
+                .contains("version: 2 (expected: 1)", "cluster.directors", "probe.port: 0", "update.command: missing");
     }
 
     @Test

@@ -59,7 +59,8 @@ final class SidecarOverPipes implements ControlChannelClient.Opener, ControlChan
                 List.of(new GatewayAddress("gateway-1", 8482, folder.resolve("ca.crt"))),
                 null,
                 folder,
-                Duration.ZERO);
+                Duration.ZERO,
+                null);
         var keys = MeshPem.keys(
                 Files.readString(folder.resolve(director + ".crt")),
                 Files.readString(folder.resolve(director + ".key")),

@@ -82,8 +82,24 @@ class SidecarSettingsTest {
                 .hasMessageContaining("probe.check: tls is not supported yet")
                 .hasMessageContaining("probe.port: neither port nor service (expected: exactly one of them)")
                 .hasMessageContaining("probe.interval: 5 (expected: ")
-                .hasMessageContaining("update: is not supported yet")
+                .hasMessageContaining("update.command: missing")
                 .hasMessageContaining("nonsense: unknown key");
+    }
+
+    @Test
+    void updateDriversHaveDefaultsAndMustBeVerifiable() {
+        var settings = parse(MINIMAL + "update: {driver: release_dir, directory: /opt/d, run: [bin/d]}")
+                .value();
+
+        assertThat(settings.update())
+                .isEqualTo(new UpdateDriverSettings.ReleaseDirectory(
+                        Path.of("/opt/d"),
+                        List.of("bin/d"),
+                        Duration.ofSeconds(30),
+                        UpdateDriverSettings.Restart.ALWAYS));
+        assertThatThrownBy(() -> parse(MINIMAL + "update: {driver: command, command: [up]}"))
+                .hasMessageContaining("update.command: [up] (expected: {version}")
+                .hasMessageContaining("version_of_director: no command");
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.usher.membership.protocol.proto.Directive;
 import dev.usher.membership.protocol.proto.Directive.ActionCase;
 import dev.usher.membership.protocol.proto.Outcome;
 import dev.usher.membership.protocol.proto.SidecarState;
+import dev.usher.membership.protocol.proto.Update.Order;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,6 +25,7 @@ final class InvariantChecker {
             Outcome.DONE,
             Outcome.ALREADY_DONE,
             Outcome.STALE_EPOCH,
+            Outcome.STALE_TERM,
             Outcome.EXPIRED,
             Outcome.NO_QUORUM,
             Outcome.STALE_REVISION);
@@ -31,6 +33,7 @@ final class InvariantChecker {
     private final Map<String, Directive> received = new HashMap<>();
     private final Map<String, Long> receivedNanos = new HashMap<>();
     private final Set<String> carriedOut = new HashSet<>();
+    private final Map<Long, Long> answeredTermByEpoch = new HashMap<>();
     private long reportedEpoch;
 
     /// What an event may have changed.
@@ -63,6 +66,7 @@ final class InvariantChecker {
     /// The sidecar's disk was lost: earlier answers no longer bind it.
     void onStateLost() {
         carriedOut.clear();
+        answeredTermByEpoch.clear();
         reportedEpoch = 0;
     }
 
@@ -89,7 +93,12 @@ final class InvariantChecker {
             if (action instanceof SidecarAction.LogDirectiveStart(var _, var directive)) {
                 require(started == null, "two directives at once");
                 started = directive;
-                checkStartedDirective(directive, before, after.settings().clusterFromFile(), disk, nanos);
+                // An order starts without a write of its own, so also in the event that reverts another directive.
+                var atStart = directive.hasUpdate() ? StateBefore.of(after) : before;
+                checkStartedDirective(directive, atStart, after.settings().clusterFromFile(), disk, nanos);
+            }
+            if (action instanceof SidecarAction.RunUpdatePhase(var step)) {
+                require(step.equals(disk.getUpdateStep()), "ran the driver before its phase was on disk");
             }
             if (action instanceof SidecarAction.SendAck(var _, var ack)) {
                 checkAck(ack, disk, after);
@@ -112,12 +121,25 @@ final class InvariantChecker {
                 nanos - receivedNanos.getOrDefault(key(directive), nanos)
                         <= TimeUnit.MILLISECONDS.toNanos(directive.getValidForMillis()),
                 "started after its expiry: " + id);
-        require(carriedOut.add(id), "carried out twice: " + id);
-        require(disk.getBegunDirective().equals(id), "started before it was on disk: " + id);
-        if (TAKES_OUT_OF_SERVICE.contains(directive.getActionCase())) {
-            require(hasMajority(before, clusterFromFile), "took the Director out without quorum");
+        if (directive.hasUpdate()) {
+            require(
+                    directive.getTerm() >= answeredTermByEpoch.getOrDefault(directive.getEpoch(), 0L),
+                    "accepted an older term: " + id);
+        } else {
+            require(carriedOut.add(id), "carried out twice: " + id);
+            require(disk.getBegunDirective().equals(id), "started before it was on disk: " + id);
+        }
+        if (takesOutOfService(directive)) {
+            require(
+                    directive.getUpdate().getRollback() || hasMajority(before, clusterFromFile),
+                    "took the Director out without quorum");
             require(!before.state().getPreviousStateLost(), "took the Director out with its state lost");
         }
+    }
+
+    private static boolean takesOutOfService(Directive directive) {
+        return TAKES_OUT_OF_SERVICE.contains(directive.getActionCase())
+                && directive.getUpdate().getOrder() != Order.CANCEL;
     }
 
     private static boolean hasMajority(StateBefore before, @Nullable ClusterConfiguration clusterFromFile) {
@@ -133,7 +155,13 @@ final class InvariantChecker {
                 ack.getHighestEpoch() <= disk.getEpoch(),
                 "reported epoch " + ack.getHighestEpoch() + " before it was on disk");
         reportedEpoch = Math.max(reportedEpoch, ack.getHighestEpoch());
-        if (ack.getOutcome() == Outcome.DONE) {
+        var answered = received.getOrDefault(Simulation.ESTATE + "/" + ack.getId(), Directive.getDefaultInstance());
+        if (answered.hasUpdate() && ANSWERED_WITH_EPOCH_ON_DISK.contains(ack.getOutcome())) {
+            require(
+                    disk.getEpoch() > answered.getEpoch() || disk.getTerm() >= answered.getTerm(),
+                    "answered before the term was on disk: " + ack.getId());
+            answeredTermByEpoch.merge(answered.getEpoch(), answered.getTerm(), Math::max);
+        } else if (ack.getOutcome() == Outcome.DONE) {
             require(
                     disk.getPastDirectivesList().stream()
                             .anyMatch(past -> past.getId().equals(ack.getId())),
@@ -151,7 +179,7 @@ final class InvariantChecker {
             }
             if (ack.getOutcome() == Outcome.NO_QUORUM) {
                 require(
-                        TAKES_OUT_OF_SERVICE.contains(directive.getActionCase()),
+                        takesOutOfService(directive) && !directive.getUpdate().getRollback(),
                         "required a quorum for " + directive.getActionCase());
             }
         }
@@ -160,7 +188,7 @@ final class InvariantChecker {
     /// The state changes only by a directive, or by reverting one that could not be written to disk.
     private static void checkStateChange(StateBefore before, SidecarStateMachine after, @Nullable Directive started) {
         var actionCase = started == null ? ActionCase.ACTION_NOT_SET : started.getActionCase();
-        var reverted = before.completing() && started == null;
+        var reverted = before.completing() && (started == null || started.hasUpdate());
         var previousState = before.state();
         var currentState = after.currentState();
         require(

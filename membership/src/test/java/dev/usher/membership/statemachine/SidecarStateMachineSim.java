@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.membership.protocol.proto.Directive.ActionCase;
 import dev.usher.membership.protocol.proto.Outcome;
+import dev.usher.membership.protocol.proto.UpdateStep.Phase;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Set;
@@ -29,7 +30,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// state was lost, until another directive was accepted;
 /// 7. no configuration, undrain, enable or release is answered with `NO_QUORUM`;
 /// 8. no older configuration or release is accepted after a newer one, whatever their clusters;
-/// 9. only directives change the state that is in force.
+/// 9. only directives change the state that is in force;
+/// 10. orders of a rollout may be repeated, and need no quorum to go back; but none is answered before its term is
+/// on disk, or accepted after a higher term was answered, and no driver runs before its phase is on disk.
 ///
 /// After each schedule every sidecar can recover: timeouts end what hangs; without peers it accepts
 /// release, a newer configuration, undrain and enable; with its peers back it reports `HEALTHY` and can be
@@ -51,7 +54,8 @@ class SidecarStateMachineSim {
         assertThat(reached)
                 .as("cases that occurred")
                 .containsAll(EnumSet.allOf(SidecarStateMachine.ShutdownPhase.class))
-                .containsAll(EnumSet.complementOf(EnumSet.of(ActionCase.UPDATE, ActionCase.ACTION_NOT_SET)))
+                .containsAll(EnumSet.complementOf(EnumSet.of(ActionCase.ACTION_NOT_SET)))
+                .containsAll(EnumSet.complementOf(EnumSet.of(Phase.UNRECOGNIZED)))
                 .containsAll(EnumSet.complementOf(EnumSet.of(Outcome.OUTCOME_UNSPECIFIED, Outcome.UNRECOGNIZED)));
     }
 

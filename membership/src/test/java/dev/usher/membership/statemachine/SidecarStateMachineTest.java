@@ -279,8 +279,8 @@ class SidecarStateMachineTest {
 
     @Test
     void leavesTheClusterOnceAllGatewaysSentGoodbye() {
-        on(new SidecarEvent.GatewayConnected("g1"));
-        on(new SidecarEvent.GatewayConnected("g2"));
+        on(new SidecarEvent.GatewayConnected("g1", "g1"));
+        on(new SidecarEvent.GatewayConnected("g2", "g2"));
 
         on(new StopRequested());
         on(new SidecarEvent.GoodbyeReceived("g1"));
@@ -299,7 +299,7 @@ class SidecarStateMachineTest {
     @Test
     void waitsForNoMoreGatewaysThanTheLimit() {
         for (int n = 0; n <= SidecarStateMachine.GATEWAYS_MAX; n++) {
-            on(new SidecarEvent.GatewayConnected("g" + n));
+            on(new SidecarEvent.GatewayConnected("g" + n, "g" + n));
         }
         on(new StopRequested());
 
@@ -323,15 +323,15 @@ class SidecarStateMachineTest {
     void drainsBeforeLeavingIfConfiguredAndWithQuorum() {
         stateMachine = start(CLUSTER, Duration.ofSeconds(30), SidecarState.getDefaultInstance());
         on(new MembersChanged(ALL_PRESENT));
-        on(new SidecarEvent.GatewayConnected("g1"));
+        on(new SidecarEvent.GatewayConnected("g1", "g1"));
 
         on(new StopRequested());
         assertThat(actions).containsExactly(new SidecarAction.AnnounceShutdown(true));
         assertThat(report().getState()).isEqualTo(DirectorState.DRAINING);
-        on(new SidecarEvent.InFlightReported("g1", 2, true));
+        on(new SidecarEvent.InFlightReported("g1", 2, true, ""));
         assertThat(actions).hasSize(1);
 
-        on(new SidecarEvent.InFlightReported("g1", 0, true));
+        on(new SidecarEvent.InFlightReported("g1", 0, true, ""));
         assertThat(actions).contains(new SidecarAction.LeaveCluster());
     }
 
@@ -339,7 +339,7 @@ class SidecarStateMachineTest {
     void doesNotDrainWithoutQuorumOrBeyondTheTimeout() {
         stateMachine = start(CLUSTER, Duration.ofSeconds(30), SidecarState.getDefaultInstance());
         on(new MembersChanged(ALL_PRESENT));
-        on(new SidecarEvent.GatewayConnected("g1"));
+        on(new SidecarEvent.GatewayConnected("g1", "g1"));
         on(new StopRequested());
 
         time.advance(Duration.ofSeconds(30));
@@ -356,11 +356,11 @@ class SidecarStateMachineTest {
     void warnsOnceOfGatewaysThatHaveNotDrainedAtTheTimeout() {
         stateMachine = start(CLUSTER, Duration.ofSeconds(4), SidecarState.getDefaultInstance());
         on(new MembersChanged(ALL_PRESENT));
-        on(new SidecarEvent.GatewayConnected("g1"));
-        on(new SidecarEvent.GatewayConnected("g2"));
+        on(new SidecarEvent.GatewayConnected("g1", "g1"));
+        on(new SidecarEvent.GatewayConnected("g2", "g2"));
         on(new StopRequested());
-        on(new SidecarEvent.InFlightReported("g1", 0, true));
-        on(new SidecarEvent.InFlightReported("g2", 2, true));
+        on(new SidecarEvent.InFlightReported("g1", 0, true, ""));
+        on(new SidecarEvent.InFlightReported("g2", 2, true, ""));
 
         time.advance(Duration.ofSeconds(4));
         on(new Tick());
@@ -400,7 +400,7 @@ class SidecarStateMachineTest {
                 .setEstate(Simulation.ESTATE)
                 .build();
         return new SidecarStateMachine(
-                new SidecarStateMachine.Settings("director-0", clusterFromFile, drainTimeout), state);
+                new SidecarStateMachine.Settings("director-0", clusterFromFile, drainTimeout, false), state);
     }
 
     private void on(SidecarEvent event) {

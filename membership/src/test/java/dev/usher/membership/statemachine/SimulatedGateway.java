@@ -10,6 +10,7 @@ import dev.usher.membership.protocol.proto.Enable;
 import dev.usher.membership.protocol.proto.Release;
 import dev.usher.membership.protocol.proto.Undrain;
 import dev.usher.membership.protocol.proto.Update;
+import dev.usher.membership.protocol.proto.Update.Order;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -56,13 +57,13 @@ final class SimulatedGateway {
                 .setEstate(estate)
                 .setEpoch(epoch)
                 .setValidForMillis(faults.of(VALID_MILLIS));
-        switch (faults.below(9)) {
+        switch (faults.below(14)) {
             case 0, 1 -> builder.setDrain(Drain.getDefaultInstance());
             case 2 -> builder.setUndrain(Undrain.getDefaultInstance());
             case 3 -> builder.setDisable(Disable.getDefaultInstance());
             case 4 -> builder.setEnable(Enable.getDefaultInstance());
             case 5, 6 -> builder.setConfigure(Configure.newBuilder().setCluster(configuration(directors)));
-            case 7 -> builder.setUpdate(Update.newBuilder().setVersion("2." + faults.below(9)));
+            case 7, 8, 9, 10, 11, 12 -> builder.setTerm(1 + faults.below(3)).setUpdate(update());
             default -> builder.setRelease(Release.newBuilder().setRevision(faults.oneIn(4) ? 0 : nextRevision()));
         }
         var directive = builder.build();
@@ -82,6 +83,18 @@ final class SimulatedGateway {
                                 .build())
                         .toList())
                 .build();
+    }
+
+    private Update.Builder update() {
+        var step = faults.oneIn(4) ? 2 : 1;
+        return Update.newBuilder()
+                .setRollout("r")
+                .setStep(step)
+                .setRollback(step == 2)
+                .setOrder(faults.of(List.of(Order.DRAIN, Order.DRAIN, Order.INSTALL, Order.INSTALL, Order.CANCEL)))
+                .setVersion("2.1")
+                .setPreviousVersion("2.0")
+                .setHealthTimeoutMillis(1_000);
     }
 
     private ClusterConfiguration configuration(int directors) {

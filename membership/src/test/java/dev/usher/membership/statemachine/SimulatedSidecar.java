@@ -34,7 +34,7 @@ final class SimulatedSidecar {
         this.faults = faults;
         this.mutant = mutant;
         var drainTimeout = faults.oneIn(2) ? Duration.ZERO : Duration.ofSeconds(10);
-        this.settings = new SidecarStateMachine.Settings(director, clusterFromFile, drainTimeout);
+        this.settings = new SidecarStateMachine.Settings(director, clusterFromFile, drainTimeout, true);
     }
 
     String director() {
@@ -99,6 +99,7 @@ final class SimulatedSidecar {
         var before = InvariantChecker.StateBefore.of(stateMachine);
         var actions = mutant.on(stateMachine, event, simulation.nanos());
         reached.add(stateMachine.shutdownPhase());
+        reached.add(disk.getUpdateStep().getPhase());
         invariants.checkTransition(before, stateMachine, actions, disk, simulation.nanos());
         actions.forEach(this::perform);
     }
@@ -110,6 +111,10 @@ final class SimulatedSidecar {
                 reached.add(ack.getOutcome());
                 simulation.onAck(gateway, ack);
             }
+            case SidecarAction.RunUpdatePhase(var step) ->
+                sendWithin(
+                        20_000,
+                        new SidecarEvent.UpdatePhaseEnded(step, "2.1", "", faults.oneIn(2) ? "exit code 1" : null));
             case SidecarAction.LeaveCluster _ -> sendWithin(3_000, new SidecarEvent.ClusterLeft());
             case SidecarAction.Stop _ -> {
                 crash();

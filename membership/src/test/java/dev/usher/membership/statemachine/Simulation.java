@@ -160,8 +160,8 @@ final class Simulation {
 
     private void reportFromGateway(SimulatedSidecar sidecar) {
         var name = faults.of(gateways).name();
-        sidecar.on(new SidecarEvent.GatewayConnected(name));
-        sidecar.on(new SidecarEvent.InFlightReported(name, faults.below(2), faults.oneIn(2)));
+        sidecar.on(new SidecarEvent.GatewayConnected(name, name));
+        sidecar.on(new SidecarEvent.InFlightReported(name, faults.below(2), faults.oneIn(2), ""));
         if (faults.oneIn(3)) {
             sidecar.on(
                     faults.oneIn(2)

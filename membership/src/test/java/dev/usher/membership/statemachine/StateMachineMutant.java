@@ -30,6 +30,21 @@ enum StateMachineMutant {
         }
     }),
 
+    ACCEPTS_STALE_TERMS(new DirectiveAcceptanceRules() {
+        @Override
+        @Nullable
+        OutcomeWithReason rejectStaleTerm(Directive directive, SidecarState state) {
+            return null;
+        }
+    }),
+
+    LOSES_THE_TERM_AT_RESTART(new DirectiveAcceptanceRules() {
+        @Override
+        SidecarState stateForNewRun(SidecarState stored) {
+            return super.stateForNewRun(stored).toBuilder().clearTerm().build();
+        }
+    }),
+
     LOWERS_THE_EPOCH(new DirectiveAcceptanceRules() {
         @Override
         long raiseEpoch(long epoch, Directive directive) {

@@ -32,7 +32,7 @@ final class StateMachineSidecar implements ControlChannelClientListener, AutoClo
 
     StateMachineSidecar(Vertx vertx, ControlChannelClientSettings settings) {
         stateMachine = new SidecarStateMachine(
-                new SidecarStateMachine.Settings(settings.director(), null, Duration.ZERO),
+                new SidecarStateMachine.Settings(settings.director(), null, Duration.ZERO, false),
                 SidecarStateMachine.stateForNewRun(SidecarState.getDefaultInstance()));
         synchronized (this) {
             client = GrpcControlChannelClient.open(vertx, settings, this);
@@ -79,7 +79,7 @@ final class StateMachineSidecar implements ControlChannelClientListener, AutoClo
     @Override
     public synchronized void onConnected(String gateway, Welcome welcome) {
         gateways.add(gateway);
-        on(new SidecarEvent.GatewayConnected(gateway));
+        on(new SidecarEvent.GatewayConnected(gateway, gateway));
     }
 
     @Override

@@ -1,0 +1,92 @@
+package dev.usher.membership.update;
+
+import dev.usher.membership.config.ArgumentPlaceholders;
+import dev.usher.membership.config.UpdateDriverSettings;
+import dev.usher.membership.files.DurableFile;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+/// Driver `command`: runs the operator's program, without a shell and never two at once. Processes that the
+/// program leaves behind when it ends by itself keep running, as one may be the Director. *Thread-safe: its
+/// only state is the PID file, which [#install] alone uses.*
+
+final class CommandUpdateDriver implements UpdateDriver {
+
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
+    private static final Pattern VERSION_IN_TEXT =
+            Pattern.compile("(?<![\\w.])v?(\\d+\\.\\d(?:[\\w.+-]*[A-Za-z0-9])?)");
+
+    private final UpdateDriverSettings.Command settings;
+    private final String director;
+    private final DurableFile pidFile;
+    private final ProcessOutputFile output;
+    private final Supplier<String> versionLine;
+
+    CommandUpdateDriver(
+            UpdateDriverSettings.Command settings,
+            String director,
+            DurableFile pidFile,
+            ProcessOutputFile output,
+            Supplier<String> versionLine) {
+        this.settings = settings;
+        this.director = director;
+        this.pidFile = pidFile;
+        this.output = output;
+        this.versionLine = versionLine;
+    }
+
+    @Override
+    public void install(VersionChange change, BooleanSupplier cancelled) throws IOException, InterruptedException {
+        var survivor = DetachedProcess.find(pidFile);
+        if (survivor != null && survivor.version().equals(change.to())) {
+            // Only its parent could learn its exit code, so the program runs again afterwards.
+            awaitEnd(survivor, cancelled);
+        } else if (survivor != null) {
+            survivor.stop(STOP_TIMEOUT);
+        }
+        var arguments = arguments(change);
+        var process = DetachedProcess.start(new ProcessBuilder(arguments), change.to(), pidFile, output);
+        awaitEnd(process, cancelled);
+        var exitCode = Objects.requireNonNull(process.child()).exitValue();
+        if (exitCode != 0) {
+            throw new IOException(arguments.getFirst() + ": exit code " + exitCode + " (expected: 0)");
+        }
+    }
+
+    /// The version in a line such as `otelcol version 0.98.0`; the whole line if it is one word or has none.
+    @Override
+    public String version() {
+        var line = versionLine.get();
+        var matcher = VERSION_IN_TEXT.matcher(line);
+        return line.contains(" ") && matcher.find() ? matcher.group(1) : line;
+    }
+
+    private void awaitEnd(DetachedProcess process, BooleanSupplier cancelled) throws IOException, InterruptedException {
+        var inTime = PollingWait.until(settings.timeout(), () -> !process.isRunning() || cancelled.getAsBoolean());
+        if (process.isRunning()) {
+            process.stop(STOP_TIMEOUT);
+            throw new IOException(
+                    inTime
+                            ? "cancelled"
+                            : "driver: still running after "
+                                    + settings.timeout().toMillis() + "ms (expected: its end within update.timeout)");
+        }
+    }
+
+    /// In `rollback` the placeholders mean what they meant in the installation that it takes back.
+    private List<String> arguments(VersionChange change) {
+        return change.goesBack() && !settings.rollback().isEmpty()
+                ? replacePlaceholders(settings.rollback(), change.from(), change.to())
+                : replacePlaceholders(settings.command(), change.to(), change.from());
+    }
+
+    private List<String> replacePlaceholders(List<String> command, String version, String previousVersion) {
+        var arguments = ArgumentPlaceholders.replace(command, ArgumentPlaceholders.DIRECTOR, director);
+        arguments = ArgumentPlaceholders.replace(arguments, ArgumentPlaceholders.VERSION, version);
+        return ArgumentPlaceholders.replace(arguments, ArgumentPlaceholders.PREVIOUS_VERSION, previousVersion);
+    }
+}

@@ -1,0 +1,30 @@
+package dev.usher.membership.update;
+
+import dev.usher.membership.time.Ticker;
+/// Blocks until a condition holds that nothing announces, such as the end of another parent's process.
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+final class PollingWait {
+
+    private static final Duration INTERVAL = Duration.ofMillis(20);
+
+    private PollingWait() {}
+
+    /// Returns false if `limit` has passed first.
+    static boolean until(Duration limit, BooleanSupplier condition) throws InterruptedException {
+        var ticker = Ticker.system();
+        var startNanos = ticker.nanos();
+        while (!condition.getAsBoolean()) {
+            if (ticker.nanos() - startNanos >= limit.toNanos()) {
+                return false;
+            }
+            LockSupport.parkNanos(INTERVAL.toNanos());
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+        }
+        return true;
+    }
+}

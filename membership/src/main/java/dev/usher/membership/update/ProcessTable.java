@@ -1,0 +1,56 @@
+package dev.usher.membership.update;
+
+import java.io.FileInputStream;
+/// What Linux knows about processes beyond [ProcessHandle]. Without `/proc` the answers are those of the JDK.
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+
+final class ProcessTable {
+
+    /// Index in `/proc/PID/stat`, counted from the field after the program's name.
+    private static final int START_TIME_FIELD = 19;
+
+    private ProcessTable() {}
+
+    /// False also for a zombie, which stays for good in a container without an init process.
+    static boolean isRunning(ProcessHandle process) {
+        var fields = statFields(process);
+        return process.isAlive() && !(fields.getFirst().equals("Z") && hasOneThread(process));
+    }
+
+    /// Tells a process from a later one with its PID. Counted from the boot, as the JDK's start time changes
+    /// when the clock is set.
+    static String startTime(ProcessHandle process) {
+        var fields = statFields(process);
+        return fields.size() > START_TIME_FIELD
+                ? read("sys/kernel/random/boot_id").strip() + "/" + fields.get(START_TIME_FIELD)
+                : process.info().startInstant().map(Instant::toString).orElse("unknown");
+    }
+
+    /// All processes that were started with this `NAME=value` in their environment.
+    static List<ProcessHandle> withVariable(String variable) {
+        return ProcessHandle.allProcesses()
+                .filter(process -> read(process.pid() + "/environ").contains(variable + '\0'))
+                .toList();
+    }
+
+    /// The other threads of a zombie keep its ports open until they have ended too.
+    private static boolean hasOneThread(ProcessHandle process) {
+        return read(process.pid() + "/status").contains("\nThreads:\t1\n");
+    }
+
+    private static List<String> statFields(ProcessHandle process) {
+        var stat = read(process.pid() + "/stat");
+        return List.of(stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", -1));
+    }
+
+    private static String read(String file) {
+        try (var in = new FileInputStream("/proc/" + file)) {
+            return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
+        } catch (IOException _) {
+            return ""; // The process has ended, or belongs to another user.
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package dev.usher.membership.update;
+
+import java.io.IOException;
+/// One way to change the Director's version. *Thread-safe, with one [#install] at a time.*
+import java.util.function.BooleanSupplier;
+
+interface UpdateDriver {
+
+    /// @param from the version that is replaced; may be empty when going back
+    /// @param goesBack whether an installation is taken back
+    record VersionChange(String from, String to, boolean goesBack) {}
+
+    /// Blocks until the Director was started at the version. It is repeated if the sidecar ends meanwhile.
+    ///
+    /// @throws IOException if it failed or was cancelled; its message is for the operator
+    void install(VersionChange change, BooleanSupplier cancelled) throws IOException, InterruptedException;
+
+    /// The Director's version, empty if it is unknown. May block.
+    String version();
+
+    /// Whether the Director's process is known to have ended, so that another one answers any health check.
+    default boolean directorEnded() {
+        return false;
+    }
+
+    /// Called several times a second, also during [#install].
+    default void supervise() throws IOException, InterruptedException {}
+}
