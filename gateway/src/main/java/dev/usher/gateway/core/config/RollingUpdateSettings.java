@@ -96,8 +96,12 @@ public record RollingUpdateSettings(
         }
     }
 
+    public static boolean isVersion(String text) {
+        return VERSION.matcher(text).matches();
+    }
+
     private static String parseVersion(String text) {
-        if (!VERSION.matcher(text).matches()) {
+        if (!isVersion(text)) {
             throw new IllegalArgumentException("not a version");
         }
         return text;

@@ -67,7 +67,7 @@ final class OpenStepPlanner {
         boolean connected = target.sidecar() != null;
         boolean overdue = now - step.sinceMillis() >= REPORT_TIMEOUT_MILLIS;
         var silence = connected
-                ? "the sidecar of " + target.name() + " does not follow the gateway's orders"
+                ? "the sidecar of " + target.name() + " rejects the orders; the coordinator's log says why"
                 : RolloutPlanner.notConnected(target);
         var waiting = connected && !overdue ? rollout : rollout.waitingFor(silence);
         if (step.state() == State.CANCELLING) {

@@ -5,6 +5,7 @@ import dev.usher.gateway.control.rollout.plan.RolloutStep.State;
 /// gateway can go on where another has stopped. *Immutable.*
 ///
 /// This class chooses the next Director, or ends the rollout; [OpenStepPlanner] takes a step to its end.
+import dev.usher.gateway.core.config.RollingUpdateSettings;
 import dev.usher.gateway.core.config.RolloutOptions;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.membership.protocol.proto.Status;
@@ -100,6 +101,10 @@ final class RolloutPlanner {
         }
         if (change.from().isEmpty()) {
             return "the version of " + director.name() + " is unknown";
+        }
+        if (!RollingUpdateSettings.isVersion(change.from())) {
+            return "version of " + director.name() + ": " + change.from()
+                    + " (expected: letters, digits, '.', '_', '+' or '-', so that it can be rolled back to)";
         }
         if (!options.allowVersionSkip() && !VersionChange.areAdjacent(change.from(), change.to())) {
             return notAdjacent(director, change.to());
