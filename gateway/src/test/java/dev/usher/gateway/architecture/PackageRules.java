@@ -140,7 +140,15 @@ record PackageRules(String root) {
                     "membership.hazelcast",
                     List.of("membership.protocol", "membership.config", "membership.mesh", "membership.time")),
             Map.entry("membership.statemachine", List.of("membership.protocol")),
-            Map.entry("membership.update", List.of("membership.config", "membership.time")),
+            Map.entry(
+                    "membership.update",
+                    List.of(
+                            "membership.config",
+                            "membership.files",
+                            "membership.probe",
+                            "membership.protocol",
+                            "membership.statemachine",
+                            "membership.time")),
             Map.entry("membership.app", List.of("membership")));
 
     /// Packages that every other one may import.

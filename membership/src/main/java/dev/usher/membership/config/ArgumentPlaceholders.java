@@ -1,8 +1,8 @@
 package dev.usher.membership.config;
 
 import java.util.List;
-/// Replaces placeholders such as `{director}` in the commands of a sidecar's file.
 
+/// Replaces placeholders such as `{director}` in the commands of a sidecar's file.
 public final class ArgumentPlaceholders {
 
     public static final String DIRECTOR = "{director}";

@@ -1,11 +1,11 @@
 package dev.usher.membership.config;
 
 import dev.usher.membership.configreader.ConfigSection;
-/// How the sidecar changes the version of its Director: section `update` of its file. *Immutable.*
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
+/// How the sidecar changes the version of its Director: section `update` of its file. *Immutable.*
 public sealed interface UpdateDriverSettings {
 
     /// A program of the operator installs the version and restarts the Director.

@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-/// Checks the fields of a directive with an `Update`. Its versions become arguments and paths.
 
+/// Checks the fields of a directive with an `Update`. Its versions become arguments and paths.
 final class UpdateDirectiveValidator {
 
     private static final Pattern VERSION = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._+-]{0,63}");

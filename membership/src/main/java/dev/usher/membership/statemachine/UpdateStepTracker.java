@@ -4,11 +4,11 @@ import dev.usher.membership.protocol.proto.Update;
 import dev.usher.membership.protocol.proto.UpdateStep;
 import dev.usher.membership.protocol.proto.UpdateStep.Phase;
 import java.time.Duration;
-/// Moves a rollout's step on without a gateway: starts the driver, applies its results, and cancels a drain that
-/// nothing follows. *Confined to one thread.*
 import java.util.ArrayDeque;
 import java.util.Queue;
 
+/// Moves a rollout's step on without a gateway: starts the driver, applies its results, and cancels a drain that
+/// nothing follows. *Confined to one thread.*
 final class UpdateStepTracker {
 
     /// After the drain timeout, for gateways to cut what is still in flight.

@@ -10,10 +10,10 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+
 /// Driver `command`: runs the operator's program, without a shell and never two at once. Processes that the
 /// program leaves behind when it ends by itself keep running, as one may be the Director. *Thread-safe: its
 /// only state is the PID file, which [#install] alone uses.*
-
 final class CommandUpdateDriver implements UpdateDriver {
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);

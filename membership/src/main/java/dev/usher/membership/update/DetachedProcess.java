@@ -5,14 +5,6 @@ import dev.usher.membership.time.Ticker;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-/// A process that survives the sidecar, and that the next sidecar finds by a PID file.
-///
-/// The file has four lines: PID, start time, marker, version. The marker is a variable in the process's
-/// environment, and is on disk before the start. It finds the process if the sidecar was killed before it could
-/// write the PID, and descendants whose parent has ended. *Immutable.*
-///
-/// @param version that it runs or installs
-/// @param child null if an earlier sidecar started it
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +16,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
+/// A process that survives the sidecar, and that the next sidecar finds by a PID file.
+///
+/// The file has four lines: PID, start time, marker, version. The marker is a variable in the process's
+/// environment, and is on disk before the start. It finds the process if the sidecar was killed before it could
+/// write the PID, and descendants whose parent has ended. *Immutable.*
+///
+/// @param version that it runs or installs
+/// @param child null if an earlier sidecar started it
 record DetachedProcess(
         ProcessHandle handle,
         String marker,

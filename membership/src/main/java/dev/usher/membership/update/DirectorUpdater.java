@@ -12,8 +12,6 @@ import dev.usher.membership.time.Timers;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-/// Carries out the phases `INSTALLING` and `ROLLING_BACK` of a step: runs the driver, then waits until the
-/// Director is healthy at the version. *Thread-safe: phases run one after the other on one thread.*
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
@@ -25,6 +23,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
+/// Carries out the phases `INSTALLING` and `ROLLING_BACK` of a step: runs the driver, then waits until the
+/// Director is healthy at the version. *Thread-safe: phases run one after the other on one thread.*
 public final class DirectorUpdater implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(DirectorUpdater.class.getName());

@@ -1,11 +1,11 @@
 package dev.usher.membership.update;
 
 import dev.usher.membership.time.Ticker;
-/// Blocks until a condition holds that nothing announces, such as the end of another parent's process.
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
+/// Blocks until a condition holds that nothing announces, such as the end of another parent's process.
 final class PollingWait {
 
     private static final Duration INTERVAL = Duration.ofMillis(20);

@@ -5,12 +5,12 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-/// Size-limited file to which a driver or a Director appends its output. A pipe would break when the sidecar
-/// ends, and would never end while a daemon holds it. *Thread-safe: synchronized.*
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
+/// Size-limited file to which a driver or a Director appends its output. A pipe would break when the sidecar
+/// ends, and would never end while a daemon holds it. *Thread-safe: synchronized.*
 final class ProcessOutputFile {
 
     static final int FILE_BYTES_MAX = 1 << 20;

@@ -1,12 +1,12 @@
 package dev.usher.membership.update;
 
 import java.io.FileInputStream;
-/// What Linux knows about processes beyond [ProcessHandle]. Without `/proc` the answers are those of the JDK.
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 
+/// What Linux knows about processes beyond [ProcessHandle]. Without `/proc` the answers are those of the JDK.
 final class ProcessTable {
 
     /// Index in `/proc/PID/stat`, counted from the field after the program's name.

@@ -8,8 +8,6 @@ import dev.usher.membership.time.Ticker;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-/// Driver `release_dir`: runs the Director from the folder to which the link `current` points, and starts it
-/// again when it ends. *Thread-safe: starts and stops are synchronized; readers use a volatile field.*
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +18,8 @@ import java.util.ArrayList;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
+/// Driver `release_dir`: runs the Director from the folder to which the link `current` points, and starts it
+/// again when it ends. *Thread-safe: starts and stops are synchronized; readers use a volatile field.*
 final class ReleaseDirectoryUpdateDriver implements UpdateDriver {
 
     private static final Logger LOG = System.getLogger(ReleaseDirectoryUpdateDriver.class.getName());

@@ -1,9 +1,9 @@
 package dev.usher.membership.update;
 
 import java.io.IOException;
-/// One way to change the Director's version. *Thread-safe, with one [#install] at a time.*
 import java.util.function.BooleanSupplier;
 
+/// One way to change the Director's version. *Thread-safe, with one [#install] at a time.*
 interface UpdateDriver {
 
     /// @param from the version that is replaced; may be empty when going back

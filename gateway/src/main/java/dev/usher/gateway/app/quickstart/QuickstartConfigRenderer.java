@@ -62,6 +62,7 @@ record QuickstartConfigRenderer(
 
     /// Configuration file of a managed sidecar, which gets all other settings from the gateway.
     String sidecarYaml(int number, String enrolmentKey) {
+        var installation = directory.installationDirectory("director-" + number);
         return """
                 # Written by `usher quickstart`, for one run.
                 version: 1
@@ -69,13 +70,16 @@ record QuickstartConfigRenderer(
                 data_dir: %s
                 gateways: [{address: "127.0.0.1:%d", ca_file: %s}]
                 enrolment_key: %s
-                version_of_director: {version: "1.0.0"}
+                version_of_director: {command: [cat, %s]}
+                update: {driver: command, command: [%s, "{version}"], timeout: 30s}
                 """.formatted(
                         number,
                         quoted(directory.sidecarStateDirectory()),
                         ports.control(),
                         quoted(directory.authorityCertificateFile()),
-                        enrolmentKey);
+                        enrolmentKey,
+                        quoted(installation.resolve("version")),
+                        quoted(installation.resolve("update")));
     }
 
     /// API request body that creates Director `number`.
@@ -93,12 +97,20 @@ record QuickstartConfigRenderer(
         var directors = IntStream.rangeClosed(1, QuickstartPorts.DIRECTOR_COUNT)
                 .mapToObj(number -> new JsonObject().put("name", "director-" + number))
                 .toList();
+        var update = new JsonObject()
+                .put("mode", "auto")
+                .put("method", "immediate")
+                .put("version", SampleDirectorReleases.INITIAL)
+                .put("drain_timeout", "10s")
+                .put("health_timeout", "20s")
+                .put("soak", "3s");
         var sources = List.of("127.0.0.1", "::1");
         return new JsonObject()
                 .put("name", CLUSTER_NAME)
                 .put("type", "managed")
                 .put("tls", new JsonObject().put("enabled", true))
                 .put("directors", new JsonArray(directors))
+                .put("update", update)
                 .put(
                         "access",
                         new JsonObject()
@@ -153,6 +165,16 @@ record QuickstartConfigRenderer(
 
                   eval "$USHER_DIRECTOR_1_RESTART"
 
+                Update the Directors from version 1.0.0, one at a time, while all requests are answered:
+
+                  %11$s rollout start quickstart 1.1.0 --watch
+
+                Version 1.2.0 never becomes healthy. After 20 s its first Director is rolled back:
+
+                  %11$s rollout start quickstart 1.2.0 --watch
+
+                A Director that was restarted or updated has a new PID: run the source command again to get it.
+
                 To stop everything, press Ctrl-C here.
                 """,
                 seconds,
@@ -164,7 +186,8 @@ record QuickstartConfigRenderer(
                 ports.metrics(),
                 directory.root(),
                 ShellQuoting.quote(directory.authorityCertificateFile().toString()),
-                ShellQuoting.quote(directory.environmentFile().toString()));
+                ShellQuoting.quote(directory.environmentFile().toString()),
+                ShellQuoting.quote(System.getProperty("usher.launcher", "usher")));
     }
 
     /// Renders `quickstart.env`: addresses, tokens and PIDs as shell variables. Scripts use their names.

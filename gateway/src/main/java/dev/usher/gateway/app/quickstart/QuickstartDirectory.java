@@ -54,6 +54,11 @@ record QuickstartDirectory(Path root) {
         return stateDirectory().resolve("sidecars");
     }
 
+    /// See [SampleDirectorReleases].
+    Path installationDirectory(String director) {
+        return stateDirectory().resolve(director);
+    }
+
     /// Deletes the data of the previous run.
     void resetState() throws IOException {
         if (Files.exists(stateDirectory())) {

@@ -20,7 +20,13 @@ record QuickstartProcessDefinition(String name, List<String> arguments) {
                         IntStream.rangeClosed(1, QuickstartPorts.DIRECTOR_COUNT)
                                 .mapToObj(number -> new QuickstartProcessDefinition(
                                         "director-" + number,
-                                        List.of("director", "director-" + number, "" + ports.director(number)))))
+                                        List.of(
+                                                "director",
+                                                "director-" + number,
+                                                "" + ports.director(number),
+                                                directory
+                                                        .installationDirectory("director-" + number)
+                                                        .toString()))))
                 .toList();
     }
 
@@ -44,7 +50,7 @@ record QuickstartProcessDefinition(String name, List<String> arguments) {
         var restart = ShellQuoting.quote(directory.restartScriptFile(name).toString());
         return variablePrefix() + "_PID=" + pid + "\n"
                 + (name.startsWith("director-")
-                        ? variablePrefix() + "_URL=http://127.0.0.1:" + arguments.getLast() + "\n"
+                        ? variablePrefix() + "_URL=http://127.0.0.1:" + arguments.get(2) + "\n"
                         : "")
                 + variablePrefix() + "_RESTART=" + ShellQuoting.quote(restart) + "\n";
     }

@@ -64,6 +64,7 @@ final class QuickstartProvisioner {
         var certificates = QuickstartCertificates.generate(
                 Instant.ofEpochMilli(Ticker.system().epochMillis()), random);
         directory.resetState();
+        SampleDirectorReleases.installInitial(directory, ports);
         directory.write(directory.authorityCertificateFile(), certificates.authorityPem(), "rw-r--r--");
         directory.write(directory.certificateFile(), certificates.chainPem());
         directory.write(directory.keyFile(), certificates.keyPem());

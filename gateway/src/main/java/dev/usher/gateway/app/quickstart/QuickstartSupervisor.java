@@ -78,11 +78,11 @@ final class QuickstartSupervisor {
         return stopping.await(millis, TimeUnit.MILLISECONDS);
     }
 
-    /// From now on prints a line when a process exits before the quickstart stops.
+    /// From now on prints a line when a process exits before the quickstart stops, unless an update ended it.
     void reportExits() {
         processes()
                 .forEach((definition, process) -> process.onExit().thenAccept(_ -> {
-                    if (stopping.getCount() > 0) {
+                    if (stopping.getCount() > 0 && !SampleDirectorReleases.wasUpdated(directory, definition.name())) {
                         System.out.println("usher: " + definition.name() + " (PID " + process.pid()
                                 + ") has stopped. To start it again, run: "
                                 + ShellQuoting.quote(directory
@@ -116,7 +116,7 @@ final class QuickstartSupervisor {
         }
     }
 
-    /// Kills processes that the user restarted. They exit by themselves when the lock is released, but not
+    /// Kills processes that were restarted. They exit by themselves when the lock is released, but not
     /// while they are suspended (SIGSTOP).
     private void killRestartedProcesses() {
         try (var lines = Files.lines(directory.environmentFile())) {

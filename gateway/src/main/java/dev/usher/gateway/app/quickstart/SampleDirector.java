@@ -5,6 +5,9 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 
 /// Demo Director of the quickstart. Its port answers HTTP/1.1, HTTP/2 without TLS, gRPC and WebSocket:
@@ -37,15 +40,24 @@ public final class SampleDirector implements AutoCloseable {
         this.server = new ServerSocket(port, BACKLOG, InetAddress.ofLiteral("127.0.0.1"));
     }
 
-    /// `director NAME PORT`
+    /// `director NAME PORT [FOLDER]`, with a folder of [SampleDirectorReleases].
     public static void main(String[] args) throws IOException, InterruptedException {
-        if (args.length != 2) {
-            System.err.println("usage: usher director NAME PORT");
+        if (args.length != 2 && args.length != 3) {
+            System.err.println("usage: usher director NAME PORT [FOLDER]");
             System.exit(2);
         }
         ExitWhenQuickstartEnds.exitWhenReleased();
+        var folder = args.length == 3 ? Path.of(args[2]) : null;
+        if (folder != null
+                && Files.readString(folder.resolve("version")).strip().equals(SampleDirectorReleases.NEVER_HEALTHY)) {
+            System.out.println(args[0] + ": this release hangs at its start on purpose, to show a rollback");
+            new CountDownLatch(1).await();
+        }
         try (var director = new SampleDirector(args[0], Integer.parseInt(args[1]))) {
             System.out.println(args[0] + ": listening on 127.0.0.1:" + director.port());
+            if (folder != null) {
+                Files.writeString(folder.resolve("pid"), ProcessHandle.current().pid() + "\n");
+            }
             director.serve();
         }
     }

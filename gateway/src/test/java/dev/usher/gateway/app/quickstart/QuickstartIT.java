@@ -99,6 +99,34 @@ class QuickstartIT {
     }
 
     @Test
+    void anUpdatedDirectorCanBeKilledAndEndsWithTheQuickstart(@TempDir Path workingDirectory) throws Exception {
+        var data = workingDirectory.resolve("data dir");
+        try (var quickstart = RunningQuickstart.start(launcher, data, workingDirectory)) {
+            var update =
+                    ShellQuoting.quote(data.resolve("state/director-1/update").toString());
+            var log = ShellQuoting.quote(data.resolve("director-1.log").toString());
+            assertThat(run("! " + update + " 9")).contains("version: 9 (expected: ");
+
+            run(update + " 1.2.0");
+            run("for _ in {1..600}; do grep hangs " + log + " && break; sleep 0.1; done");
+            assertThat(answeringDirectors(quickstart)).doesNotContain("director-1");
+            run(update + " 1.1.0");
+            awaitDirector(quickstart, "director-1");
+            assertThat(quickstart.output()).doesNotContain("has stopped");
+
+            quickstart.readEnvironmentFile();
+            kill(quickstart.process("DIRECTOR_1"));
+            assertThat(answeringDirectors(quickstart)).doesNotContain("director-1");
+            quickstart.restart("DIRECTOR_1");
+            awaitDirector(quickstart, "director-1");
+
+            var processes = quickstart.processes();
+            quickstart.supervisor().destroy();
+            quickstart.awaitEnd(processes);
+        }
+    }
+
+    @Test
     void aSignalDuringTheStartExitsWithCode0(@TempDir Path data) throws Exception {
         var supervisor = new ProcessBuilder(
                         launcher.toString(),

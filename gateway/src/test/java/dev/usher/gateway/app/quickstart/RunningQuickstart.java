@@ -87,7 +87,7 @@ final class RunningQuickstart implements AutoCloseable {
     }
 
     /// Reads `quickstart.env` with a shell.
-    private void readEnvironmentFile() throws Exception {
+    void readEnvironmentFile() throws Exception {
         var shell = new ProcessBuilder("bash", "-c", "source \"$1\" && env", "bash", file("quickstart.env"))
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
