@@ -264,6 +264,16 @@ clusters:
       # least_requests (of two random Directors the one with fewer requests in flight) or round_robin.
       # Default: least_requests.
       policy: least_requests
+      # How WebSockets, gRPC streams and server-sent events move to a Director that returns or joins.
+      rebalance:
+        # With false they move only after `usher rebalance`. Default: true.
+        automatic: true
+        # The share of a service's streams that moves in a second, 1 to 100. Default: 2.
+        percent_per_second: 2
+        # How long the Director must have been in rotation; up to 64 times as long if it keeps failing. Default: 10s.
+        delay: 10s
+        # Younger gRPC streams and event streams are left to end by themselves. Default: 30s.
+        grace: 30s
     # The gateway's health checks. After a failed check the next one follows at once. If `services` below has tls for the
     # checked service, the checks use it too; a tcp check then includes the TLS handshake.
     health:

@@ -8,6 +8,7 @@ import dev.usher.gateway.control.api.events.EventBroadcaster;
 import dev.usher.gateway.control.api.events.EventStreamDependencies;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.ClusterWithCurrentState;
+import dev.usher.gateway.control.cluster.RebalanceRequests;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.control.publish.SnapshotPublisher;
 import dev.usher.gateway.control.rollout.ClusterObserver;
@@ -148,6 +149,10 @@ final class Gateway {
             heartbeat.start(timers);
         }
         publisher.start(timers);
+        dataPlane.rebalancer().start(timers);
+        if (storeComponents != null) {
+            new RebalanceRequests(storeComponents.store(), ticker, dataPlane.rebalancer()::request).start(timers);
+        }
         controlChannel.open(clusterStates, snapshots, healthMonitor, timers, reconciler::reconcileSoon);
         stops.push(controlChannel::stop);
         StoreApiDependencies storeApi = null;
@@ -193,6 +198,7 @@ final class Gateway {
                 storeApi,
                 this::declarations,
                 controlChannel::channel,
+                dataPlane.rebalancer()::request,
                 meters::scrape,
                 List.of(
                         new ReadinessCondition(

@@ -70,6 +70,7 @@ public final class Usher implements Runnable {
                         new GetCommand(),
                         new DrainCommand(),
                         new DrainCommand.Undrain(),
+                        new RebalanceCommand(),
                         new EnableDisableCommand.Enable(),
                         new EnableDisableCommand.Disable(),
                         new RolloutCommand(),

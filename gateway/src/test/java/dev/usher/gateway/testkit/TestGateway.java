@@ -100,6 +100,7 @@ public final class TestGateway implements AutoCloseable {
         var drainer = new DirectorDrainer(directorStates, dataPlane::cut, events, ticker, dataPlane::closeIdleUpstream);
         snapshots.onPublished(drainer::apply);
         drainer.start(Timers.on(scheduler));
+        dataPlane.rebalancer().start(Timers.on(scheduler));
         if (options.healthChecksEnabled) {
             snapshots.onPublished(healthMonitor::apply);
         }
@@ -192,6 +193,7 @@ public final class TestGateway implements AutoCloseable {
                 cluster.tokensRequired(),
                 cluster.tokens(),
                 cluster.balancingPolicy(),
+                cluster.rebalance(),
                 cluster.health(),
                 cluster.retries(),
                 cluster.services()));

@@ -6,6 +6,7 @@ import dev.usher.gateway.core.config.ListenerSettings;
 import dev.usher.gateway.core.config.ListenerSettings.ForwardedHeader;
 import dev.usher.gateway.core.config.ListenerSettings.TokenRequirement;
 import dev.usher.gateway.core.config.ListenerTimeouts;
+import dev.usher.gateway.core.config.RebalanceSettings;
 import dev.usher.gateway.core.config.RetrySettings;
 import dev.usher.gateway.core.config.RouteMatch;
 import dev.usher.gateway.core.config.RoutingRule;
@@ -61,6 +62,7 @@ public final class TestGatewayOptions {
     private ForwardedHeader forwardedHeader = ForwardedHeader.X_FORWARDED_FOR;
     private boolean forwardCredentials;
     private BalancingPolicy policy = BalancingPolicy.ROUND_ROBIN;
+    private RebalanceSettings rebalance = new RebalanceSettings(false, 100, Duration.ZERO, Duration.ZERO);
     private RetrySettings retries = RetrySettings.DEFAULT;
     private @Nullable IpAllowList clusterAllowList;
     private @Nullable IpAllowList connectionAllowList;
@@ -180,6 +182,11 @@ public final class TestGatewayOptions {
         return this;
     }
 
+    public TestGatewayOptions rebalance(RebalanceSettings settings) {
+        rebalance = settings;
+        return this;
+    }
+
     public TestGatewayOptions retries(int percent, int minimumPerSecond) {
         retries = new RetrySettings(percent, minimumPerSecond);
         return this;
@@ -250,6 +257,7 @@ public final class TestGatewayOptions {
                 false,
                 TokenDigestIndex.of(tokens),
                 policy,
+                rebalance,
                 check,
                 retries,
                 Map.of(SampleClusters.HTTP, service));

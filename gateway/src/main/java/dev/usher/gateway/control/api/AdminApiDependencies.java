@@ -5,10 +5,12 @@ import dev.usher.gateway.control.authentication.AuthenticationDependencies;
 import dev.usher.gateway.control.channel.ControlChannelServer;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
+import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.DataPlaneDirectorStatuses;
 import dev.usher.membership.time.Ticker;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param storeDependencies null for a gateway without a store
 /// @param declarations what the configuration file declares now
 /// @param controlChannel gives the server that sidecars connect to; null without one, or before it is open
+/// @param rebalance starts the rebalancing of a cluster at this gateway
 /// @param metrics renders the metrics in Prometheus' text format; called on a worker thread
 /// @param readinessChecks all of them must pass before the gateway is ready
 /// @param events sends changes to the subscribers of the event stream
@@ -29,6 +32,7 @@ public record AdminApiDependencies(
         @Nullable StoreApiDependencies storeDependencies,
         Supplier<DeclaredClustersAndListeners> declarations,
         Supplier<@Nullable ControlChannelServer> controlChannel,
+        Consumer<ClusterName> rebalance,
         Supplier<String> metrics,
         List<ReadinessCondition> readinessChecks,
         Ticker ticker,

@@ -4,6 +4,7 @@ import static dev.usher.gateway.control.api.ApiOperation.delete;
 import static dev.usher.gateway.control.api.ApiOperation.get;
 import static dev.usher.gateway.control.api.ApiOperation.immediate;
 import static dev.usher.gateway.control.api.ApiOperation.post;
+import static dev.usher.gateway.core.model.Permission.CLUSTER_UPDATE;
 import static dev.usher.gateway.core.model.Permission.DIRECTOR_UPDATE;
 
 import io.vertx.core.Vertx;
@@ -48,6 +49,11 @@ final class ApiOperationTable {
                 get("/status", OperationAccessRule.ANY_USER, drainHandlers::status),
                 get("/openapi.yaml", OperationAccessRule.ANY_USER, immediate(_ -> OpenApiYaml.RESPONSE)),
                 get("/events", OperationAccessRule.ANY_USER, immediate(eventStream::subscribe)),
+                post(
+                                "/clusters/{name}/rebalance",
+                                OperationAccessRule.of(CLUSTER_UPDATE),
+                                new RebalanceApiHandler(vertx, dependencies)::rebalance)
+                        .withDryRun(),
                 post("/directors/{name}/drain", OperationAccessRule.of(DIRECTOR_UPDATE), drainHandlers::drain)
                         .withDryRun(),
                 post("/directors/{name}/undrain", OperationAccessRule.of(DIRECTOR_UPDATE), drainHandlers::undrain)

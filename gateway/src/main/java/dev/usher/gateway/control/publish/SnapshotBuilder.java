@@ -87,6 +87,7 @@ public final class SnapshotBuilder {
                 TokenDigestIndex.of(
                         tokens.list().stream().map(SnapshotBuilder::token).toList()),
                 policies.balancing(),
+                policies.rebalance(),
                 policies.health(),
                 policies.retry(),
                 services(policies));

@@ -77,6 +77,7 @@ final class SnapshotStateMerger {
                 declared.tokensRequired(),
                 reuse(before == null ? null : before.tokens(), declared.tokens()),
                 declared.balancingPolicy(),
+                declared.rebalance(),
                 declared.health(),
                 declared.retries(),
                 declared.services());

@@ -10,6 +10,9 @@ public interface ChangeTransaction extends ReadTransaction {
 
     void logActivity(ActivityLogEntry entry);
 
+    /// Has all gateways notice a request about a cluster that consists of its activity log entry alone.
+    void markClustersChanged();
+
     void put(DirectorRow director);
 
     /// Removes its enrolment, drain and sidecar assignment too.

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param update null for no rolling updates
 public record ClusterPolicies(
         BalancingPolicy balancing,
+        RebalanceSettings rebalance,
         HealthSettings health,
         RetrySettings retry,
         Map<ServiceName, ServiceSettings> services,
@@ -32,7 +33,12 @@ public record ClusterPolicies(
     }
 
     public static final ClusterPolicies DEFAULTS = new ClusterPolicies(
-            BalancingPolicy.LEAST_REQUESTS, HealthSettings.DEFAULT, RetrySettings.DEFAULT, Map.of(), null);
+            BalancingPolicy.LEAST_REQUESTS,
+            RebalanceSettings.DEFAULT,
+            HealthSettings.DEFAULT,
+            RetrySettings.DEFAULT,
+            Map.of(),
+            null);
 
     public ClusterPolicies {
         services = Map.copyOf(services);
@@ -47,13 +53,18 @@ public record ClusterPolicies(
             ClusterPolicies base,
             @Nullable ClusterName cluster,
             ConfigUniquenessChecker registry) {
-        var balancing = section.section("balancing", ClusterPolicies::readBalancing);
+        var balancing = givenOrBase(
+                section,
+                "balancing",
+                section.section("balancing", ClusterPolicies::readBalancing).orNull(),
+                new BalancingSection(base.balancing, base.rebalance));
         var health = section.section("health", child -> HealthSettings.read(child, cluster, registry));
         var retry = section.section("retry", RetrySettings::read);
         var services = section.section("services", child -> ServiceSettings.readAll(child, cluster, registry));
         var update = section.optionalSection("update", RollingUpdateSettings::read);
         return new ClusterPolicies(
-                givenOrBase(section, "balancing", balancing.orNull(), base.balancing),
+                balancing.policy,
+                balancing.rebalance,
                 givenOrBase(section, "health", health.orNull(), base.health),
                 givenOrBase(section, "retry", retry.orNull(), base.retry),
                 givenOrBase(section, "services", services.orNull(), base.services),
@@ -65,13 +76,16 @@ public record ClusterPolicies(
         return read(section, base, null, new ConfigUniquenessChecker());
     }
 
-    private static BalancingPolicy readBalancing(ConfigSection section) {
+    private record BalancingSection(BalancingPolicy policy, RebalanceSettings rebalance) {}
+
+    private static BalancingSection readBalancing(ConfigSection section) {
         var policy = section.choice("policy", DEFAULTS.balancing, "weighted", "consistent_hash");
+        var rebalance = section.section("rebalance", RebalanceSettings::read).orNull();
         section.rejectUnsupported("slow_start");
         section.rejectUnsupported("hash_on");
         section.rejectUnsupported("panic_threshold");
         section.rejectUnknownKeys();
-        return policy;
+        return new BalancingSection(policy, rebalance == null ? RebalanceSettings.DEFAULT : rebalance);
     }
 
     private static <T> T givenOrBase(ConfigSection section, String key, @Nullable T given, T base) {
@@ -96,9 +110,15 @@ public record ClusterPolicies(
 
     /// The values of each section by their keys: a Boolean, an Integer, a String or again a map each. `services` and
     /// `update` are left out if there are none, so that older gateways that share the store can read the others.
+    /// So is `balancing.rebalance` with its defaults.
     public Map<String, Map<String, Object>> sections() {
         var sections = new LinkedHashMap<String, Map<String, Object>>();
-        sections.put("balancing", Map.of("policy", lowerCaseName(balancing)));
+        var balancingValues = new LinkedHashMap<String, Object>();
+        balancingValues.put("policy", lowerCaseName(balancing));
+        if (!rebalance.equals(RebalanceSettings.DEFAULT)) {
+            balancingValues.put("rebalance", rebalance.values());
+        }
+        sections.put("balancing", balancingValues);
         var healthValues = new LinkedHashMap<String, Object>();
         healthValues.put("check", lowerCaseName(health.check()));
         healthValues.put("service", health.service().value());

@@ -47,6 +47,8 @@ public enum RejectionCause {
     DIRECTOR_RESET,
     /// The Director was drained, and the exchange had not ended by itself.
     DIRECTOR_DRAINED,
+    /// A long-lived stream was ended so that its Agent opens it again at a less loaded Director.
+    REBALANCED,
     /// The request's body has a transfer coding other than `chunked`.
     UNSUPPORTED_CODING,
     CLUSTER_DISABLED,

@@ -2,6 +2,7 @@ package dev.usher.gateway.core.snapshot;
 
 import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
 import dev.usher.gateway.core.config.HealthSettings;
+import dev.usher.gateway.core.config.RebalanceSettings;
 import dev.usher.gateway.core.config.RetrySettings;
 import dev.usher.gateway.core.config.ServiceSettings;
 import dev.usher.gateway.core.model.ClusterName;
@@ -27,6 +28,7 @@ public record Cluster(
         boolean tokensRequired,
         TokenDigestIndex tokens,
         BalancingPolicy balancingPolicy,
+        RebalanceSettings rebalance,
         HealthSettings health,
         RetrySettings retries,
         Map<ServiceName, Service> services) {
@@ -45,7 +47,7 @@ public record Cluster(
         services = Map.copyOf(services);
     }
 
-    /// A cluster whose services all have the default settings.
+    /// A cluster whose services and rebalancing have the default settings.
     public Cluster(
             ClusterName name,
             boolean enabled,
@@ -56,7 +58,18 @@ public record Cluster(
             BalancingPolicy balancingPolicy,
             HealthSettings health,
             RetrySettings retries) {
-        this(name, enabled, directors, allowList, tokensRequired, tokens, balancingPolicy, health, retries, Map.of());
+        this(
+                name,
+                enabled,
+                directors,
+                allowList,
+                tokensRequired,
+                tokens,
+                balancingPolicy,
+                RebalanceSettings.DEFAULT,
+                health,
+                retries,
+                Map.of());
     }
 
     /// How to speak to the service of that name.

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.observability;
 
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import dev.usher.gateway.data.state.DirectorStateRegistry;
@@ -45,6 +46,7 @@ public final class GatewayMeters {
     volatile Supplier<Map<ClusterName, Duration>> rosterAges = Map::of;
     volatile Supplier<Map<ClusterName, Map<String, Long>>> rosterRejections = Map::of;
     volatile Supplier<Map<ClusterName, ClusterUpdateStatus>> updateStatuses = Map::of;
+    volatile List<StreamImbalance> streamImbalances = List.of();
     volatile LongSupplier accessLogDropped = () -> 0;
     private @Nullable PrometheusMeterRegistry registry;
 
@@ -88,6 +90,13 @@ public final class GatewayMeters {
     /// Sets the source of rejected mesh peers and roster entries of each cluster, by reason.
     public void rosterRejections(Supplier<Map<ClusterName, Map<String, Long>>> supplier) {
         rosterRejections = supplier;
+    }
+
+    /// The long-lived streams of a service's most loaded Director, divided by the mean.
+    public record StreamImbalance(ClusterName cluster, ServiceName service, double ratio) {}
+
+    public void streamImbalances(List<StreamImbalance> imbalances) {
+        streamImbalances = List.copyOf(imbalances);
     }
 
     /// Sets the source of how many lines the access log dropped.

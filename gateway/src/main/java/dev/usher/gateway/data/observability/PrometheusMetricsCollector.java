@@ -53,6 +53,7 @@ final class PrometheusMetricsCollector {
         addDirectorMetrics();
         addClusterMetrics();
         addRolloutMetrics();
+        addStreamImbalances();
         var build =
                 Labels.of("version", meters.version, "java", Runtime.version().toString());
         metrics.add(InfoSnapshot.builder()
@@ -210,6 +211,20 @@ final class PrometheusMetricsCollector {
                 .get()
                 .forEach((cluster, reasons) -> reasons.forEach((reason, count) ->
                         rosterRejections.add(count, labels(cluster).add("reason", reason))));
+    }
+
+    private void addStreamImbalances() {
+        var gauge = GaugeSnapshot.builder()
+                .name("usher_stream_imbalance_ratio")
+                .help("Long-lived streams of the most loaded Director in rotation, divided by the mean.");
+        metrics.add(gauge);
+        for (var imbalance : meters.streamImbalances) {
+            gauge.dataPoint(GaugeDataPointSnapshot.builder()
+                    .labels(labels(imbalance.cluster())
+                            .add("service", imbalance.service().value()))
+                    .value(imbalance.ratio())
+                    .build());
+        }
     }
 
     private static Labels labels(ClusterName cluster) {

@@ -39,6 +39,8 @@ public final class DataPlane {
     private final BufferMemoryMonitor memory;
     private final LogThrottle internalErrors;
     private final IdentityHashMap<EventLoop, EventLoopState> states = new IdentityHashMap<>();
+    final ReconnectTargets reconnectTargets = new ReconnectTargets();
+    private final StreamRebalancer rebalancer;
     private volatile boolean shuttingDown;
 
     public DataPlane(DataPlaneDependencies shared, NettyResources netty) {
@@ -46,6 +48,7 @@ public final class DataPlane {
         this.netty = netty;
         this.memory = new BufferMemoryMonitor(netty.bufferBytes(), shared.ticker());
         this.internalErrors = new LogThrottle(shared.ticker());
+        this.rebalancer = new StreamRebalancer(this, shared, reconnectTargets);
         var eventLoops = StreamSupport.stream(netty.eventLoops().spliterator(), false)
                 .map(EventLoop.class::cast)
                 .toList();
@@ -86,6 +89,10 @@ public final class DataPlane {
         return states.values().stream()
                 .map(state -> state.takeTrafficLedger(cluster))
                 .reduce(TrafficLedger.EMPTY, TrafficLedger::plus);
+    }
+
+    public StreamRebalancer rebalancer() {
+        return rebalancer;
     }
 
     public TokenUsageProvider tokenUsage() {

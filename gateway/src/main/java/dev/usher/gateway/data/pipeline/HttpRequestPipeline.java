@@ -132,7 +132,7 @@ record HttpRequestPipeline(
 
     @Override
     public void connectUpstream(HttpExchange exchange) {
-        new UpstreamConnector(state, settings.timeouts(), exchange).tryNextDirector();
+        new UpstreamConnector(state, dataPlane.reconnectTargets, settings.timeouts(), exchange).tryNextDirector();
     }
 
     @Override

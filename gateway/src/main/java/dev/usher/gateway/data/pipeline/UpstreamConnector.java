@@ -17,13 +17,16 @@ import org.jspecify.annotations.Nullable;
 final class UpstreamConnector implements UpstreamConnectionPool.ConnectCallback {
 
     private final EventLoopState state;
+    private final ReconnectTargets reconnectTargets;
     private final ListenerTimeouts timeouts;
     private final HttpExchange exchange;
     private @Nullable InFlightSlot slot;
     private @Nullable RejectionCause failure;
 
-    UpstreamConnector(EventLoopState state, ListenerTimeouts timeouts, HttpExchange exchange) {
+    UpstreamConnector(
+            EventLoopState state, ReconnectTargets reconnectTargets, ListenerTimeouts timeouts, HttpExchange exchange) {
         this.state = state;
+        this.reconnectTargets = reconnectTargets;
         this.timeouts = timeouts;
         this.exchange = exchange;
     }
@@ -64,7 +67,7 @@ final class UpstreamConnector implements UpstreamConnectionPool.ConnectCallback 
         if (selectable == 0 && healthy != 0) {
             failure = RejectionCause.DIRECTOR_WITHOUT_HTTP2;
         }
-        long others = selectable & ~again;
+        long others = tried.all() == 0 ? reconnectTargets.narrow(selectable, balancing, exchange) : selectable & ~again;
         return state.picker.pick(balancing, others == 0 ? selectable : others);
     }
 

@@ -629,6 +629,38 @@ paths:
         "409": {$ref: "#/components/responses/Conflict"}
         "412": {$ref: "#/components/responses/Stale"}
         "503": {$ref: "#/components/responses/Unavailable"}
+  /clusters/{name}/rebalance:
+    parameters:
+      - {$ref: "#/components/parameters/Cluster"}
+    post:
+      operationId: rebalanceCluster
+      summary: Spread long-lived streams evenly over the Directors
+      description: Streams move at the pace of the cluster's `balancing.rebalance` (automatic, percent_per_second, delay, grace; shown only if it differs from the defaults), also if that is not automatic. While a Director drains, they wait. The metric usher_stream_imbalance_ratio shows the progress.
+      tags: [Clusters]
+      x-permissions: [CLUSTER_UPDATE]
+      parameters:
+        - {$ref: "#/components/parameters/DryRun"}
+      responses:
+        "202":
+          description: Requested at all gateways that share the store; without a store, at this one
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [cluster, gateways]
+                properties:
+                  cluster: {type: string}
+                  gateways: {type: string, enum: [all, this]}
+        "200":
+          description: The result of the dry run
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/DryRun"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "503": {$ref: "#/components/responses/Unavailable"}
   /clusters/{name}/config:
     parameters:
       - {$ref: "#/components/parameters/Cluster"}

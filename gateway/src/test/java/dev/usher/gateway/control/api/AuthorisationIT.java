@@ -38,6 +38,7 @@ class AuthorisationIT {
             Map.entry("PATCH /clusters/{name}", "CLUSTER_UPDATE"),
             Map.entry("DELETE /clusters/{name}", "CLUSTER_DELETE"),
             Map.entry("POST /clusters/{name}/enable", "CLUSTER_UPDATE"),
+            Map.entry("POST /clusters/{name}/rebalance", "CLUSTER_UPDATE"),
             Map.entry("POST /clusters/{name}/disable", "CLUSTER_UPDATE"),
             Map.entry("GET /clusters/{name}/config", "CLUSTER_READ"),
             Map.entry("GET /clusters/{name}/access-restriction", "CLUSTER_READ"),

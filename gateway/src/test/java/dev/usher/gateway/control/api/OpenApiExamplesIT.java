@@ -45,6 +45,7 @@ class OpenApiExamplesIT {
             "listDirectorCandidates",
             "createCluster",
             "listClusters",
+            "rebalanceCluster",
             "getCluster",
             "updateCluster",
             "disableCluster",

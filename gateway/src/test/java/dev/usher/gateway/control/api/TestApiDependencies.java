@@ -39,6 +39,7 @@ public final class TestApiDependencies {
                 storeDependencies,
                 declarations,
                 () -> null,
+                _ -> {},
                 metrics,
                 readinessChecks,
                 ticker,

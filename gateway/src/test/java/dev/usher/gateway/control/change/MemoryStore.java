@@ -147,6 +147,11 @@ public final class MemoryStore implements Store {
         }
 
         @Override
+        public void markClustersChanged() {
+            changed = true;
+        }
+
+        @Override
         public void put(DirectorRow director) {
             changed = true;
             directors.put(director.name(), director);

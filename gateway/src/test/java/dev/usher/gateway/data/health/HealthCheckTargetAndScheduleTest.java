@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
 import dev.usher.gateway.core.config.HealthSettings;
 import dev.usher.gateway.core.config.HealthSettings.CheckKind;
+import dev.usher.gateway.core.config.RebalanceSettings;
 import dev.usher.gateway.core.config.RetrySettings;
 import dev.usher.gateway.core.config.ServiceSettings;
 import dev.usher.gateway.core.config.ServiceSettings.Protocol;
@@ -64,6 +65,7 @@ class HealthCheckTargetAndScheduleTest {
                 false,
                 TokenDigestIndex.EMPTY,
                 BalancingPolicy.LEAST_REQUESTS,
+                RebalanceSettings.DEFAULT,
                 health,
                 RetrySettings.DEFAULT,
                 Map.of(new ServiceName(service), new Cluster.Service(Protocol.AUTO, tls)));

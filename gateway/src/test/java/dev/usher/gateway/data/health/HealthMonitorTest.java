@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
 import dev.usher.gateway.core.config.HealthSettings;
+import dev.usher.gateway.core.config.RebalanceSettings;
 import dev.usher.gateway.core.config.ServiceSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ServiceName;
@@ -270,6 +271,7 @@ class HealthMonitorTest {
                         false,
                         cluster.tokens(),
                         cluster.balancingPolicy(),
+                        RebalanceSettings.DEFAULT,
                         cluster.health(),
                         cluster.retries(),
                         Map.of(service, new Cluster.Service(ServiceSettings.Protocol.AUTO, tls)))));

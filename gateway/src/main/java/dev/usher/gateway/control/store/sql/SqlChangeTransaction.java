@@ -68,6 +68,11 @@ final class SqlChangeTransaction extends SqlReadTransaction implements ChangeTra
     }
 
     @Override
+    public void markClustersChanged() {
+        counters.markClustersChanged();
+    }
+
+    @Override
     public void put(DirectorRow director) {
         checkName(DIRECTORS_IGNORING_CASE, director.name().value());
         sql.put(RowFormat.DIRECTOR, director);

@@ -58,6 +58,7 @@ public record ErrorResponse(int status, String title, Map<String, String> fields
                     RejectionCause.DIRECTOR_DRAINED,
                     503,
                     "The Director was taken out of service before it had answered."),
+            problem(RejectionCause.REBALANCED, 503, "Open the stream again; a less loaded Director will take it."),
             problem(RejectionCause.CLUSTER_DISABLED, 503, "The cluster is disabled."),
             problem(
                     RejectionCause.UNKNOWN_CLUSTER,

@@ -54,6 +54,9 @@ public final class ExchangeSummary {
     /// Whether the Director has said that it did not process the current attempt.
     boolean unprocessed;
 
+    /// Whether the response has server-sent events.
+    boolean eventStream;
+
     private int retries;
 
     /// Null until the exchange is authorised.

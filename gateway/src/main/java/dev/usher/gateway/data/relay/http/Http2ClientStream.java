@@ -36,6 +36,9 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
 
     private long receivedBytes;
 
+    /// How far the response of a gRPC call was written, as a [GrpcMessagePosition].
+    long grpcPosition;
+
     Http2ClientStream(int id, Http2DownstreamHandler client, ClientConnectionContext context, long startedNanos) {
         super(id, client, client.peerSettings().initialWindow());
         this.client = client;
@@ -375,6 +378,9 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
 
     @Override
     public void write(ByteBuf in, int count) {
+        if (grpc) {
+            grpcPosition = GrpcMessagePosition.advance(grpcPosition, in, count);
+        }
         sendData(in, count);
         timeout.startIdleTimeout();
     }

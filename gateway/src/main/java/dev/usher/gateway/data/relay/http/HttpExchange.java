@@ -25,7 +25,7 @@ public final class HttpExchange {
 
     private final ClientStream client;
     private final ClientConnectionContext context;
-    private final HttpEventLoopState loop;
+    final HttpEventLoopState loop;
     private final HttpRelayCallbacks callbacks;
     final boolean headRequest;
     private final RelayedRequest request;
@@ -238,6 +238,7 @@ public final class HttpExchange {
     /// @param responseBytesHere how many bytes of the body were received with it
     void onResponseHead(HttpHead response, boolean lengthKnown, int responseBytesHere) {
         onResponseStart(response.status);
+        summary.eventStream = !lengthKnown && StreamMover.isEventStream(request.head(), response);
         request.releaseCopy();
         if (isServerFailure(response.status) && !response.hasField("retry-after")) {
             failureReason = "answered " + response.status;

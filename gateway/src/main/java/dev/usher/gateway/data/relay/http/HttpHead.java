@@ -343,7 +343,7 @@ public final class HttpHead implements RoutableRequest {
         return text(methodStart, methodEnd);
     }
 
-    String path() {
+    public String path() {
         return text(pathStart, pathEnd);
     }
 

@@ -1,0 +1,83 @@
+package dev.usher.gateway.control.cluster;
+
+import dev.usher.gateway.control.change.ChangeAuthor;
+import dev.usher.gateway.control.store.ActivityLogEntry;
+import dev.usher.gateway.control.store.Store;
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.membership.time.Ticker;
+import dev.usher.membership.time.Timers;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Passes operators' requests for rebalancing to all gateways of a store. A request leaves no state behind, so its
+/// activity log entry is all that is stored. *Confined to the timers' thread.*
+public final class RebalanceRequests {
+    private static final String OBJECT_TYPE = "Cluster";
+    private static final String ACTION = "RebalancedCluster";
+    private static final Duration PERIOD = Duration.ofMillis(500);
+
+    /// A gateway that was cut off from the store ignores older requests.
+    private static final Duration VALIDITY = Duration.ofMinutes(5);
+
+    private static final int REQUESTS_MAX = 500;
+
+    private final Store store;
+    private final Ticker ticker;
+    private final Consumer<ClusterName> rebalance;
+    private List<ActivityLogEntry.SavedEntry> seen = List.of();
+    private @Nullable CompletableFuture<ActivityLogEntry.Page> reading;
+    private long counterRead = -1;
+
+    public RebalanceRequests(Store store, Ticker ticker, Consumer<ClusterName> rebalance) {
+        this.store = store;
+        this.ticker = ticker;
+        this.rebalance = rebalance;
+    }
+
+    public static CompletableFuture<ClusterName> save(Store store, ChangeAuthor author, ClusterName cluster) {
+        return store.change(transaction -> {
+            transaction.markClustersChanged();
+            transaction.logActivity(author.activityEntry(
+                    OBJECT_TYPE, cluster.value(), ACTION, "Requested rebalancing of cluster " + cluster));
+            return cluster;
+        });
+    }
+
+    /// Starts following the requests; the store is read only after a cluster has changed.
+    public Timers.ScheduledTask start(Timers timers) {
+        return timers.every(PERIOD, this::poll);
+    }
+
+    private void poll() {
+        var read = reading;
+        if (read != null && read.isDone()) {
+            reading = null;
+            if (read.isCompletedExceptionally()) {
+                counterRead = -1;
+            } else {
+                onRead(read.join().entries());
+            }
+        }
+        long counter = store.changeCounters().clusters();
+        if (reading == null && counter != counterRead && store.availability().reachable()) {
+            counterRead = counter;
+            long from = ticker.epochMillis() - VALIDITY.toMillis();
+            var query = new ActivityLogEntry.Query(
+                    Set.of(OBJECT_TYPE), "", ACTION, "", from, Long.MAX_VALUE, Long.MAX_VALUE, REQUESTS_MAX);
+            reading = store.read(rows -> rows.activity(query));
+        }
+    }
+
+    private void onRead(List<ActivityLogEntry.SavedEntry> requests) {
+        for (var request : requests) {
+            if (!seen.contains(request)) {
+                rebalance.accept(new ClusterName(request.entry().object()));
+            }
+        }
+        seen = requests;
+    }
+}

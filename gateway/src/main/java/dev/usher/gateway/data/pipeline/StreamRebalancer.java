@@ -1,0 +1,212 @@
+package dev.usher.gateway.data.pipeline;
+
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.ServiceName;
+import dev.usher.gateway.core.snapshot.Cluster;
+import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
+import dev.usher.gateway.core.snapshot.Director;
+import dev.usher.gateway.data.balance.RebalancePlanner;
+import dev.usher.gateway.data.balance.RebalancePlanner.StreamLoad;
+import dev.usher.gateway.data.observability.GatewayMeters;
+import dev.usher.gateway.data.relay.http.HttpExchange;
+import dev.usher.gateway.data.relay.http.StreamMover;
+import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.membership.time.Timers;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Counts the long-lived streams of all event loops, and moves them as the [RebalancePlanner] of each service says.
+///
+/// *Confined to the timers' thread,* except [#request]. It never waits for an event loop.
+public final class StreamRebalancer {
+    private static final Duration PERIOD = Duration.ofMillis(250);
+
+    /// Counting visits every connection, so outside a round it happens in one of so many periods, for the metric.
+    private static final int PERIODS_PER_COUNT = 8;
+
+    private final DataPlane dataPlane;
+    private final DataPlaneDependencies shared;
+    private final ReconnectTargets targets;
+    private final Set<ClusterName> requests = ConcurrentHashMap.newKeySet();
+    private Map<ServiceKey, RebalancePlanner<DirectorRuntimeState>> planners = Map.of();
+    private @Nullable CompletableFuture<List<Census>> counting;
+    private long periods;
+
+    private record ServiceKey(ClusterName cluster, ServiceName service) {}
+
+    private record EndpointKey(DirectorRuntimeState director, ServiceName service) {}
+
+    /// The streams of one endpoint on one event loop; only that one may use the exchanges.
+    private static final class Census {
+        private final EndpointKey endpoint;
+        private final Executor eventLoop;
+        private final List<HttpExchange> movable = new ArrayList<>();
+        private int streams;
+
+        Census(EndpointKey endpoint, Executor eventLoop) {
+            this.endpoint = endpoint;
+            this.eventLoop = eventLoop;
+        }
+    }
+
+    StreamRebalancer(DataPlane dataPlane, DataPlaneDependencies shared, ReconnectTargets targets) {
+        this.dataPlane = dataPlane;
+        this.shared = shared;
+        this.targets = targets;
+    }
+
+    public Timers.ScheduledTask start(Timers timers) {
+        return timers.every(PERIOD, this::runPeriod);
+    }
+
+    /// Starts a round for each service of `cluster`, if that exists.
+    public void request(ClusterName cluster) {
+        if (shared.snapshots().current().cluster(cluster) != null) {
+            requests.add(cluster);
+        }
+    }
+
+    private void runPeriod() {
+        if (dataPlane.shuttingDown()) {
+            return;
+        }
+        long now = shared.ticker().nanos();
+        var snapshot = shared.snapshots().current();
+        targets.expire(now);
+        var due = observe(snapshot, now);
+        var count = counting;
+        if (count != null && count.isDone()) {
+            counting = null;
+            if (!count.isCompletedExceptionally()) {
+                onCounted(count.join(), snapshot, due, now);
+            }
+        }
+        periods++;
+        if (counting == null && (!due.isEmpty() || periods % PERIODS_PER_COUNT == 0)) {
+            // Queued behind the moves, so that no stream is picked twice.
+            counting = dataPlane.collect(
+                    StreamRebalancer::count,
+                    (one, other) -> Stream.concat(one.stream(), other.stream()).toList());
+        }
+    }
+
+    /// Returns the services whose next step is due.
+    private Set<ServiceKey> observe(ConfigurationSnapshot snapshot, long now) {
+        var due = new HashSet<ServiceKey>();
+        var next = new HashMap<ServiceKey, RebalancePlanner<DirectorRuntimeState>>();
+        for (var cluster : snapshot.clusters().values()) {
+            boolean requested = requests.remove(cluster.name());
+            boolean draining = cluster.directors().stream().anyMatch(director -> drains(director, now));
+            inRotation(cluster).forEach((key, directors) -> {
+                var planner = planners.getOrDefault(key, new RebalancePlanner<>());
+                next.put(key, planner);
+                if (requested) {
+                    planner.request();
+                }
+                if (planner.observe(directors, draining, cluster.rebalance(), now)) {
+                    due.add(key);
+                }
+            });
+        }
+        planners = next;
+        return due;
+    }
+
+    /// A Director may stay drained for days; after the deadline it is only out of rotation.
+    private static boolean drains(Director director, long now) {
+        return director.eligibility() == Director.Eligibility.DRAINING && now - director.drainUntilNanos() < 0;
+    }
+
+    private Map<ServiceKey, Map<DirectorRuntimeState, Boolean>> inRotation(Cluster cluster) {
+        var services = new HashMap<ServiceKey, Map<DirectorRuntimeState, Boolean>>();
+        for (var director : cluster.directors()) {
+            var state = shared.directorStates().of(director);
+            boolean up = director.eligibility() == Director.Eligibility.ELIGIBLE && state.passesHealthChecks();
+            director.services().forEach((service, port) -> {
+                var endpoint = state.endpoint(new EndpointHealth.Address(service, director.address(), port));
+                services.computeIfAbsent(new ServiceKey(cluster.name(), service), _ -> new HashMap<>())
+                        .put(state, up && endpoint.ejection() == null);
+            });
+        }
+        return services;
+    }
+
+    private static List<Census> count(EventLoopState state) {
+        var counts = new HashMap<EndpointKey, Census>();
+        for (var exchange : state.httpState.liveExchanges()) {
+            var director = exchange.director();
+            if (director != null && StreamMover.isStream(exchange)) {
+                var endpoint = new EndpointKey(
+                        director, exchange.authenticated().routed().service());
+                var census = counts.computeIfAbsent(endpoint, key -> new Census(key, state.eventLoop));
+                census.streams++;
+                if (StreamMover.canMove(exchange)) {
+                    census.movable.add(exchange);
+                }
+            }
+        }
+        return List.copyOf(counts.values());
+    }
+
+    private void onCounted(List<Census> counts, ConfigurationSnapshot snapshot, Set<ServiceKey> due, long now) {
+        var byEndpoint = counts.stream().collect(Collectors.groupingBy(census -> census.endpoint));
+        var imbalances = new ArrayList<GatewayMeters.StreamImbalance>();
+        for (var cluster : snapshot.clusters().values()) {
+            inRotation(cluster).forEach((key, directors) -> {
+                Function<DirectorRuntimeState, List<Census>> streamsOf =
+                        director -> byEndpoint.getOrDefault(new EndpointKey(director, key.service()), List.of());
+                var loads = streamsOf.andThen(StreamRebalancer::load);
+                imbalances.add(
+                        new GatewayMeters.StreamImbalance(key.cluster(), key.service(), imbalance(directors, loads)));
+                if (due.contains(key)) {
+                    var moves = Objects.requireNonNull(planners.get(key)).step(loads, cluster.rebalance(), now);
+                    moves.forEach(move -> moveOne(streamsOf.apply(move.from()), move.to(), now));
+                }
+            });
+        }
+        shared.meters().streamImbalances(imbalances);
+    }
+
+    private static StreamLoad load(List<Census> counts) {
+        return new StreamLoad(
+                counts.stream().mapToInt(census -> census.streams).sum(),
+                counts.stream().mapToInt(census -> census.movable.size()).sum());
+    }
+
+    private static double imbalance(
+            Map<DirectorRuntimeState, Boolean> inRotation, Function<DirectorRuntimeState, StreamLoad> loads) {
+        var streams = inRotation.entrySet().stream()
+                .filter(Map.Entry::getValue)
+                .mapToInt(director -> loads.apply(director.getKey()).streams())
+                .summaryStatistics();
+        return streams.getSum() == 0 ? 1 : streams.getMax() / streams.getAverage();
+    }
+
+    /// Takes the stream from the event loop that has most of them.
+    private void moveOne(List<Census> counts, DirectorRuntimeState target, long now) {
+        var census = Collections.max(counts, Comparator.comparingInt(one -> one.movable.size()));
+        var exchange = census.movable.removeLast();
+        census.eventLoop.execute(() -> {
+            if (StreamMover.isStream(exchange) && StreamMover.canMove(exchange)) {
+                targets.add(exchange, target, now);
+                StreamMover.move(exchange);
+            }
+        });
+    }
+}
