@@ -11,6 +11,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.ZoneOffset;
@@ -209,7 +210,7 @@ class RolloutCommandIT {
 
     /// The last response is repeated. Each sleep of the command counts as ten seconds.
     private int rollout(String arguments, JsonObject... responses) throws IOException {
-        var server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext(
                 "/", exchange -> respond(exchange, responses[Math.min(requests.size(), responses.length - 1)]));
         server.start();

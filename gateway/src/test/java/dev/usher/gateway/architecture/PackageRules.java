@@ -143,6 +143,7 @@ record PackageRules(String root) {
             Map.entry(
                     "membership.update",
                     List.of(
+                            "membership.configreader",
                             "membership.config",
                             "membership.files",
                             "membership.probe",

@@ -7,6 +7,7 @@ import dev.usher.membership.protocol.proto.Outcome;
 import dev.usher.membership.protocol.proto.PastDirective;
 import dev.usher.membership.protocol.proto.SidecarState;
 import dev.usher.membership.protocol.proto.Update.Order;
+import dev.usher.membership.protocol.proto.UpdateStep;
 import dev.usher.membership.statemachine.SidecarEvent.DirectiveReceived;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -215,6 +216,10 @@ class DirectiveAcceptanceRules {
     /// failed.
     SidecarState stateForNewRun(SidecarState stored) {
         var next = stored.toBuilder().setRun(stored.getRun() + 1).clearBegunDirective();
+        if (stored.getUpdateStep().getPhase() == UpdateStep.Phase.DRAINING) {
+            // The rollout may have gone on with other Directors while this machine was dead.
+            next.getUpdateStepBuilder().setPhase(UpdateStep.Phase.CANCELLED).setProblem("the sidecar was restarted");
+        }
         if (!stored.getBegunDirective().isEmpty()) {
             SidecarStateUpdateFunctions.recordOutcome(next, stored.getBegunDirective(), Outcome.FAILED);
         }

@@ -275,7 +275,9 @@ public final class SidecarStateMachine {
     }
 
     private Status.Builder statusOfUpdate() {
-        var status = Status.newBuilder().setCanUpdate(settings.canUpdate());
+        var status = Status.newBuilder()
+                .setCanUpdate(settings.canUpdate())
+                .setChecksFail(damping.checkOutcome() == FlapDamping.CheckOutcome.DOWN || damping.heldUnhealthy(nanos));
         if (!directives.persistedState().hasUpdateStep()) {
             return status;
         }

@@ -2,6 +2,7 @@ package dev.usher.membership.update;
 
 import dev.usher.membership.config.ArgumentPlaceholders;
 import dev.usher.membership.config.UpdateDriverSettings;
+import dev.usher.membership.configreader.DurationAndSizeFormat;
 import dev.usher.membership.files.DurableFile;
 import java.io.IOException;
 import java.time.Duration;
@@ -40,16 +41,16 @@ final class CommandUpdateDriver implements UpdateDriver {
     }
 
     @Override
-    public void install(VersionChange change, BooleanSupplier cancelled) throws IOException, InterruptedException {
+    public void install(Installation installation, BooleanSupplier cancelled) throws IOException, InterruptedException {
         var survivor = DetachedProcess.find(pidFile);
-        if (survivor != null && survivor.version().equals(change.to())) {
+        if (survivor != null && survivor.version().equals(installation.to())) {
             // Only its parent could learn its exit code, so the program runs again afterwards.
             awaitEnd(survivor, cancelled);
         } else if (survivor != null) {
             survivor.stop(STOP_TIMEOUT);
         }
-        var arguments = arguments(change);
-        var process = DetachedProcess.start(new ProcessBuilder(arguments), change.to(), pidFile, output);
+        var arguments = arguments(installation);
+        var process = DetachedProcess.start(new ProcessBuilder(arguments), installation.to(), pidFile, output);
         awaitEnd(process, cancelled);
         var exitCode = Objects.requireNonNull(process.child()).exitValue();
         if (exitCode != 0) {
@@ -72,16 +73,16 @@ final class CommandUpdateDriver implements UpdateDriver {
             throw new IOException(
                     inTime
                             ? "cancelled"
-                            : "driver: still running after "
-                                    + settings.timeout().toMillis() + "ms (expected: its end within update.timeout)");
+                            : "driver: still running after " + DurationAndSizeFormat.format(settings.timeout())
+                                    + " (expected: its end within update.timeout)");
         }
     }
 
     /// In `rollback` the placeholders mean what they meant in the installation that it takes back.
-    private List<String> arguments(VersionChange change) {
-        return change.goesBack() && !settings.rollback().isEmpty()
-                ? replacePlaceholders(settings.rollback(), change.from(), change.to())
-                : replacePlaceholders(settings.command(), change.to(), change.from());
+    private List<String> arguments(Installation installation) {
+        return installation.goesBack() && !settings.rollback().isEmpty()
+                ? replacePlaceholders(settings.rollback(), installation.from(), installation.to())
+                : replacePlaceholders(settings.command(), installation.to(), installation.from());
     }
 
     private List<String> replacePlaceholders(List<String> command, String version, String previousVersion) {

@@ -1,6 +1,7 @@
 package dev.usher.membership.update;
 
 import dev.usher.membership.config.UpdateDriverSettings;
+import dev.usher.membership.configreader.DurationAndSizeFormat;
 import dev.usher.membership.files.DurableFile;
 import dev.usher.membership.log.ProblemMemory;
 import dev.usher.membership.probe.ProbeResult;
@@ -100,22 +101,21 @@ public final class DirectorUpdater implements AutoCloseable {
             UpdateStep step, Supplier<@Nullable HealthCheck> health, BooleanSupplier cancelled)
             throws InterruptedException {
         var update = step.getUpdate();
-        var change = step.getPhase() == Phase.ROLLING_BACK
-                ? new UpdateDriver.VersionChange(update.getVersion(), update.getPreviousVersion(), true)
-                : new UpdateDriver.VersionChange(
-                        update.getPreviousVersion(), update.getVersion(), update.getRollback());
+        var installation = step.getPhase() == Phase.ROLLING_BACK
+                ? new UpdateDriver.Installation(update.getVersion(), update.getPreviousVersion(), true)
+                : new UpdateDriver.Installation(update.getPreviousVersion(), update.getVersion(), update.getRollback());
         var _ = output.takeExcerpt();
         String problem = null;
         try {
-            driver.install(change, cancelled);
-            verify(change.to(), Duration.ofMillis(update.getHealthTimeoutMillis()), health, cancelled);
+            driver.install(installation, cancelled);
+            verify(installation.to(), Duration.ofMillis(update.getHealthTimeoutMillis()), health, cancelled);
         } catch (IOException e) {
             problem = describe(e);
         } catch (RuntimeException bug) {
             LOG.log(Level.ERROR, "the update driver threw an exception", bug);
             problem = bug.toString();
         }
-        var version = problem == null ? change.to() : driver.version();
+        var version = problem == null ? installation.to() : driver.version();
         return new SidecarEvent.UpdatePhaseEnded(step, version, output.takeExcerpt(), problem);
     }
 
@@ -134,8 +134,8 @@ public final class DirectorUpdater implements AutoCloseable {
                 return;
             }
             if (problem != null && ticker.nanos() - startNanos >= timeout.toNanos()) {
-                throw new IOException(
-                        "not healthy at version " + version + " within " + timeout.toMillis() + "ms: " + problem);
+                throw new IOException("not healthy at version " + version + " within "
+                        + DurationAndSizeFormat.format(timeout) + ": " + problem);
             }
         } while (!PollingWait.until(CHECK_INTERVAL, cancelled));
         throw new IOException("cancelled");

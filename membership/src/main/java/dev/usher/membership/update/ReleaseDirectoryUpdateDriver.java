@@ -53,11 +53,11 @@ final class ReleaseDirectoryUpdateDriver implements UpdateDriver {
     }
 
     @Override
-    public synchronized void install(VersionChange change, BooleanSupplier cancelled)
+    public synchronized void install(Installation installation, BooleanSupplier cancelled)
             throws IOException, InterruptedException {
-        var command = command(change.to());
-        link(change.to());
-        if (!directorEnded() && version().equals(change.to())) {
+        var command = command(installation.to());
+        link(installation.to());
+        if (!directorEnded() && version().equals(installation.to())) {
             return;
         }
         stop();
@@ -66,7 +66,7 @@ final class ReleaseDirectoryUpdateDriver implements UpdateDriver {
         if (cancelled.getAsBoolean()) {
             throw new IOException("cancelled");
         }
-        start(command, change.to());
+        start(command, installation.to());
     }
 
     /// While no Director runs, the version that would be started.

@@ -8,12 +8,12 @@ interface UpdateDriver {
 
     /// @param from the version that is replaced; may be empty when going back
     /// @param goesBack whether an installation is taken back
-    record VersionChange(String from, String to, boolean goesBack) {}
+    record Installation(String from, String to, boolean goesBack) {}
 
     /// Blocks until the Director was started at the version. It is repeated if the sidecar ends meanwhile.
     ///
     /// @throws IOException if it failed or was cancelled; its message is for the operator
-    void install(VersionChange change, BooleanSupplier cancelled) throws IOException, InterruptedException;
+    void install(Installation installation, BooleanSupplier cancelled) throws IOException, InterruptedException;
 
     /// The Director's version, empty if it is unknown. May block.
     String version();

@@ -1,7 +1,6 @@
 package dev.usher.gateway.control.api;
 
 import dev.usher.gateway.control.api.ApiResponse.JsonResponse;
-/// API handlers that show and control the rollouts of a cluster. *Thread-safe.*
 import dev.usher.gateway.control.change.ChangeResult;
 import dev.usher.gateway.control.rollout.RolloutRepository;
 import dev.usher.gateway.control.rollout.RolloutView;
@@ -14,6 +13,7 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
+/// API handlers that show and control the rollouts of a cluster. *Thread-safe.*
 final class RolloutApiHandlers {
     private static final String ROLLOUT = "/clusters/{name}/rollout";
 

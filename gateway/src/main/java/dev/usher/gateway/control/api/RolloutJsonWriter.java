@@ -1,7 +1,6 @@
 package dev.usher.gateway.control.api;
 
 import static dev.usher.gateway.control.api.ClusterStatusJsonWriter.isoTime;
-/// Renders rollouts as JSON.
 
 import dev.usher.gateway.control.rollout.RolloutView;
 import dev.usher.gateway.control.rollout.plan.Rollout;
@@ -17,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
+/// Renders rollouts as JSON.
 final class RolloutJsonWriter {
     private RolloutJsonWriter() {}
 

@@ -20,6 +20,7 @@ final class SidecarUpdateStatusFilter {
         var limited = Status.newBuilder()
                 .setPresent(status.getPresent())
                 .setConfigured(status.getConfigured())
+                .setChecksFail(status.getChecksFail())
                 .setCanUpdate(status.getCanUpdate())
                 .setDrainTimedOut(status.getDrainTimedOut());
         limited.getUpdateStepBuilder()

@@ -10,8 +10,6 @@ import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
-/// Joins health checks, holds, roster and sidecars' reports into the planner's view of a cluster.
-/// *Thread-safe:* a concurrent map, with entries for configured Directors only.
 import dev.usher.gateway.core.status.DataPlaneDirectorStatuses;
 import dev.usher.gateway.core.status.DirectorRosterEntry;
 import dev.usher.gateway.core.status.DirectorStatus;
@@ -28,6 +26,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
+/// Joins health checks, holds, roster and sidecars' reports into the planner's view of a cluster.
+/// *Thread-safe:* a concurrent map, with entries for configured Directors only.
 public final class ClusterObserver {
     private final String gateway;
     private final ClusterStateTracker clusterStates;
@@ -84,6 +84,9 @@ public final class ClusterObserver {
         var reported = EnumSet.noneOf(DirectorRosterEntry.State.class);
         if (report != null) {
             reported.add(report.state());
+            if (report.updateStatus().getChecksFail()) {
+                reported.add(DirectorRosterEntry.State.UNHEALTHY);
+            }
         }
         if (view.eligibility() == Eligibility.WITHDRAWN_BY_SIDECAR && view.rosterEntry() != null) {
             reported.add(view.rosterEntry().state());

@@ -20,12 +20,6 @@ import dev.usher.membership.protocol.proto.Outcome;
 import dev.usher.membership.protocol.proto.Update;
 import dev.usher.membership.time.Ticker;
 import java.lang.System.Logger.Level;
-/// This gateway's part in the rollouts of one cluster. It always holds Directors and counts traffic; while it has
-/// the lease it also decides, and sends the orders.
-///
-/// Each decision is made within a transaction that renews the lease, and its order is sent after the commit. So
-/// the store knows of every order, and a successor repeats it. *Confined to the scheduler's thread,* except for
-/// [#decide], which reads no field that changes.
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -35,6 +29,12 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
+/// This gateway's part in the rollouts of one cluster. It always holds Directors and counts traffic; while it has
+/// the lease it also decides, and sends the orders.
+///
+/// Each decision is made within a transaction that renews the lease, and its order is sent after the commit. So
+/// the store knows of every order, and a successor repeats it. *Confined to the scheduler's thread,* except for
+/// [#decide], which reads no field that changes.
 final class RolloutCoordinator {
     private static final System.Logger LOG = System.getLogger(RolloutCoordinator.class.getName());
     private static final CoordinatorRules RULES = new CoordinatorRules();

@@ -9,6 +9,7 @@ import dev.usher.gateway.control.rollout.plan.Rollout;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.membership.protocol.UpdateStepRules;
 import dev.usher.membership.protocol.proto.Status;
+import dev.usher.membership.protocol.proto.UpdateStep;
 import java.time.Duration;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// Holds the Director of a rollout's step out of rotation at this gateway, whether it coordinates or not.
 ///
 /// A connected sidecar decides, so a gateway that has lost its store follows too. Without a stream the store's
-/// record decides; without both, a hold stays as it is. *Confined to one thread.*
+/// record decides; without both, a hold stays until another step begins. *Confined to one thread.*
 final class RolloutHolds {
     private final ClusterStateTracker clusterStates;
 
@@ -35,13 +36,18 @@ final class RolloutHolds {
                 release(director.name());
             } else if (state != null) {
                 followRecord(director.name(), state.active());
+            } else if (cluster.count(ObservedDirector::hasOpenStep) > 0) {
+                release(director.name());
             }
         }
     }
 
     private void followSidecar(DirectorName director, Status sidecar) {
         var step = sidecar.getUpdateStep();
-        if (UpdateStepRules.isOpen(step.getPhase())) {
+        if (step.getPhase() == UpdateStep.Phase.DRAINING && sidecar.getDrainTimedOut()) {
+            // In case the hold began late here.
+            clusterStates.hold(director, HoldReason.ROLLOUT, Duration.ZERO, true, Set.of());
+        } else if (UpdateStepRules.isOpen(step.getPhase())) {
             hold(
                     director,
                     Duration.ofMillis(Integer.toUnsignedLong(step.getUpdate().getDrainTimeoutMillis())));

@@ -32,6 +32,8 @@ final class StoredRolloutFormat {
                 .put("version", automatic.version())
                 .put("since", automatic.sinceMillis())
                 .put("by_gateway", byGateway)
+                .put("replaced", automatic.replaced())
+                .put("reached", automatic.reached())
                 .put("suspended_because", automatic.suspendedBecause())
                 .put("queued", state.queued() == null ? null : requestJson(state.queued()))
                 .put("holder", lease.holder())
@@ -76,6 +78,8 @@ final class StoredRolloutFormat {
                         json.getString("version"),
                         json.getLong("since"),
                         byGateway,
+                        texts(json.getJsonArray("replaced")),
+                        json.getBoolean("reached"),
                         json.getString("suspended_because")),
                 queued == null ? null : request(queued),
                 new CoordinatorLease(

@@ -99,18 +99,24 @@ class QuickstartIT {
     }
 
     @Test
-    void anUpdatedDirectorCanBeKilledAndEndsWithTheQuickstart(@TempDir Path workingDirectory) throws Exception {
+    void thePrintedRolloutsUpdateAndRollBack(@TempDir Path workingDirectory) throws Exception {
         var data = workingDirectory.resolve("data dir");
         try (var quickstart = RunningQuickstart.start(launcher, data, workingDirectory)) {
-            var update =
-                    ShellQuoting.quote(data.resolve("state/director-1/update").toString());
-            var log = ShellQuoting.quote(data.resolve("director-1.log").toString());
-            assertThat(run("! " + update + " 9")).contains("version: 9 (expected: ");
+            Eventually.holds(
+                    "the commands are printed",
+                    TIMEOUT,
+                    () -> quickstart.output().contains("press Ctrl-C"));
+            var source = "source "
+                    + ShellQuoting.quote(data.resolve("quickstart.env").toString()) + ";";
+            var rollouts = quickstart
+                    .output()
+                    .lines()
+                    .filter(line -> line.contains(" rollout start "))
+                    .toList();
 
-            run(update + " 1.2.0");
-            run("for _ in {1..600}; do grep hangs " + log + " && break; sleep 0.1; done");
-            assertThat(answeringDirectors(quickstart)).doesNotContain("director-1");
-            run(update + " 1.1.0");
+            assertThat(run(source + rollouts.get(0))).contains("rollout 1.0.0 -> 1.1.0 completed");
+            assertThat(run(source + " ! " + rollouts.get(1)))
+                    .contains("rollout 1.1.0 -> 1.2.0 failed", "rolled back", "not healthy at version 1.2.0");
             awaitDirector(quickstart, "director-1");
             assertThat(quickstart.output()).doesNotContain("has stopped");
 

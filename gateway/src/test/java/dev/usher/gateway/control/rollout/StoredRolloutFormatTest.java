@@ -47,7 +47,7 @@ class StoredRolloutFormatTest {
         var gateways = List.of(
                 new AutomaticUpdates.GatewaySettings("g2", "old"), new AutomaticUpdates.GatewaySettings("g1", "new"));
         var state = new ClusterUpdateState(
-                new AutomaticUpdates("new", "2.6.0", 13, gateways, "failed"),
+                new AutomaticUpdates("new", "2.6.0", 13, gateways, List.of("old"), true, "failed"),
                 request,
                 new CoordinatorLease("g1 x", 14, 15, 16, 17),
                 rollout);

@@ -2,8 +2,8 @@ package dev.usher.gateway.control.rollout.plan;
 
 import dev.usher.gateway.core.config.RollingUpdateSettings;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Which `update` settings of a cluster are in force, and whether they may start a rollout. *Immutable.*
@@ -15,11 +15,19 @@ import org.jspecify.annotations.Nullable;
 /// @param version the one that they name
 /// @param sinceMillis since when they are in force
 /// @param byGateway the settings that each gateway had last, the oldest change first
+/// @param replaced settings that were in force before, the oldest first
+/// @param reached whether most Directors have run their version once
 /// @param suspendedBecause why they start no rollout until they change; else empty
 public record AutomaticUpdates(
-        String settings, String version, long sinceMillis, List<GatewaySettings> byGateway, String suspendedBecause) {
-    static final AutomaticUpdates NONE = new AutomaticUpdates("", "", 0, List.of(), "");
-    static final int GATEWAYS_MAX = 32;
+        String settings,
+        String version,
+        long sinceMillis,
+        List<GatewaySettings> byGateway,
+        List<String> replaced,
+        boolean reached,
+        String suspendedBecause) {
+    static final AutomaticUpdates NONE = new AutomaticUpdates("", "", 0, List.of(), List.of(), false, "");
+    static final int REMEMBERED_MAX = 32;
 
     /// A firing that no gateway has acted on within this time is missed.
     private static final long FIRING_MILLIS = 10_000;
@@ -28,6 +36,7 @@ public record AutomaticUpdates(
 
     public AutomaticUpdates {
         byGateway = List.copyOf(byGateway);
+        replaced = List.copyOf(replaced);
     }
 
     private static String text(@Nullable RollingUpdateSettings update) {
@@ -38,7 +47,7 @@ public record AutomaticUpdates(
         return settings.equals(text(update));
     }
 
-    /// Notes the settings that a gateway has now. Those of a new gateway are a change only if no other had them.
+    /// Notes the settings that a gateway has now. Those of a new gateway count unless they were replaced before.
     AutomaticUpdates withSettingsOf(String gateway, @Nullable RollingUpdateSettings update, long now) {
         var text = text(update);
         var before =
@@ -46,20 +55,44 @@ public record AutomaticUpdates(
         if (before.map(GatewaySettings::settings).orElse("").equals(text)) {
             return this;
         }
-        var next = new ArrayList<>(byGateway);
-        before.ifPresent(next::remove);
-        next.add(new GatewaySettings(gateway, text));
-        if (next.size() > GATEWAYS_MAX) {
-            next.removeFirst();
-        }
-        boolean changed = before.isPresent() || byGateway.stream().noneMatch(each -> each.settings.equals(text));
-        return changed && !text.equals(settings)
-                ? new AutomaticUpdates(text, update == null ? "" : update.version(), now, next, "")
-                : new AutomaticUpdates(settings, version, sinceMillis, next, suspendedBecause);
+        var others =
+                byGateway.stream().filter(each -> !each.gateway.equals(gateway)).toList();
+        var next = appended(others, new GatewaySettings(gateway, text));
+        boolean changed = !text.equals(settings) && (before.isPresent() || !replaced.contains(text));
+        return changed
+                ? new AutomaticUpdates(
+                        text,
+                        update == null ? "" : update.version(),
+                        now,
+                        next,
+                        appended(replaced, settings),
+                        false,
+                        "")
+                : new AutomaticUpdates(settings, version, sinceMillis, next, replaced, reached, suspendedBecause);
+    }
+
+    private static <T> List<T> appended(List<T> list, T last) {
+        return Stream.concat(list.stream().skip(list.size() < REMEMBERED_MAX ? 0 : 1), Stream.of(last))
+                .toList();
+    }
+
+    AutomaticUpdates withVersionsOf(ObservedCluster cluster) {
+        return !version.isEmpty()
+                        && cluster.isMajority(director -> director.version().equals(version))
+                ? new AutomaticUpdates(settings, version, sinceMillis, byGateway, replaced, true, suspendedBecause)
+                : this;
     }
 
     AutomaticUpdates suspended(String reason) {
-        return new AutomaticUpdates(settings, version, sinceMillis, byGateway, reason);
+        return new AutomaticUpdates(settings, version, sinceMillis, byGateway, replaced, reached, reason);
+    }
+
+    /// Why they start no rollout; empty if they may. Once their version was reached they only bring single Directors
+    /// back to it: if most have left it, the settings are outdated, as those of a restored backup are.
+    String whySuspended(ObservedCluster cluster) {
+        boolean left =
+                reached && !cluster.isMajority(director -> director.version().equals(version));
+        return suspendedBecause.isEmpty() && left ? "most Directors have left this version" : suspendedBecause;
     }
 
     /// The next firing, or one of the last seconds; [Long#MAX_VALUE] for never. Without a schedule, the settings

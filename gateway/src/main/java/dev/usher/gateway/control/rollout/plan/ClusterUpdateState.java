@@ -2,10 +2,6 @@ package dev.usher.gateway.control.rollout.plan;
 
 import dev.usher.gateway.control.change.RuleViolation;
 import dev.usher.gateway.control.change.RuleViolation.Code;
-/// All that the store has about the updates of one cluster, without earlier rollouts. *Immutable.*
-///
-/// @param queued what an operator has asked for while another rollout runs
-/// @param rollout the latest one; null before the first
 import dev.usher.gateway.core.config.RollingUpdateSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.ClusterUpdateStatus;
@@ -18,6 +14,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
+/// All that the store has about the updates of one cluster, without earlier rollouts. *Immutable.*
+///
+/// @param queued what an operator has asked for while another rollout runs
+/// @param rollout the latest one; null before the first
 public record ClusterUpdateState(
         AutomaticUpdates automatic,
         @Nullable RolloutRequest queued,
@@ -64,8 +64,9 @@ public record ClusterUpdateState(
         if (!automatic.isInForce(update)) {
             return new UpcomingRollout(request, "the update settings of another gateway are newer", Long.MAX_VALUE);
         }
-        if (!automatic.suspendedBecause().isEmpty()) {
-            var reason = automatic.suspendedBecause() + "; it starts when update changes, or by rollout start";
+        var suspension = automatic.whySuspended(cluster);
+        if (!suspension.isEmpty()) {
+            var reason = suspension + "; it starts when update changes, or by rollout start";
             return new UpcomingRollout(request, reason, Long.MAX_VALUE);
         }
         var problem = active == null ? startProblem(request, cluster) : null;

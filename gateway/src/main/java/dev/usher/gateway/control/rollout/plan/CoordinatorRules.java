@@ -35,7 +35,11 @@ public final class CoordinatorRules {
         var due = upcoming != null && upcoming.dueMillis() <= now ? upcoming.request() : null;
         var rollout = state.active();
         if (rollout == null) {
-            return new Result(due == null ? state : state.start(due, cluster, now), null);
+            return new Result(
+                    due == null
+                            ? state.withAutomatic(state.automatic().withVersionsOf(cluster))
+                            : state.start(due, cluster, now),
+                    null);
         }
         var lease = state.lease().claim(self, state.reach(cluster), now);
         if (!lease.holder().equals(self.gateway())) {
@@ -55,6 +59,11 @@ public final class CoordinatorRules {
     /// Releases the lease, so that each rollout has terms of its own.
     private static ClusterUpdateState afterEnd(ClusterUpdateState state, Rollout ended) {
         var released = state.withLease(state.lease().released());
+        var queued = state.queued();
+        if (queued != null && ended.intent().goal() == RolloutIntent.Goal.FAIL) {
+            var reason = ended.reason() + "; the queued rollout of " + queued.version() + " is dropped";
+            released = released.withQueued(null).withRollout(ended.end(reason, ended.endedMillis()));
+        }
         return ended.isUpdating() || !ended.to().equals(state.automatic().version())
                 ? released
                 : released.withAutomatic(state.automatic()

@@ -35,6 +35,10 @@ public record ObservedCluster(boolean enabled, List<ObservedDirector> directors,
         return count;
     }
 
+    boolean isMajority(Predicate<ObservedDirector> condition) {
+        return count(condition) > directors.size() / 2;
+    }
+
     String names(Predicate<ObservedDirector> condition) {
         return directors.stream()
                 .filter(condition)

@@ -1,6 +1,7 @@
 package dev.usher.gateway.control.rollout.plan;
 
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.membership.protocol.UpdateStepRules;
 import dev.usher.membership.protocol.proto.Status;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,16 @@ public record ObservedDirector(
     /// Whether it takes traffic.
     public boolean isAvailable() {
         return enabled && health == Health.HEALTHY && !takenOut;
+    }
+
+    /// Whether its sidecar reports a step that has not ended.
+    public boolean hasOpenStep() {
+        return sidecar != null && UpdateStepRules.isOpen(sidecar.getUpdateStep().getPhase());
+    }
+
+    /// A drained Director that is dead or disabled is only missing.
+    boolean isOutOnPurpose() {
+        return hasOpenStep() || (takenOut && enabled && health != Health.UNHEALTHY);
     }
 
     boolean servesVersion(String expected) {

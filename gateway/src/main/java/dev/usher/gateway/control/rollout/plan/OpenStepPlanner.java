@@ -8,12 +8,14 @@ import dev.usher.membership.protocol.proto.Status;
 import dev.usher.membership.protocol.proto.Update;
 import dev.usher.membership.protocol.proto.UpdateStep;
 import dev.usher.membership.protocol.proto.UpdateStep.Phase;
-/// One decision about the open step of a rollout. *Immutable.*
-///
-/// A step ends only when the sidecar has reported its end, or an operator skips the Director. From then on the
-/// sidecar ignores late orders about it, so the next Director is the only one that is out.
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
+/// One decision about the open step of a rollout. *Immutable.*
+///
+/// A step ends when the sidecar has reported its end. From then on the sidecar ignores late orders about it, so the
+/// next Director is the only one that is out. Without a report it ends only for a Director that an operator skips, or
+/// that has died before anything was installed.
 final class OpenStepPlanner {
     /// How long a sidecar may take to report a step, before the step is cancelled or may be skipped.
     static final long REPORT_TIMEOUT_MILLIS = 15_000;
@@ -50,16 +52,27 @@ final class OpenStepPlanner {
         if (!UpdateStepRules.isOpen(report.getPhase())) {
             return withoutOrder(afterEnd(report));
         }
+        var phase = report.getPhase();
         if (step.state() == State.CANCELLING) {
-            return new RolloutDecision(rollout, report.getPhase() == Phase.ROLLING_BACK ? null : Update.Order.CANCEL);
+            return new RolloutDecision(
+                    waitingIfSlow(rollout, phase), phase == Phase.ROLLING_BACK ? null : Update.Order.CANCEL);
         }
-        if (report.getPhase() == Phase.DRAINING) {
+        if (phase == Phase.DRAINING) {
             return drain(sidecar);
         }
         var unwanted = whyUnwanted();
         return unwanted != null
                 ? cancel(unwanted)
-                : withoutOrder(rollout.withStep(step.withProblem(report.getProblem())));
+                : withoutOrder(waitingIfSlow(rollout.withStep(step.withProblem(report.getProblem())), phase));
+    }
+
+    /// The driver's timeout may be long, and a sidecar whose disk is full cannot end a phase.
+    private Rollout waitingIfSlow(Rollout next, Phase phase) {
+        var activity = phase.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        return now - step.sinceMillis()
+                        > rollout.options().healthTimeout().plusMinutes(1).toMillis()
+                ? next.waitingFor("the sidecar of " + target.name() + " is still " + activity)
+                : next;
     }
 
     /// The sidecar is not connected, or does not know this step.
@@ -71,8 +84,10 @@ final class OpenStepPlanner {
                 : RolloutPlanner.notConnected(target);
         var waiting = connected && !overdue ? rollout : rollout.waitingFor(silence);
         if (step.state() == State.CANCELLING) {
-            return isSkipped() && overdue
-                    ? withoutOrder(rollout.withStep(step.enter(State.SKIPPED, now)))
+            boolean diedInDrain =
+                    !connected && !step.isDrained() && target.health() == ObservedDirector.Health.UNHEALTHY;
+            return overdue && (isSkipped() || diedInDrain)
+                    ? withoutOrder(rollout.withStep(step.enter(isSkipped() ? State.SKIPPED : State.CANCELLED, now)))
                     : new RolloutDecision(waiting, Update.Order.CANCEL);
         }
         var problem = step.isDrained() ? whyUnwanted() : whyNotDrain();
@@ -95,6 +110,11 @@ final class OpenStepPlanner {
         var unconfirmed = gates.unconfirmedGateways(sidecar, cluster.liveGateways());
         if (!unconfirmed.isEmpty() && !sidecar.getDrainTimedOut()) {
             return withoutOrder(rollout);
+        }
+        for (var gateway : sidecar.getGatewayDrainsList()) {
+            if (unconfirmed.contains(gateway.getGateway())) {
+                return withoutOrder(rollout.waitingFor(target.name() + " is still used by " + gateway.getGateway()));
+            }
         }
         var installing = step.isDrained() ? step : step.enter(State.INSTALLING, now);
         return new RolloutDecision(
@@ -180,7 +200,8 @@ final class OpenStepPlanner {
         if (broken && millis >= rollout.options().healthTimeout().toMillis()) {
             var failed =
                     step.withProblem("did not stay healthy at " + change.to()).enter(State.FAILED, now);
-            return fail(failed, !change.rollback());
+            // Another version is not from this rollout, whose record may be from a restored backup.
+            return fail(failed, !change.rollback() && !otherVersion);
         }
         return rollout.waitingFor(
                 target.name() + (broken ? " is not healthy at " : " is not in rotation at ") + change.to());

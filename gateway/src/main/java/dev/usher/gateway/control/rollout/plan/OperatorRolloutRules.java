@@ -4,10 +4,6 @@ import dev.usher.gateway.control.change.ChangeResult;
 import dev.usher.gateway.control.change.RuleViolation;
 import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.rollout.plan.RolloutIntent.Goal;
-/// What each command of an operator makes of a cluster's update state. Commands change only what is wanted; the
-/// coordinator carries it out. A repeated command changes nothing. *Immutable.*
-///
-/// @param user the operator's e-mail address
 import dev.usher.gateway.core.config.RolloutOptions;
 import dev.usher.gateway.core.model.DirectorName;
 import java.util.HashSet;
@@ -15,6 +11,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
+/// What each command of an operator makes of a cluster's update state. Commands change only what is wanted; the
+/// coordinator carries it out. A repeated command changes nothing. *Immutable.*
+///
+/// @param user the operator's e-mail address
 public record OperatorRolloutRules(ClusterUpdateState state, ObservedCluster cluster, String user, long now) {
 
     /// Starts a rollout, or queues it behind the one that runs, in place of any that was queued.

@@ -42,7 +42,7 @@ class RolloutGates {
     @Nullable
     String anotherIsOut(ObservedCluster cluster, ObservedDirector target) {
         Predicate<ObservedDirector> isOut =
-                director -> director.takenOut() && !director.name().equals(target.name());
+                director -> director.isOutOnPurpose() && !director.name().equals(target.name());
         return cluster.count(isOut) == 0 ? null : "a drain keeps " + cluster.names(isOut) + " out of rotation";
     }
 

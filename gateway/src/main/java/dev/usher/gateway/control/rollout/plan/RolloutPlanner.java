@@ -1,10 +1,6 @@
 package dev.usher.gateway.control.rollout.plan;
 
 import dev.usher.gateway.control.rollout.plan.RolloutStep.State;
-/// Decides what a rollout does next, from its record, the cluster and the time. It remembers nothing, so any
-/// gateway can go on where another has stopped. *Immutable.*
-///
-/// This class chooses the next Director, or ends the rollout; [OpenStepPlanner] takes a step to its end.
 import dev.usher.gateway.core.config.RollingUpdateSettings;
 import dev.usher.gateway.core.config.RolloutOptions;
 import dev.usher.gateway.core.model.DirectorName;
@@ -17,6 +13,10 @@ import java.util.LinkedHashMap;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
+/// Decides what a rollout does next, from its record, the cluster and the time. It remembers nothing, so any
+/// gateway can go on where another has stopped. *Immutable.*
+///
+/// This class chooses the next Director, or ends the rollout; [OpenStepPlanner] takes a step to its end.
 final class RolloutPlanner {
     /// How long all gateways get to use a Director again before the next one is taken out.
     static final long RETURN_MILLIS = 2_000;
@@ -136,8 +136,7 @@ final class RolloutPlanner {
     private static boolean mayLeaveRestOut(Rollout rollout, ObservedCluster cluster) {
         return rollout.isUpdating()
                 && !rollout.intent().isPaused()
-                && cluster.count(director -> director.servesVersion(rollout.to()))
-                        > cluster.directors().size() / 2;
+                && cluster.isMajority(director -> director.servesVersion(rollout.to()));
     }
 
     private static boolean isLastDirectorReturning(Rollout rollout, long now) {

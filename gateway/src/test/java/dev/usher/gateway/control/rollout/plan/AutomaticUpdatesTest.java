@@ -132,6 +132,33 @@ class AutomaticUpdatesTest {
             cluster.configure(SUNDAYS);
         }
 
-        assertThat(cluster.state.automatic().byGateway()).hasSize(AutomaticUpdates.GATEWAYS_MAX);
+        assertThat(cluster.state.automatic().byGateway()).hasSize(AutomaticUpdates.REMEMBERED_MAX);
+    }
+
+    @Test
+    void aNewGatewayWithAFileThatAllOthersHaveReplacedDoesNotTakeAnUpdateBack() {
+        cluster.configure("'method': 'immediate', 'version': '2.4.0'");
+        var oldFile = cluster.update;
+        cluster.configure(IMMEDIATE);
+
+        cluster.gateway = "new";
+        cluster.update = oldFile;
+        cluster.run(300);
+
+        assertThat(cluster.machines).allMatch(machine -> machine.version.equals("2.5.0"));
+    }
+
+    @Test
+    void settingsFromARestoredBackupDoNotTakeAnUpdateBack() {
+        cluster.configure("'method': 'immediate', 'version': '2.4.0'");
+        var backup = cluster.state;
+        cluster.start("2.5.0");
+        cluster.run(300);
+
+        cluster.state = backup;
+        cluster.run(300);
+
+        assertThat(cluster.state.rollout()).isNull();
+        assertThat(cluster.upcoming().reason()).startsWith("most Directors have left this version");
     }
 }

@@ -2,9 +2,6 @@ package dev.usher.gateway.control.rollout.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-/// Runs [RolloutSimulation] with many seeds: never two Directors out, never below a majority on purpose, never an
-/// update without a finished drain, always an end or a reason for waiting. Then breaks each gate, to show that the
-/// simulation would notice.
 
 import dev.usher.gateway.testkit.SeededRuns;
 import dev.usher.membership.protocol.proto.Status;
@@ -15,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+/// Runs [RolloutSimulation] with many seeds: never two Directors out, never below a majority on purpose, never an
+/// update without a finished drain, always an end or a reason for waiting. Then breaks each gate, to show that the
+/// simulation would notice.
 class RolloutPlannerSim {
     private static final int SCHEDULES = 100_000;
 

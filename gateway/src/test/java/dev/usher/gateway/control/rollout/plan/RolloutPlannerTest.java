@@ -257,4 +257,64 @@ class RolloutPlannerTest {
 
         assertThat(cluster.start("2.5.0")).startsWith("the sidecar of d3 has no update driver");
     }
+
+    @Test
+    void aFailureDropsTheQueuedRolloutAndSaysSo() {
+        three.start("2.6.0");
+        three.pass(2);
+        three.report(Phase.ROLLED_BACK, "exit code 1");
+
+        three.run(TO_THE_END);
+
+        assertThat(three.summary()).isEqualTo("failed: d1: exit code 1; the queued rollout of 2.6.0 is dropped");
+    }
+
+    @Test
+    void aVersionThatTheRolloutDidNotInstallIsNotTakenBack() {
+        three.run(5);
+        three.director(1).version = "2.6.0";
+
+        three.run(TO_THE_END);
+
+        assertThat(three.steps()).containsExactly("d1 2.5.0 failed");
+    }
+
+    @Test
+    void anInstallationWithoutEndIsAReasonForWaiting() {
+        three.pass(TO_THE_END);
+
+        assertThat(three.summary()).isEqualTo("waiting: the sidecar of d1 is still installing");
+    }
+
+    @Test
+    void aMachineThatDiesDuringItsDrainDoesNotStopTheOthers() {
+        five.pass(1);
+        five.director(1).connected = false;
+        five.director(1).healthy = false;
+
+        five.run(TO_THE_END);
+
+        assertThat(five.steps()).startsWith("d1 2.5.0 cancelled").endsWith("d5 2.5.0 done");
+    }
+
+    @Test
+    void aMachineThatWasDrainedAndSwitchedOffCountsAsMissing() {
+        five.director(1).drainedByOperator = true;
+        five.director(1).healthy = false;
+
+        five.run(TO_THE_END);
+
+        assertThat(five.steps()).hasSize(4);
+    }
+
+    @Test
+    void aGatewayThatReportsTrafficIsWaitedForBeyondTheTimeout() {
+        three.pass(1);
+        three.director(1).inFlight = 1;
+        three.director(1).status.setDrainTimedOut(true);
+
+        three.pass(10);
+
+        assertThat(three.summary()).isEqualTo("waiting: d1 is still used by g1");
+    }
 }

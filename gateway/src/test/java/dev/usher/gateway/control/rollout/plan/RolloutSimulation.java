@@ -7,6 +7,7 @@ import dev.usher.membership.protocol.proto.Update;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.PriorityQueue;
@@ -38,6 +39,7 @@ final class RolloutSimulation {
     private final GatewayState[] gateways = {new GatewayState(), new GatewayState()};
     private final PriorityQueue<Message> network =
             new PriorityQueue<>(Comparator.comparingLong(Message::arrivalMillis));
+    private final Set<Integer> stepsGivenUp = new HashSet<>();
     private ClusterUpdateState store = ClusterUpdateState.NONE;
     private long now = 1_000_000;
     private boolean faulty = true;
@@ -190,14 +192,22 @@ final class RolloutSimulation {
         }
     }
 
-    /// An operator has told the rollout not to wait for its sidecar; from then on it counts as a failed machine.
+    /// Whether it is still in a step that has ended without its sidecar; it counts as a failed machine then.
     private boolean wasGivenUp(SimulatedDirector director) {
         return director.isOut()
-                && rollout()
-                                .steps()
-                                .get(director.step.getUpdate().getStep() - 1)
-                                .state()
-                        == RolloutStep.State.SKIPPED;
+                && stepsGivenUp.contains(director.step.getUpdate().getStep());
+    }
+
+    /// Only an operator's skip and a dead machine excuse that.
+    private void noteStepGivenUp(Rollout before, int gateway) {
+        var step = before.openStep();
+        if (step != null && rollout().openStep() == null) {
+            var director = director(step.director());
+            boolean dead = !director.isHealthy() && director.links[gateway].received == null;
+            if (dead || before.intent().skipped().contains(director.name)) {
+                stepsGivenUp.add(step.number());
+            }
+        }
     }
 
     private void exchangeReports() {
@@ -246,6 +256,7 @@ final class RolloutSimulation {
         gateway.term =
                 store.lease().holder().equals(self.gateway()) ? store.lease().term() : 0;
         checkSoak(before);
+        noteStepGivenUp(before, index);
         var order = result.order();
         if (order != null) {
             var target = director(rollout().steps().getLast().director());
@@ -269,7 +280,9 @@ final class RolloutSimulation {
         }
         Predicate<SimulatedDirector> serves =
                 director -> director.isAvailable() || (director.isHealthy() && wasGivenUp(director));
-        require(count(other -> other != target && other.drainedByOperator) == 0, "a step beside a drain");
+        require(
+                count(other -> other != target && other.drainedByOperator && other.isHealthy()) == 0,
+                "a step beside a drain");
         require(!beginsStep || order.getRollback() || count(serves) >= 3, "fewer than three healthy");
         require(count(serves.and(other -> other != target)) > directors.size() / 2, "below a majority on purpose");
     }

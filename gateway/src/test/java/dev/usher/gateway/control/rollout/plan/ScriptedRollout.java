@@ -10,8 +10,6 @@ import dev.usher.membership.protocol.UpdateStepRules;
 import dev.usher.membership.protocol.proto.GatewayDrain;
 import dev.usher.membership.protocol.proto.Status;
 import dev.usher.membership.protocol.proto.UpdateStep.Phase;
-/// A cluster at 2.4.0 with Directors `d1` to `dN`, which a test changes by hand, and one coordinator whose orders
-/// arrive at once. *Confined to the test's thread.*
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +19,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
+/// A cluster at 2.4.0 with Directors `d1` to `dN`, which a test changes by hand, and one coordinator whose orders
+/// arrive at once. *Confined to the test's thread.*
 final class ScriptedRollout {
     /// A Friday.
     static final Instant START = Instant.parse("2027-01-01T12:00:00Z");

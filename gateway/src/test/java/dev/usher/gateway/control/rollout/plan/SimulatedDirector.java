@@ -7,11 +7,11 @@ import dev.usher.membership.protocol.proto.Status;
 import dev.usher.membership.protocol.proto.Update;
 import dev.usher.membership.protocol.proto.UpdateStep;
 import dev.usher.membership.protocol.proto.UpdateStep.Phase;
-/// A Director with its sidecar, which follows orders by the real [UpdateStepRules], and what each gateway does with
-/// it. *Confined to the simulation's thread.*
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
+/// A Director with its sidecar, which follows orders by the real [UpdateStepRules], and what each gateway does with
+/// it. *Confined to the simulation's thread.*
 final class SimulatedDirector {
     private static final long DRAIN_ABANDONED_MILLIS = 60_000;
 
