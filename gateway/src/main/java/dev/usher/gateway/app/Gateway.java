@@ -8,13 +8,13 @@ import dev.usher.gateway.control.api.events.EventBroadcaster;
 import dev.usher.gateway.control.api.events.EventStreamDependencies;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.ClusterWithCurrentState;
-import dev.usher.gateway.control.cluster.RebalanceRequests;
+import dev.usher.gateway.control.cluster.RebalanceRequestBroadcaster;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.control.publish.SnapshotPublisher;
 import dev.usher.gateway.control.rollout.ClusterObserver;
 import dev.usher.gateway.control.rollout.RolloutDependencies;
+import dev.usher.gateway.control.rollout.RolloutPoller;
 import dev.usher.gateway.control.rollout.RolloutRepository;
-import dev.usher.gateway.control.rollout.RolloutScheduler;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ClusterName;
@@ -151,14 +151,15 @@ final class Gateway {
         publisher.start(timers);
         dataPlane.rebalancer().start(timers);
         if (storeComponents != null) {
-            new RebalanceRequests(storeComponents.store(), ticker, dataPlane.rebalancer()::request).start(timers);
+            new RebalanceRequestBroadcaster(storeComponents.store(), ticker, dataPlane.rebalancer()::request)
+                    .start(timers);
         }
         controlChannel.open(clusterStates, snapshots, healthMonitor, timers, reconciler::reconcileSoon);
         stops.push(controlChannel::stop);
         StoreApiDependencies storeApi = null;
         if (storeComponents != null && heartbeat != null) {
             var rollouts = rolloutDependencies(heartbeat, clusterStates, healthMonitor, controlChannel, ticker);
-            stops.push(new RolloutScheduler(rollouts, timers).start()::cancel);
+            stops.push(new RolloutPoller(rollouts, timers).start()::cancel);
             storeApi = storeComponents.apiDependencies(
                     this::declarations, clusterStates, heartbeat, rollouts.repository(), ticker);
         }

@@ -56,8 +56,8 @@ final class RolloutCommand implements Runnable {
             return "/clusters/" + cluster + "/rollout";
         }
 
-        /// Prints the status; with `--watch` the last one, which must be in one of `wantedStates` for exit code 0.
-        final int show(JsonObject status, String... wantedStates) throws IOException, InterruptedException {
+        /// Prints the status; with `--watch` the last one, which must be in `wantedState` for exit code 0.
+        final int show(JsonObject status, String wantedState) throws IOException, InterruptedException {
             var text = new RolloutFormatter(context().zone());
             if (!watch) {
                 return print(status, text::report);
@@ -75,7 +75,18 @@ final class RolloutCommand implements Runnable {
             var last = watcher.follow(this instanceof Start ? watcher.awaitQueued(status) : status);
             progress.end();
             print(last, text::report);
-            return List.of(wantedStates).contains(last.getString("state")) ? 0 : Usher.FAILED;
+            boolean asWanted = wantedState.equals(last.getString("state"))
+                    || ("completed".equals(wantedState) && isPausedAfterCanaries(last));
+            return asWanted ? 0 : Usher.FAILED;
+        }
+
+        private static boolean isPausedAfterCanaries(JsonObject status) {
+            long done = RolloutFormatter.objects(status, "steps").stream()
+                    .filter(step -> "done".equals(step.getString("state")))
+                    .count();
+            return "paused".equals(status.getString("state"))
+                    && done > 0
+                    && done == status.getJsonObject("settings", JsonObject.of()).getInteger("canary", 0);
         }
     }
 
@@ -131,11 +142,7 @@ final class RolloutCommand implements Runnable {
             if (dryRun) {
                 return print(apiClient().post(path() + "/start?dry_run=true", body), RolloutFormatter::dryRun);
             }
-            var status = apiClient().post(path() + "/start", body);
-            int canaries = canary != null
-                    ? canary
-                    : status.getJsonObject("settings", JsonObject.of()).getInteger("canary", 0);
-            return canaries > 0 ? show(status, "completed", "paused") : show(status, "completed");
+            return show(apiClient().post(path() + "/start", body), "completed");
         }
 
         private static @Nullable String text(@Nullable Duration duration) {

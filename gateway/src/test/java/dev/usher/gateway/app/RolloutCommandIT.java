@@ -87,7 +87,7 @@ class RolloutCommandIT {
     @CsvSource({
         "start eu, POST rollout/start {}, completed, 0",
         "start eu, POST rollout/start {}, paused, 1",
-        "start eu --canary 1, POST rollout/start {canary:1}, paused, 0",
+        "start eu --canary 1, POST rollout/start {canary:1}, paused, 1",
         "status eu, GET rollout, completed, 0",
         "status eu, GET rollout, undone, 1",
         "pause eu, POST rollout/pause, paused, 0",
@@ -106,6 +106,14 @@ class RolloutCommandIT {
 
         assertThat(requests).startsWith(request);
         assertThat(out).hasToString(status(end).encodePrettily() + "\n");
+    }
+
+    @Test
+    void thePauseAfterTheCanariesIsASuccess() throws IOException {
+        var canary = open("d-1", "done").put("ended_at", "2026-12-01T02:01:00Z");
+        var paused = status("paused", canary).put("settings", JsonObject.of("canary", 1));
+
+        assertThat(rollout("start eu --watch", paused, paused)).isZero();
     }
 
     @Test

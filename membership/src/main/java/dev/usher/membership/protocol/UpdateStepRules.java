@@ -18,8 +18,8 @@ public final class UpdateStepRules {
         return stepId(update.getRollout(), update.getStep());
     }
 
-    /// Whether the step has not ended, so that gateways hold its Director out of rotation.
-    public static boolean isOpen(Phase phase) {
+    /// Whether the sidecar has no result yet, so that gateways hold its Director out of rotation.
+    public static boolean holdsDirector(Phase phase) {
         return phase == Phase.DRAINING || phase == Phase.INSTALLING || phase == Phase.ROLLING_BACK;
     }
 

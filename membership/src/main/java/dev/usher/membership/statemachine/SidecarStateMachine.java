@@ -301,7 +301,8 @@ public final class SidecarStateMachine {
         if (currentState().getDrained() || shuttingDown()) {
             return DirectorState.DRAINING;
         }
-        if (UpdateStepRules.isOpen(directives.persistedState().getUpdateStep().getPhase())) {
+        if (UpdateStepRules.holdsDirector(
+                directives.persistedState().getUpdateStep().getPhase())) {
             return DirectorState.UPDATING;
         }
         return switch (damping.checkOutcome()) {

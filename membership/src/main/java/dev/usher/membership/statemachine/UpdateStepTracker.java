@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
-/// Moves a rollout's step on without a gateway: starts the driver, applies its results, and cancels a drain that
-/// nothing follows. *Confined to one thread.*
+/// Moves a rollout's step on without a gateway: says when the driver is due, applies its results, and cancels a
+/// drain that nothing follows. *Confined to one thread.*
 final class UpdateStepTracker {
 
     /// After the drain timeout, for gateways to cut what is still in flight.

@@ -1,7 +1,7 @@
 package dev.usher.gateway.control.api;
 
 import dev.usher.gateway.control.api.ApiResponse.JsonResponse;
-import dev.usher.gateway.control.cluster.RebalanceRequests;
+import dev.usher.gateway.control.cluster.RebalanceRequestBroadcaster;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.membership.address.NameSyntax;
 import io.vertx.core.Future;
@@ -28,7 +28,8 @@ record RebalanceApiHandler(Vertx vertx, AdminApiDependencies dependencies) {
         // A cluster that was just created is not in the snapshot yet.
         var found = store.read(rows -> served || rows.cluster(name).isPresent())
                 .thenCompose(exists -> exists && !request.dryRun()
-                        ? RebalanceRequests.save(store, request.author(), name).thenApply(_ -> true)
+                        ? RebalanceRequestBroadcaster.save(store, request.author(), name)
+                                .thenApply(_ -> true)
                         : CompletableFuture.completedFuture(exists));
         return Future.fromCompletionStage(found, vertx.getOrCreateContext())
                 .map(exists -> response(request, exists, "all"));

@@ -2,7 +2,7 @@ package dev.usher.gateway.control.api;
 
 import dev.usher.gateway.control.api.ApiResponse.JsonResponse;
 import dev.usher.gateway.control.change.ChangeResult;
-import dev.usher.gateway.control.rollout.RolloutRepository;
+import dev.usher.gateway.control.rollout.RolloutEditor;
 import dev.usher.gateway.control.rollout.RolloutView;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.Permission;
@@ -32,7 +32,7 @@ final class RolloutApiHandlers {
         operations.add(ApiOperation.get(ROLLOUT, read, query(RolloutApiHandlers::show)));
         operations.add(ApiOperation.get(ROLLOUT + "s", read, query(RolloutApiHandlers::list))
                 .withQuery(CursorPagination.CURSOR, CursorPagination.LIMIT));
-        for (var action : RolloutRepository.Action.values()) {
+        for (var action : RolloutEditor.Action.values()) {
             var path = ROLLOUT + "/" + action.name().toLowerCase(Locale.ROOT);
             operations.add(ApiOperation.post(path, OperationAccessRule.of(Permission.CLUSTER_UPDATE), command(action))
                     .withBodyMax(BODY_BYTES_MAX)
@@ -77,10 +77,11 @@ final class RolloutApiHandlers {
                 });
     }
 
-    private ApiOperation.RequestHandler command(RolloutRepository.Action action) {
+    private ApiOperation.RequestHandler command(RolloutEditor.Action action) {
         return storeHandlers.<RolloutView>changeHandler(
                 (store, request) -> NameSyntax.isValid(request.pathName())
                         ? store.rollouts()
+                                .editor()
                                 .command(
                                         request.author(),
                                         new ClusterName(request.pathName()),

@@ -48,6 +48,7 @@ public record RuleViolation(String pointer, Code code, String detail) {
         NO_UPDATE_DRIVER(Kind.CONFLICT),
         NOTHING_TO_UPDATE(Kind.CONFLICT),
         NO_ROLLOUT(Kind.CONFLICT),
+        ROLLOUT_RUNNING(Kind.CONFLICT),
         NAME_TAKEN(Kind.CONFLICT),
         DECLARED_IN_YAML(Kind.CONFLICT),
         DIRECTOR_IN_CLUSTER(Kind.CONFLICT),

@@ -312,7 +312,7 @@ final class ControlStreamHandler {
         return states.deadline(director, HoldReason.ROLLOUT)
                 .flatMap(_ -> states.sidecarReport(director))
                 .map(report -> report.updateStatus().getUpdateStep())
-                .filter(step -> UpdateStepRules.isOpen(step.getPhase()))
+                .filter(step -> UpdateStepRules.holdsDirector(step.getPhase()))
                 .map(step -> UpdateStepRules.stepId(step.getUpdate()))
                 .orElse("");
     }

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The entries of the activity log about what coordinators do by themselves.
+/// The entries of the activity log about rollouts.
 final class RolloutActivity {
     private static final ChangeAuthor USHER = new ChangeAuthor(RolloutRequest.AUTOMATIC, "");
 

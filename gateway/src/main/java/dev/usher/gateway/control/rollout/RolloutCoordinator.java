@@ -1,9 +1,9 @@
 package dev.usher.gateway.control.rollout;
 
 import dev.usher.gateway.control.channel.DirectiveResult;
-import dev.usher.gateway.control.rollout.plan.ClusterUpdateState;
+import dev.usher.gateway.control.rollout.plan.ClusterUpdatePlanner;
+import dev.usher.gateway.control.rollout.plan.ClusterUpdateRecord;
 import dev.usher.gateway.control.rollout.plan.CoordinatorLease;
-import dev.usher.gateway.control.rollout.plan.CoordinatorRules;
 import dev.usher.gateway.control.rollout.plan.ObservedCluster;
 import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows;
 import dev.usher.gateway.control.store.GatewayInstance;
@@ -33,11 +33,11 @@ import org.jspecify.annotations.Nullable;
 /// the lease it also decides, and sends the orders.
 ///
 /// Each decision is made within a transaction that renews the lease, and its order is sent after the commit. So
-/// the store knows of every order, and a successor repeats it. *Confined to the scheduler's thread,* except for
+/// the store knows of every order, and a successor repeats it. *Confined to the poller's thread,* except for
 /// [#decide], which reads no field that changes.
 final class RolloutCoordinator {
     private static final System.Logger LOG = System.getLogger(RolloutCoordinator.class.getName());
-    private static final CoordinatorRules RULES = new CoordinatorRules();
+    private static final ClusterUpdatePlanner RULES = new ClusterUpdatePlanner();
 
     /// While a rollout runs, each gateway uses the store this often: for the lease, its ledger and repeated orders.
     private static final long ROUND_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -52,8 +52,8 @@ final class RolloutCoordinator {
     private final RolloutDependencies dependencies;
     private final Ticker ticker;
     private final Executor ownThread;
-    private final RolloutHolds holds;
-    private final StepLedgers ledgers = new StepLedgers();
+    private final RolloutDirectorHolds holds;
+    private final UnsavedStepLedgers ledgers = new UnsavedStepLedgers();
     private final ProblemMemory problems = new ProblemMemory();
 
     private @Nullable StoredClusterUpdate stored;
@@ -74,7 +74,7 @@ final class RolloutCoordinator {
         this.dependencies = dependencies;
         this.ticker = dependencies.ticker();
         this.ownThread = ownThread;
-        this.holds = new RolloutHolds(dependencies.clusterStates());
+        this.holds = new RolloutDirectorHolds(dependencies.clusterStates());
         this.lastRoundNanos = ticker.nanos() - ROUND_NANOS;
         this.storeAwayNanos = ticker.nanos() - AFTER_OUTAGE_NANOS;
         this.notBetterNanos = ticker.nanos();
@@ -112,7 +112,7 @@ final class RolloutCoordinator {
     }
 
     /// Tries the decision on what was read last; the one that counts is made again in the transaction.
-    private boolean hasWork(ClusterUpdateState state, ClusterSettings cluster, ObservedCluster observed, long now) {
+    private boolean hasWork(ClusterUpdateRecord state, ClusterSettings cluster, ObservedCluster observed, long now) {
         if (state.active() != null
                 ? ticker.nanos() - lastRoundNanos >= ROUND_NANOS
                 : !ledgers.unsaved().isEmpty()) {
@@ -128,8 +128,8 @@ final class RolloutCoordinator {
                 dependencies.self().toString(), epoch, term, ticker.nanos() - notBetterNanos >= BETTER_REACH_NANOS);
     }
 
-    private CoordinatorRules.Result next(
-            ClusterUpdateState state,
+    private ClusterUpdatePlanner.Result next(
+            ClusterUpdateRecord state,
             CoordinatorLease.Candidate self,
             ClusterSettings cluster,
             ObservedCluster observed,
@@ -148,10 +148,10 @@ final class RolloutCoordinator {
     CompletableFuture<?> useStore() {
         var store = dependencies.store();
         long changeCount = store.changeCounters().rollouts();
-        var unsaved = mustWrite ? ledgers.unsaved() : Map.<StepLedgers.StepKey, TrafficLedger>of();
+        var unsaved = mustWrite ? ledgers.unsaved() : Map.<UnsavedStepLedgers.StepKey, TrafficLedger>of();
         CompletableFuture<Round> round;
         if (mustWrite) {
-            var self = candidate(0);
+            var self = candidate(0); // The transaction sets the epoch.
             lastRoundNanos = ticker.nanos();
             round = store.writeInternalState(transaction -> decide(transaction, self, unsaved));
         } else {
@@ -171,7 +171,7 @@ final class RolloutCoordinator {
     private Round decide(
             InternalStateTransaction transaction,
             CoordinatorLease.Candidate self,
-            Map<StepLedgers.StepKey, TrafficLedger> unsaved) {
+            Map<UnsavedStepLedgers.StepKey, TrafficLedger> unsaved) {
         var rows = transaction.rollouts();
         unsaved.forEach((key, ledger) -> rows.putLedger(name, key.rollout(), key.step(), self.gateway(), ledger));
         var before = StoredClusterUpdate.read(transaction, name, ticker);
@@ -241,7 +241,7 @@ final class RolloutCoordinator {
                         ownThread);
     }
 
-    private void logChanges(ClusterUpdateState before, ClusterUpdateState after) {
+    private void logChanges(ClusterUpdateRecord before, ClusterUpdateRecord after) {
         var rollout = after.rollout();
         if (rollout == null) {
             return;

@@ -1,35 +1,23 @@
 package dev.usher.gateway.control.rollout;
 
-import dev.usher.gateway.control.change.ChangeAuthor;
-import dev.usher.gateway.control.change.ChangeResult;
-import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
-import dev.usher.gateway.control.rollout.plan.ClusterUpdateState;
-import dev.usher.gateway.control.rollout.plan.OperatorRolloutRules;
 import dev.usher.gateway.control.rollout.plan.Rollout;
-import dev.usher.gateway.control.store.ActivityLogEntry;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.core.config.ClusterSettings;
-import dev.usher.gateway.core.config.RolloutStartRequestBody;
 import dev.usher.gateway.core.model.ClusterName;
-import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.TrafficLedger;
-import dev.usher.membership.configreader.ConfigReader;
-import dev.usher.membership.configreader.ConfigSection;
 import dev.usher.membership.time.Ticker;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// Reads rollouts from the store and carries out operators' commands, at any gateway. *Thread-safe.*
+/// Reads rollouts from the store, at any gateway. *Thread-safe.*
 public final class RolloutRepository {
     private static final long READ_SECONDS_MAX = 2;
 
@@ -39,22 +27,6 @@ public final class RolloutRepository {
     private final ClusterObserver observer;
     private final Ticker ticker;
     private volatile Map<ClusterName, RolloutView> lastViews = Map.of();
-
-    /// What an operator asks for.
-    public enum Action {
-        START("StartedRollout"),
-        PAUSE("PausedRollout"),
-        RESUME("ResumedRollout"),
-        SKIP("SkippedDirector"),
-        ABORT("AbortedRollout"),
-        UNDO("UndidRollout");
-
-        private final String activity;
-
-        Action(String activity) {
-            this.activity = activity;
-        }
-    }
 
     /// @param ledgers by the number of the step
     public record RolloutWithLedgers(Rollout rollout, Map<Integer, TrafficLedger> ledgers) {}
@@ -126,85 +98,8 @@ public final class RolloutRepository {
         }));
     }
 
-    /// @param body JSON; may be empty
-    public CompletableFuture<ChangeResult<RolloutView>> command(
-            ChangeAuthor author, ClusterName name, Action action, String body, boolean dryRun) {
-        return store.writeInternalState(transaction -> {
-            var cluster = cluster(transaction, name).orElse(null);
-            if (cluster == null) {
-                return new ChangeResult.NotFound<>();
-            }
-            var stored = StoredClusterUpdate.read(transaction, name, ticker);
-            var observed = observer.observe(cluster, stored, transaction);
-            long now = stored.readMillis();
-            var state = stored.state()
-                    .withSettingsOf(observer.gateway(), cluster.policies().update(), now);
-            var rules = new OperatorRolloutRules(state, observed, author.user(), now);
-            var result = decide(rules, cluster, action, body.isEmpty() ? "{}" : body);
-            if (result instanceof ChangeResult.Rejected<ClusterUpdateState>(var violations)) {
-                return new ChangeResult.Rejected<>(violations);
-            }
-            var done = (ChangeResult.Done<ClusterUpdateState>) result;
-            if (done.changed() && !dryRun) {
-                stored.write(transaction.rollouts(), name, done.value());
-                transaction.rollouts().logActivity(activity(author, name, action, done.value()));
-            }
-            var view = RolloutView.of(cluster, stored.withState(done.value()), observed, now);
-            return new ChangeResult.Done<>(view, done.changed(), List.of());
-        });
-    }
-
-    private static ChangeResult<ClusterUpdateState> decide(
-            OperatorRolloutRules rules, ClusterSettings cluster, Action action, String body) {
-        return switch (action) {
-            case START ->
-                withBody(
-                        body,
-                        section -> RolloutStartRequestBody.read(
-                                section, cluster.policies().update()),
-                        start -> rules.start(start.version(), start.options()));
-            case SKIP -> withBody(body, RolloutRepository::readDirector, rules::skip);
-            case PAUSE -> withBody(body, RolloutRepository::readNoKeys, _ -> rules.pause());
-            case RESUME -> withBody(body, RolloutRepository::readNoKeys, _ -> rules.resume());
-            case ABORT -> withBody(body, RolloutRepository::readNoKeys, _ -> rules.abort());
-            case UNDO -> withBody(body, RolloutRepository::readNoKeys, _ -> rules.undo());
-        };
-    }
-
-    private static <T> ChangeResult<ClusterUpdateState> withBody(
-            String body, Function<ConfigSection, T> reader, Function<T, ChangeResult<ClusterUpdateState>> command) {
-        var parsed = ConfigReader.parseJson(body, reader);
-        var violations = new RuleViolationCollector();
-        violations.addMistakes(parsed);
-        var value = parsed.value();
-        return value != null && violations.hasNoErrors()
-                ? command.apply(value)
-                : new ChangeResult.Rejected<>(violations.errors());
-    }
-
-    private static DirectorName readDirector(ConfigSection section) {
-        var director = section.value("director", "the name of a Director", DirectorName::new);
-        section.rejectUnknownKeys();
-        return director.get();
-    }
-
-    private static ConfigSection readNoKeys(ConfigSection section) {
-        section.rejectUnknownKeys();
-        return section;
-    }
-
-    private static ActivityLogEntry activity(
-            ChangeAuthor author, ClusterName cluster, Action action, ClusterUpdateState state) {
-        var rollout = Objects.requireNonNull(state.rollout());
-        var queued = state.queued();
-        if (action == Action.START && queued != null) {
-            return RolloutActivity.entry(author, cluster, "QueuedRollout", rollout, "next: " + queued.version());
-        }
-        var skipped = rollout.intent().skipped().stream()
-                .map(DirectorName::value)
-                .sorted()
-                .toList();
-        var detail = action == Action.SKIP ? "skipped: " + String.join(", ", skipped) : "";
-        return RolloutActivity.entry(author, cluster, action.activity, rollout, detail);
+    /// Changes the rollouts that this one reads.
+    public RolloutEditor editor() {
+        return new RolloutEditor(store, this, observer, ticker);
     }
 }

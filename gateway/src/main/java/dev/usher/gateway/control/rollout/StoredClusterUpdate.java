@@ -1,6 +1,6 @@
 package dev.usher.gateway.control.rollout;
 
-import dev.usher.gateway.control.rollout.plan.ClusterUpdateState;
+import dev.usher.gateway.control.rollout.plan.ClusterUpdateRecord;
 import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.RolloutRowWriter;
@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 /// @param readMillis by the database's clock
 /// @param readNanos the same moment by this gateway's monotonic clock
 public record StoredClusterUpdate(
-        ClusterUpdateState state,
+        ClusterUpdateRecord state,
         Map<Integer, TrafficLedger> ledgers,
         Set<String> liveGateways,
         long readMillis,
@@ -33,7 +33,7 @@ public record StoredClusterUpdate(
                 .orElse(null);
         var state = rows.updateState(cluster)
                 .map(text -> StoredRolloutFormat.decodeState(text, rollout))
-                .orElse(ClusterUpdateState.NONE);
+                .orElse(ClusterUpdateRecord.NONE);
         var liveGateways = transaction.activeGateways().stream()
                 .map(gateway -> GatewayInstance.parse(gateway).name())
                 .collect(Collectors.toUnmodifiableSet());
@@ -42,7 +42,7 @@ public record StoredClusterUpdate(
     }
 
     /// Writes what differs in `next`.
-    void write(RolloutRowWriter rows, ClusterName cluster, ClusterUpdateState next) {
+    void write(RolloutRowWriter rows, ClusterName cluster, ClusterUpdateRecord next) {
         if (next.equals(state)) {
             return;
         }
@@ -56,7 +56,7 @@ public record StoredClusterUpdate(
         }
     }
 
-    StoredClusterUpdate withState(ClusterUpdateState next) {
+    StoredClusterUpdate withState(ClusterUpdateRecord next) {
         var rollout = next.rollout();
         boolean hasSteps = rollout != null && !rollout.steps().isEmpty();
         return new StoredClusterUpdate(next, hasSteps ? ledgers : Map.of(), liveGateways, readMillis, readNanos);

@@ -1,7 +1,7 @@
 package dev.usher.gateway.control.rollout;
 
 import dev.usher.gateway.control.rollout.plan.AutomaticUpdates;
-import dev.usher.gateway.control.rollout.plan.ClusterUpdateState;
+import dev.usher.gateway.control.rollout.plan.ClusterUpdateRecord;
 import dev.usher.gateway.control.rollout.plan.CoordinatorLease;
 import dev.usher.gateway.control.rollout.plan.Rollout;
 import dev.usher.gateway.control.rollout.plan.RolloutIntent;
@@ -22,7 +22,7 @@ final class StoredRolloutFormat {
     private StoredRolloutFormat() {}
 
     /// Without the rollout, which has a row of its own.
-    static String encode(ClusterUpdateState state) {
+    static String encode(ClusterUpdateRecord state) {
         var automatic = state.automatic();
         var byGateway = new JsonObject();
         automatic.byGateway().forEach(each -> byGateway.put(each.gateway(), each.settings()));
@@ -66,13 +66,13 @@ final class StoredRolloutFormat {
                 .encode();
     }
 
-    static ClusterUpdateState decodeState(String text, @Nullable Rollout rollout) {
+    static ClusterUpdateRecord decodeState(String text, @Nullable Rollout rollout) {
         var json = new JsonObject(text);
         var byGateway = json.getJsonObject("by_gateway").stream()
                 .map(entry -> new AutomaticUpdates.GatewaySettings(entry.getKey(), (String) entry.getValue()))
                 .toList();
         var queued = json.getJsonObject("queued");
-        return new ClusterUpdateState(
+        return new ClusterUpdateRecord(
                 new AutomaticUpdates(
                         json.getString("settings"),
                         json.getString("version"),

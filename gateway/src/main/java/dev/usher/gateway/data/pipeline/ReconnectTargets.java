@@ -4,7 +4,7 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.data.balance.RebalancePlanner;
 import dev.usher.gateway.data.relay.http.HttpExchange;
-import dev.usher.gateway.data.relay.http.StreamMover;
+import dev.usher.gateway.data.relay.http.LongLivedStreamCloser;
 import dev.usher.gateway.data.state.ClusterBalancingState;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import java.util.ArrayDeque;
@@ -41,7 +41,7 @@ final class ReconnectTargets {
 
     /// Reduces `candidates`, a bit set of indexes, to the target of `exchange`, if it has one among them.
     long narrow(long candidates, ClusterBalancingState cluster, HttpExchange exchange) {
-        if (targets.isEmpty() || !StreamMover.mayBecomeStream(exchange.requestHead())) {
+        if (targets.isEmpty() || !LongLivedStreamCloser.mayBecomeStream(exchange.requestHead())) {
             return candidates;
         }
         var taken = new ArrayList<DirectorRuntimeState>();

@@ -9,7 +9,7 @@ import dev.usher.gateway.data.balance.RebalancePlanner;
 import dev.usher.gateway.data.balance.RebalancePlanner.StreamLoad;
 import dev.usher.gateway.data.observability.GatewayMeters;
 import dev.usher.gateway.data.relay.http.HttpExchange;
-import dev.usher.gateway.data.relay.http.StreamMover;
+import dev.usher.gateway.data.relay.http.LongLivedStreamCloser;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.membership.time.Timers;
@@ -151,12 +151,12 @@ public final class StreamRebalancer {
         var counts = new HashMap<EndpointKey, Census>();
         for (var exchange : state.httpState.liveExchanges()) {
             var director = exchange.director();
-            if (director != null && StreamMover.isStream(exchange)) {
+            if (director != null && LongLivedStreamCloser.isStream(exchange)) {
                 var endpoint = new EndpointKey(
                         director, exchange.authenticated().routed().service());
                 var census = counts.computeIfAbsent(endpoint, key -> new Census(key, state.eventLoop));
                 census.streams++;
-                if (StreamMover.canMove(exchange)) {
+                if (LongLivedStreamCloser.canMove(exchange)) {
                     census.movable.add(exchange);
                 }
             }
@@ -203,9 +203,9 @@ public final class StreamRebalancer {
         var census = Collections.max(counts, Comparator.comparingInt(one -> one.movable.size()));
         var exchange = census.movable.removeLast();
         census.eventLoop.execute(() -> {
-            if (StreamMover.isStream(exchange) && StreamMover.canMove(exchange)) {
+            if (LongLivedStreamCloser.isStream(exchange) && LongLivedStreamCloser.canMove(exchange)) {
                 targets.add(exchange, target, now);
-                StreamMover.move(exchange);
+                LongLivedStreamCloser.move(exchange);
             }
         });
     }

@@ -3,7 +3,7 @@ package dev.usher.gateway.control.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.control.rollout.plan.AutomaticUpdates;
-import dev.usher.gateway.control.rollout.plan.ClusterUpdateState;
+import dev.usher.gateway.control.rollout.plan.ClusterUpdateRecord;
 import dev.usher.gateway.control.rollout.plan.CoordinatorLease;
 import dev.usher.gateway.control.rollout.plan.Rollout;
 import dev.usher.gateway.control.rollout.plan.RolloutIntent;
@@ -46,7 +46,7 @@ class StoredRolloutFormatTest {
         var rollout = new Rollout(10, request, "2.4.0", 11, intent, steps, "reason", 12);
         var gateways = List.of(
                 new AutomaticUpdates.GatewaySettings("g2", "old"), new AutomaticUpdates.GatewaySettings("g1", "new"));
-        var state = new ClusterUpdateState(
+        var state = new ClusterUpdateRecord(
                 new AutomaticUpdates("new", "2.6.0", 13, gateways, List.of("old"), true, "failed"),
                 request,
                 new CoordinatorLease("g1 x", 14, 15, 16, 17),

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.config.RebalanceSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.relay.http.StreamMover;
+import dev.usher.gateway.data.relay.http.LongLivedStreamCloser;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.RawHttp2Connection;
@@ -107,10 +107,10 @@ class StreamMovingIT {
 
     private static int moveAll(EventLoopState state) {
         var movable = state.httpState.liveExchanges().stream()
-                .filter(StreamMover::isStream)
-                .filter(StreamMover::canMove)
+                .filter(LongLivedStreamCloser::isStream)
+                .filter(LongLivedStreamCloser::canMove)
                 .toList();
-        movable.forEach(StreamMover::move);
+        movable.forEach(LongLivedStreamCloser::move);
         return movable.size();
     }
 

@@ -9,7 +9,7 @@ package dev.usher.gateway.control.rollout.plan;
 /// @param epoch the estate's, when the term began
 /// @param term grows with each new holder. It is at least the time of its start, so it also grows across a restored
 /// backup or a cluster that is created again, and no gateway has to learn it from a sidecar.
-/// @param reach how much of the cluster the holder reaches; see [ClusterUpdateState#reach]
+/// @param reach how much of the cluster the holder reaches; see [ClusterUpdateRecord#reach]
 public record CoordinatorLease(String holder, long epoch, long term, long expiresMillis, int reach) {
     static final CoordinatorLease NONE = new CoordinatorLease("", 0, 0, 0, 0);
     static final long DURATION_MILLIS = 5_000;

@@ -34,14 +34,15 @@ public record ObservedDirector(
         return enabled && health == Health.HEALTHY && !takenOut;
     }
 
-    /// Whether its sidecar reports a step that has not ended.
-    public boolean hasOpenStep() {
-        return sidecar != null && UpdateStepRules.isOpen(sidecar.getUpdateStep().getPhase());
+    /// Whether its sidecar reports a step without a result yet.
+    public boolean isHeldBySidecar() {
+        return sidecar != null
+                && UpdateStepRules.holdsDirector(sidecar.getUpdateStep().getPhase());
     }
 
     /// A drained Director that is dead or disabled is only missing.
     boolean isOutOnPurpose() {
-        return hasOpenStep() || (takenOut && enabled && health != Health.UNHEALTHY);
+        return isHeldBySidecar() || (takenOut && enabled && health != Health.UNHEALTHY);
     }
 
     boolean servesVersion(String expected) {

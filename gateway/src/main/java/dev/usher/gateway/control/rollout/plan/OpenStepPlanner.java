@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /// One decision about the open step of a rollout. *Immutable.*
 ///
-/// A step ends when the sidecar has reported its end. From then on the sidecar ignores late orders about it, so the
-/// next Director is the only one that is out. Without a report it ends only for a Director that an operator skips, or
-/// that has died before anything was installed.
+/// The step goes on to its soak, or ends, once the sidecar has reported a result. From then on the sidecar ignores late
+/// orders about it, so the next Director is the only one that is out. Without a result it ends only for a Director
+/// that an operator skips, or that has died before anything was installed.
 final class OpenStepPlanner {
     /// How long a sidecar may take to report a step, before the step is cancelled or may be skipped.
     static final long REPORT_TIMEOUT_MILLIS = 15_000;
@@ -49,7 +49,7 @@ final class OpenStepPlanner {
             return withoutReport();
         }
         var report = sidecar.getUpdateStep();
-        if (!UpdateStepRules.isOpen(report.getPhase())) {
+        if (!UpdateStepRules.holdsDirector(report.getPhase())) {
             return withoutOrder(afterEnd(report));
         }
         var phase = report.getPhase();
@@ -101,7 +101,7 @@ final class OpenStepPlanner {
         return new RolloutDecision(waiting, step.isDrained() ? null : Update.Order.DRAIN);
     }
 
-    /// Also when the order to install was lost: it is repeated only if all gates are still open.
+    /// Orders the installation once the drain has finished. A lost order is repeated only if all gates are open.
     private RolloutDecision drain(Status sidecar) {
         var problem = whyNotDrain();
         if (problem != null) {

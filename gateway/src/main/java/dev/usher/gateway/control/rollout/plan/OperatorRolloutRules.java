@@ -15,10 +15,11 @@ import java.util.function.Function;
 /// coordinator carries it out. A repeated command changes nothing. *Immutable.*
 ///
 /// @param user the operator's e-mail address
-public record OperatorRolloutRules(ClusterUpdateState state, ObservedCluster cluster, String user, long now) {
+public record OperatorRolloutRules(ClusterUpdateRecord state, ObservedCluster cluster, String user, long now) {
 
-    /// Starts a rollout, or queues it behind the one that runs, in place of any that was queued.
-    public ChangeResult<ClusterUpdateState> start(String version, RolloutOptions options) {
+    /// Starts a rollout, or queues it behind the one that runs, in place of any that was queued. The last request
+    /// counts, so one for the running version empties the queue.
+    public ChangeResult<ClusterUpdateRecord> start(String version, RolloutOptions options) {
         var request = new RolloutRequest(version, options, user);
         var active = state.active();
         // Otherwise the settings would take this version back at once.
@@ -26,7 +27,13 @@ public record OperatorRolloutRules(ClusterUpdateState state, ObservedCluster clu
                 .suspended(version.equals(state.automatic().version()) ? "" : user + " has asked for " + version));
         if (active != null) {
             if (active.isUpdating() && active.to().equals(version)) {
-                return done(next.withQueued(null));
+                return options.equals(active.options())
+                        ? done(next.withQueued(null))
+                        : rejected(
+                                "",
+                                Code.ROLLOUT_RUNNING,
+                                "version: " + version
+                                        + " is being rolled out with other settings (expected: an abort first)");
             }
             return !active.isUpdating() || options.allowVersionSkip() || VersionChange.areAdjacent(active.to(), version)
                     ? done(next.withQueued(request))
@@ -42,24 +49,24 @@ public record OperatorRolloutRules(ClusterUpdateState state, ObservedCluster clu
                     Code.NOTHING_TO_UPDATE,
                     "version: " + version + " (expected: another one; all Directors run it)");
         }
-        var problem = ClusterUpdateState.startProblem(request, cluster);
+        var problem = ClusterUpdateRecord.startProblem(request, cluster);
         return problem == null
                 ? done(next.start(request, cluster, now))
                 : new ChangeResult.Rejected<>(List.of(problem));
     }
 
-    public ChangeResult<ClusterUpdateState> pause() {
+    public ChangeResult<ClusterUpdateRecord> pause() {
         return changeActive(rollout -> rollout.intent().isPaused()
                 ? rollout.intent()
                 : rollout.intent().withPauseReason("requested by " + user));
     }
 
-    public ChangeResult<ClusterUpdateState> resume() {
+    public ChangeResult<ClusterUpdateRecord> resume() {
         return changeActive(rollout -> rollout.intent().withPauseReason(""));
     }
 
     /// Takes the current Director back and leaves the others. Stops an undo after the current Director.
-    public ChangeResult<ClusterUpdateState> abort() {
+    public ChangeResult<ClusterUpdateRecord> abort() {
         var rollout = state.active();
         if (rollout == null) {
             return noActiveRollout();
@@ -73,7 +80,7 @@ public record OperatorRolloutRules(ClusterUpdateState state, ObservedCluster clu
     }
 
     /// Takes all Directors of the latest rollout back, also after its end.
-    public ChangeResult<ClusterUpdateState> undo() {
+    public ChangeResult<ClusterUpdateRecord> undo() {
         var rollout = state.rollout();
         if (rollout == null) {
             return rejected("", Code.NO_ROLLOUT, "rollout: none (expected: one to undo)");
@@ -84,7 +91,7 @@ public record OperatorRolloutRules(ClusterUpdateState state, ObservedCluster clu
                 .withQueued(null));
     }
 
-    public ChangeResult<ClusterUpdateState> skip(DirectorName director) {
+    public ChangeResult<ClusterUpdateRecord> skip(DirectorName director) {
         var rollout = state.active();
         if (rollout == null) {
             return noActiveRollout();
@@ -103,16 +110,16 @@ public record OperatorRolloutRules(ClusterUpdateState state, ObservedCluster clu
         return done(withIntent(rollout, rollout.intent().withSkipped(skipped)));
     }
 
-    private ChangeResult<ClusterUpdateState> changeActive(Function<Rollout, RolloutIntent> change) {
+    private ChangeResult<ClusterUpdateRecord> changeActive(Function<Rollout, RolloutIntent> change) {
         var rollout = state.active();
         return rollout == null ? noActiveRollout() : done(withIntent(rollout, change.apply(rollout)));
     }
 
-    private ClusterUpdateState withIntent(Rollout rollout, RolloutIntent intent) {
+    private ClusterUpdateRecord withIntent(Rollout rollout, RolloutIntent intent) {
         return intent.equals(rollout.intent()) ? state : state.withRollout(rollout.withIntent(intent));
     }
 
-    private ChangeResult<ClusterUpdateState> noActiveRollout() {
+    private ChangeResult<ClusterUpdateRecord> noActiveRollout() {
         var last = state.rollout();
         return rejected(
                 "",
@@ -120,11 +127,11 @@ public record OperatorRolloutRules(ClusterUpdateState state, ObservedCluster clu
                 "rollout: " + (last == null ? "none" : last.state().label()) + " (expected: one that has not ended)");
     }
 
-    private ChangeResult<ClusterUpdateState> done(ClusterUpdateState next) {
+    private ChangeResult<ClusterUpdateRecord> done(ClusterUpdateRecord next) {
         return new ChangeResult.Done<>(next, !next.equals(state), List.of());
     }
 
-    private static ChangeResult<ClusterUpdateState> rejected(String pointer, Code code, String detail) {
+    private static ChangeResult<ClusterUpdateRecord> rejected(String pointer, Code code, String detail) {
         return new ChangeResult.Rejected<>(List.of(new RuleViolation(pointer, code, detail)));
     }
 }

@@ -21,7 +21,7 @@ final class RolloutPlanner {
     /// How long all gateways get to use a Director again before the next one is taken out.
     static final long RETURN_MILLIS = 2_000;
 
-    /// Cancelled steps are repeated; this limits the record. Rolling back may take as many again.
+    /// A rollout fails after so many steps, cancelled ones included. Rolling back may take as many again.
     static final int STEPS_MAX = 100;
 
     /// Unhealthy Directors are only ever rolled back, and that is urgent.

@@ -238,7 +238,7 @@ public final class HttpExchange {
     /// @param responseBytesHere how many bytes of the body were received with it
     void onResponseHead(HttpHead response, boolean lengthKnown, int responseBytesHere) {
         onResponseStart(response.status);
-        summary.eventStream = !lengthKnown && StreamMover.isEventStream(request.head(), response);
+        summary.eventStream = !lengthKnown && LongLivedStreamCloser.isEventStream(request.head(), response);
         request.releaseCopy();
         if (isServerFailure(response.status) && !response.hasField("retry-after")) {
             failureReason = "answered " + response.status;

@@ -317,4 +317,12 @@ class RolloutPlannerTest {
 
         assertThat(three.summary()).isEqualTo("waiting: d1 is still used by g1");
     }
+
+    @Test
+    void theSettingsOfARunningRolloutCannotBeChanged() {
+        var withCanary = new RolloutOptions(Duration.ZERO, Duration.ofSeconds(1), Duration.ZERO, 1, false);
+
+        assertThat(three.command(operator -> operator.start("2.5.0", withCanary)))
+                .contains("with other settings");
+    }
 }

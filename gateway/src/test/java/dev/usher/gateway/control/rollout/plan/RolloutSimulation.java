@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/// One seeded schedule: two gateways roll a cluster out by the real [CoordinatorRules], second by second. For the
+/// One seeded schedule: two gateways roll a cluster out by the real [ClusterUpdatePlanner], second by second. For the
 /// first minute Directors, sidecars and gateways crash, links and the store are cut, orders are lost, repeated and
 /// late, reports are late, and an operator gives random commands. Then everything is repaired.
 ///
@@ -33,14 +33,14 @@ final class RolloutSimulation {
     private static final long UNEXPLAINED_SECONDS_MAX = 40;
 
     private final Random random;
-    private final CoordinatorRules rules;
+    private final ClusterUpdatePlanner rules;
     private final boolean sidecarsCheckTerms;
     private final List<SimulatedDirector> directors = new ArrayList<>();
     private final GatewayState[] gateways = {new GatewayState(), new GatewayState()};
     private final PriorityQueue<Message> network =
             new PriorityQueue<>(Comparator.comparingLong(Message::arrivalMillis));
     private final Set<Integer> stepsGivenUp = new HashSet<>();
-    private ClusterUpdateState store = ClusterUpdateState.NONE;
+    private ClusterUpdateRecord store = ClusterUpdateRecord.NONE;
     private long now = 1_000_000;
     private boolean faulty = true;
     private int unexplainedSeconds;
@@ -61,7 +61,7 @@ final class RolloutSimulation {
     RolloutSimulation(Random seeded, RolloutGates gates, boolean sidecarsCheckTerms) {
         // The first numbers of neighbouring seeds are alike.
         this.random = new Random(seeded.nextLong());
-        this.rules = new CoordinatorRules(gates);
+        this.rules = new ClusterUpdatePlanner(gates);
         this.sidecarsCheckTerms = sidecarsCheckTerms;
         for (int number = SIZES[random.nextInt(SIZES.length)]; number > 0; number--) {
             var director = new SimulatedDirector(number);
@@ -174,9 +174,9 @@ final class RolloutSimulation {
         }
     }
 
-    private void command(Function<OperatorRolloutRules, ChangeResult<ClusterUpdateState>> command) {
+    private void command(Function<OperatorRolloutRules, ChangeResult<ClusterUpdateRecord>> command) {
         if (command.apply(new OperatorRolloutRules(store, observe(0), "ops@example.com", now))
-                instanceof ChangeResult.Done<ClusterUpdateState> done) {
+                instanceof ChangeResult.Done<ClusterUpdateRecord> done) {
             store = done.value();
         }
     }

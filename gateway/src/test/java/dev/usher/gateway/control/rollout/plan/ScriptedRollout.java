@@ -26,7 +26,7 @@ final class ScriptedRollout {
     static final Instant START = Instant.parse("2027-01-01T12:00:00Z");
 
     final List<Machine> machines = new ArrayList<>();
-    ClusterUpdateState state = ClusterUpdateState.NONE;
+    ClusterUpdateRecord state = ClusterUpdateRecord.NONE;
 
     @Nullable
     RollingUpdateSettings update;
@@ -89,12 +89,12 @@ final class ScriptedRollout {
     }
 
     /// Returns why it was rejected; empty if it was not.
-    String command(Function<OperatorRolloutRules, ChangeResult<ClusterUpdateState>> command) {
+    String command(Function<OperatorRolloutRules, ChangeResult<ClusterUpdateRecord>> command) {
         var result = command.apply(new OperatorRolloutRules(state, observe(), "ops@example.com", now));
-        if (result instanceof ChangeResult.Rejected<ClusterUpdateState>(var violations)) {
+        if (result instanceof ChangeResult.Rejected<ClusterUpdateRecord>(var violations)) {
             return violations.getFirst().detail();
         }
-        state = ((ChangeResult.Done<ClusterUpdateState>) result).value();
+        state = ((ChangeResult.Done<ClusterUpdateRecord>) result).value();
         return "";
     }
 
@@ -105,7 +105,7 @@ final class ScriptedRollout {
             machines.forEach(
                     machine -> machine.availableMillis = machine.healthy ? machine.availableMillis + 1_000 : 0);
             var self = new CoordinatorLease.Candidate(gateway, 1, state.lease().term(), false);
-            var result = new CoordinatorRules()
+            var result = new ClusterUpdatePlanner()
                     .next(state.withSettingsOf(gateway, update, now), self, update, observe(), now);
             state = result.state();
             if (result.order() != null && target().connected) {
@@ -155,7 +155,7 @@ final class ScriptedRollout {
                     machine.healthy ? Health.HEALTHY : Health.UNHEALTHY,
                     machine.drainedByOperator
                             || (machine.connected
-                                    && UpdateStepRules.isOpen(
+                                    && UpdateStepRules.holdsDirector(
                                             status.getUpdateStep().getPhase())),
                     machine.inFlight,
                     machine.availableMillis,

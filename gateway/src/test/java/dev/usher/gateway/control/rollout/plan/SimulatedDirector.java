@@ -53,7 +53,7 @@ final class SimulatedDirector {
     }
 
     boolean isOut() {
-        return UpdateStepRules.isOpen(step.getPhase());
+        return UpdateStepRules.holdsDirector(step.getPhase());
     }
 
     private boolean driverRuns() {

@@ -2,7 +2,7 @@ package dev.usher.gateway.control.rollout;
 
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.HoldReason;
-import dev.usher.gateway.control.rollout.plan.ClusterUpdateState;
+import dev.usher.gateway.control.rollout.plan.ClusterUpdateRecord;
 import dev.usher.gateway.control.rollout.plan.ObservedCluster;
 import dev.usher.gateway.control.rollout.plan.ObservedDirector;
 import dev.usher.gateway.control.rollout.plan.Rollout;
@@ -18,15 +18,15 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A connected sidecar decides, so a gateway that has lost its store follows too. Without a stream the store's
 /// record decides; without both, a hold stays until another step begins. *Confined to one thread.*
-final class RolloutHolds {
+final class RolloutDirectorHolds {
     private final ClusterStateTracker clusterStates;
 
-    RolloutHolds(ClusterStateTracker clusterStates) {
+    RolloutDirectorHolds(ClusterStateTracker clusterStates) {
         this.clusterStates = clusterStates;
     }
 
     /// @param state null while the store cannot be read
-    void apply(ObservedCluster cluster, @Nullable ClusterUpdateState state) {
+    void apply(ObservedCluster cluster, @Nullable ClusterUpdateRecord state) {
         for (var director : cluster.directors()) {
             var sidecar = director.sidecar();
             if (sidecar != null) {
@@ -36,7 +36,7 @@ final class RolloutHolds {
                 release(director.name());
             } else if (state != null) {
                 followRecord(director.name(), state.active());
-            } else if (cluster.count(ObservedDirector::hasOpenStep) > 0) {
+            } else if (cluster.count(ObservedDirector::isHeldBySidecar) > 0) {
                 release(director.name());
             }
         }
@@ -47,7 +47,7 @@ final class RolloutHolds {
         if (step.getPhase() == UpdateStep.Phase.DRAINING && sidecar.getDrainTimedOut()) {
             // In case the hold began late here.
             clusterStates.hold(director, HoldReason.ROLLOUT, Duration.ZERO, true, Set.of());
-        } else if (UpdateStepRules.isOpen(step.getPhase())) {
+        } else if (UpdateStepRules.holdsDirector(step.getPhase())) {
             hold(
                     director,
                     Duration.ofMillis(Integer.toUnsignedLong(step.getUpdate().getDrainTimeoutMillis())));

@@ -4,10 +4,10 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 
 /// Recognises long-lived streams, and ends them so that their Agents open them again. *Stateless;* to be called on the
 /// exchange's event loop.
-public final class StreamMover {
+public final class LongLivedStreamCloser {
     private static final String EVENT_STREAM = "text/event-stream";
 
-    private StreamMover() {}
+    private LongLivedStreamCloser() {}
 
     public static boolean mayBecomeStream(HttpHead request) {
         return request.isGrpc || request.isWebSocketUpgrade() || request.methodIs("GET");

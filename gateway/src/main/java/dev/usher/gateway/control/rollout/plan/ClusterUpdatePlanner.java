@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /// What one transaction of a gateway does about a cluster: start a rollout that is due, claim the lease, and as its
 /// holder take the rollout further. *Immutable.*
-public final class CoordinatorRules {
+public final class ClusterUpdatePlanner {
     /// A rollout without a coordinator for so long may be from a restored backup, or of a cluster that was removed
     /// from the configuration file and has come back.
     private static final long ABANDONED_MILLIS = 3_600_000;
@@ -14,19 +14,20 @@ public final class CoordinatorRules {
     private final RolloutPlanner planner;
 
     /// @param order to send to the Director of the open step once `state` is stored, with epoch and term of its lease
-    public record Result(ClusterUpdateState state, @Nullable Update order) {}
+    public record Result(
+            ClusterUpdateRecord state, @Nullable Update order) {}
 
-    public CoordinatorRules() {
+    public ClusterUpdatePlanner() {
         this(new RolloutGates());
     }
 
-    CoordinatorRules(RolloutGates gates) {
+    ClusterUpdatePlanner(RolloutGates gates) {
         this.planner = new RolloutPlanner(gates);
     }
 
     /// @param update the cluster's settings at this gateway; null for none
     public Result next(
-            ClusterUpdateState state,
+            ClusterUpdateRecord state,
             CoordinatorLease.Candidate self,
             @Nullable RollingUpdateSettings update,
             ObservedCluster cluster,
@@ -57,7 +58,7 @@ public final class CoordinatorRules {
     }
 
     /// Releases the lease, so that each rollout has terms of its own.
-    private static ClusterUpdateState afterEnd(ClusterUpdateState state, Rollout ended) {
+    private static ClusterUpdateRecord afterEnd(ClusterUpdateRecord state, Rollout ended) {
         var released = state.withLease(state.lease().released());
         var queued = state.queued();
         if (queued != null && ended.intent().goal() == RolloutIntent.Goal.FAIL) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Passes operators' requests for rebalancing to all gateways of a store. A request leaves no state behind, so its
 /// activity log entry is all that is stored. *Confined to the timers' thread.*
-public final class RebalanceRequests {
+public final class RebalanceRequestBroadcaster {
     private static final String OBJECT_TYPE = "Cluster";
     private static final String ACTION = "RebalancedCluster";
     private static final Duration PERIOD = Duration.ofMillis(500);
@@ -32,7 +32,7 @@ public final class RebalanceRequests {
     private @Nullable CompletableFuture<ActivityLogEntry.Page> reading;
     private long counterRead = -1;
 
-    public RebalanceRequests(Store store, Ticker ticker, Consumer<ClusterName> rebalance) {
+    public RebalanceRequestBroadcaster(Store store, Ticker ticker, Consumer<ClusterName> rebalance) {
         this.store = store;
         this.ticker = ticker;
         this.rebalance = rebalance;

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// What this gateway has counted during each step of one cluster's rollout, until the store has it. While the store
 /// is away no new step is known, so the number of entries is limited. *Confined to one thread.*
-final class StepLedgers {
+final class UnsavedStepLedgers {
     private final Map<StepKey, TrafficLedger> unsaved = new HashMap<>();
     private @Nullable StepKey current;
     private TrafficLedger total = TrafficLedger.EMPTY;

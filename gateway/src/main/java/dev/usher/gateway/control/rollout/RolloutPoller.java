@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Drives the [RolloutCoordinator] of each cluster. It never waits for the store, so holds follow sidecars during an
 /// outage too. *Confined to the thread of its timers.*
-public final class RolloutScheduler {
+public final class RolloutPoller {
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
     private static final long FIRST_READ_SECONDS_MAX = 5;
 
@@ -29,7 +29,7 @@ public final class RolloutScheduler {
     private final CompletableFuture<Boolean> firstReadsDone = new CompletableFuture<>();
     private @Nullable RolloutCoordinator usingStore;
 
-    public RolloutScheduler(RolloutDependencies dependencies, Timers timers) {
+    public RolloutPoller(RolloutDependencies dependencies, Timers timers) {
         this.dependencies = dependencies;
         this.timers = timers;
     }

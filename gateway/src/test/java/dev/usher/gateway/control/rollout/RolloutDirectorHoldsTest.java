@@ -24,7 +24,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /// Holds and the planner's view at a gateway that has lost its store.
-class RolloutHoldsTest {
+class RolloutDirectorHoldsTest {
     private final FakeTicker time = new FakeTicker();
     private final ClusterSettings cluster = ClusterFixtures.cluster(3);
     private final List<DirectorName> names =
@@ -92,11 +92,11 @@ class RolloutHoldsTest {
         states.putSidecarReport(
                 names.get(index),
                 new SidecarStatusReport(DirectorRosterEntry.State.UPDATING, "", 0, 3, 3, status.build(), time.nanos()));
-        new RolloutHolds(states).apply(observe(), null);
+        new RolloutDirectorHolds(states).apply(observe(), null);
     }
 
     private List<DirectorName> held() {
-        new RolloutHolds(states).apply(observe(), null);
+        new RolloutDirectorHolds(states).apply(observe(), null);
         return names.stream()
                 .filter(name -> states.deadline(name, HoldReason.ROLLOUT).isPresent())
                 .toList();

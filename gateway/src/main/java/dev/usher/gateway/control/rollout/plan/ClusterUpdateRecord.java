@@ -18,13 +18,16 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param queued what an operator has asked for while another rollout runs
 /// @param rollout the latest one; null before the first
-public record ClusterUpdateState(
+public record ClusterUpdateRecord(
         AutomaticUpdates automatic,
         @Nullable RolloutRequest queued,
         CoordinatorLease lease,
         @Nullable Rollout rollout) {
-    public static final ClusterUpdateState NONE =
-            new ClusterUpdateState(AutomaticUpdates.NONE, null, CoordinatorLease.NONE, null);
+    public static final ClusterUpdateRecord NONE =
+            new ClusterUpdateRecord(AutomaticUpdates.NONE, null, CoordinatorLease.NONE, null);
+
+    /// More than the other 14 Directors of the largest cluster together.
+    private static final int REACH_OF_TARGET = 100;
 
     /// The rollout that has not ended, if there is one.
     public @Nullable Rollout active() {
@@ -42,7 +45,7 @@ public record ClusterUpdateState(
         int reach = 0;
         for (var director : cluster.directors()) {
             if (director.sidecar() != null) {
-                reach += step != null && step.director().equals(director.name()) ? 100 : 1;
+                reach += step != null && step.director().equals(director.name()) ? REACH_OF_TARGET : 1;
                 reach += director.health() == ObservedDirector.Health.HEALTHY ? 1 : 0;
             }
         }
@@ -127,11 +130,11 @@ public record ClusterUpdateState(
     }
 
     /// Notes the `update` settings that a gateway has now.
-    public ClusterUpdateState withSettingsOf(String gateway, @Nullable RollingUpdateSettings update, long now) {
+    public ClusterUpdateRecord withSettingsOf(String gateway, @Nullable RollingUpdateSettings update, long now) {
         return withAutomatic(automatic.withSettingsOf(gateway, update, now));
     }
 
-    ClusterUpdateState start(RolloutRequest request, ObservedCluster cluster, long now) {
+    ClusterUpdateRecord start(RolloutRequest request, ObservedCluster cluster, long now) {
         var versions = outdated(request.version(), cluster)
                 .map(ObservedDirector::version)
                 .toList();
@@ -143,19 +146,19 @@ public record ClusterUpdateState(
                 .withRollout(new Rollout(number, request, from, now, RolloutIntent.INITIAL, List.of(), "", 0));
     }
 
-    public ClusterUpdateState withRollout(Rollout next) {
-        return new ClusterUpdateState(automatic, queued, lease, next);
+    public ClusterUpdateRecord withRollout(Rollout next) {
+        return new ClusterUpdateRecord(automatic, queued, lease, next);
     }
 
-    public ClusterUpdateState withLease(CoordinatorLease next) {
-        return new ClusterUpdateState(automatic, queued, next, rollout);
+    public ClusterUpdateRecord withLease(CoordinatorLease next) {
+        return new ClusterUpdateRecord(automatic, queued, next, rollout);
     }
 
-    ClusterUpdateState withQueued(@Nullable RolloutRequest request) {
-        return new ClusterUpdateState(automatic, request, lease, rollout);
+    ClusterUpdateRecord withQueued(@Nullable RolloutRequest request) {
+        return new ClusterUpdateRecord(automatic, request, lease, rollout);
     }
 
-    ClusterUpdateState withAutomatic(AutomaticUpdates next) {
-        return new ClusterUpdateState(next, queued, lease, rollout);
+    ClusterUpdateRecord withAutomatic(AutomaticUpdates next) {
+        return new ClusterUpdateRecord(next, queued, lease, rollout);
     }
 }

@@ -1,0 +1,133 @@
+package dev.usher.gateway.control.rollout;
+
+import dev.usher.gateway.control.change.ChangeAuthor;
+import dev.usher.gateway.control.change.ChangeResult;
+import dev.usher.gateway.control.change.RuleViolationCollector;
+import dev.usher.gateway.control.rollout.plan.ClusterUpdateRecord;
+import dev.usher.gateway.control.rollout.plan.OperatorRolloutRules;
+import dev.usher.gateway.control.store.ActivityLogEntry;
+import dev.usher.gateway.control.store.Store;
+import dev.usher.gateway.core.config.ClusterSettings;
+import dev.usher.gateway.core.config.RolloutStartRequestBody;
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.membership.configreader.ConfigReader;
+import dev.usher.membership.configreader.ConfigSection;
+import dev.usher.membership.time.Ticker;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/// Stores operators' commands about rollouts, at any gateway, each with an entry in the activity log. *Thread-safe.*
+public final class RolloutEditor {
+    private final Store store;
+    private final RolloutRepository repository;
+    private final ClusterObserver observer;
+    private final Ticker ticker;
+
+    /// What an operator asks for.
+    public enum Action {
+        START("StartedRollout"),
+        PAUSE("PausedRollout"),
+        RESUME("ResumedRollout"),
+        SKIP("SkippedDirector"),
+        ABORT("AbortedRollout"),
+        UNDO("UndidRollout");
+
+        private final String activity;
+
+        Action(String activity) {
+            this.activity = activity;
+        }
+    }
+
+    RolloutEditor(Store store, RolloutRepository repository, ClusterObserver observer, Ticker ticker) {
+        this.store = store;
+        this.repository = repository;
+        this.observer = observer;
+        this.ticker = ticker;
+    }
+
+    /// @param body JSON; may be empty
+    public CompletableFuture<ChangeResult<RolloutView>> command(
+            ChangeAuthor author, ClusterName name, Action action, String body, boolean dryRun) {
+        return store.writeInternalState(transaction -> {
+            var cluster = repository.cluster(transaction, name).orElse(null);
+            if (cluster == null) {
+                return new ChangeResult.NotFound<>();
+            }
+            var stored = StoredClusterUpdate.read(transaction, name, ticker);
+            var observed = observer.observe(cluster, stored, transaction);
+            long now = stored.readMillis();
+            var state = stored.state()
+                    .withSettingsOf(observer.gateway(), cluster.policies().update(), now);
+            var rules = new OperatorRolloutRules(state, observed, author.user(), now);
+            var result = decide(rules, cluster, action, body.isEmpty() ? "{}" : body);
+            if (result instanceof ChangeResult.Rejected<ClusterUpdateRecord>(var violations)) {
+                return new ChangeResult.Rejected<>(violations);
+            }
+            var done = (ChangeResult.Done<ClusterUpdateRecord>) result;
+            if (done.changed() && !dryRun) {
+                stored.write(transaction.rollouts(), name, done.value());
+                transaction.rollouts().logActivity(activity(author, name, action, done.value()));
+            }
+            var view = RolloutView.of(cluster, stored.withState(done.value()), observed, now);
+            return new ChangeResult.Done<>(view, done.changed(), List.of());
+        });
+    }
+
+    private static ChangeResult<ClusterUpdateRecord> decide(
+            OperatorRolloutRules rules, ClusterSettings cluster, Action action, String body) {
+        return switch (action) {
+            case START ->
+                withBody(
+                        body,
+                        section -> RolloutStartRequestBody.read(
+                                section, cluster.policies().update()),
+                        start -> rules.start(start.version(), start.options()));
+            case SKIP -> withBody(body, RolloutEditor::readDirector, rules::skip);
+            case PAUSE -> withBody(body, RolloutEditor::readNoKeys, _ -> rules.pause());
+            case RESUME -> withBody(body, RolloutEditor::readNoKeys, _ -> rules.resume());
+            case ABORT -> withBody(body, RolloutEditor::readNoKeys, _ -> rules.abort());
+            case UNDO -> withBody(body, RolloutEditor::readNoKeys, _ -> rules.undo());
+        };
+    }
+
+    private static <T> ChangeResult<ClusterUpdateRecord> withBody(
+            String body, Function<ConfigSection, T> reader, Function<T, ChangeResult<ClusterUpdateRecord>> command) {
+        var parsed = ConfigReader.parseJson(body, reader);
+        var violations = new RuleViolationCollector();
+        violations.addMistakes(parsed);
+        var value = parsed.value();
+        return value != null && violations.hasNoErrors()
+                ? command.apply(value)
+                : new ChangeResult.Rejected<>(violations.errors());
+    }
+
+    private static DirectorName readDirector(ConfigSection section) {
+        var director = section.value("director", "the name of a Director", DirectorName::new);
+        section.rejectUnknownKeys();
+        return director.get();
+    }
+
+    private static ConfigSection readNoKeys(ConfigSection section) {
+        section.rejectUnknownKeys();
+        return section;
+    }
+
+    private static ActivityLogEntry activity(
+            ChangeAuthor author, ClusterName cluster, Action action, ClusterUpdateRecord state) {
+        var rollout = Objects.requireNonNull(state.rollout());
+        var queued = state.queued();
+        if (action == Action.START && queued != null) {
+            return RolloutActivity.entry(author, cluster, "QueuedRollout", rollout, "next: " + queued.version());
+        }
+        var skipped = rollout.intent().skipped().stream()
+                .map(DirectorName::value)
+                .sorted()
+                .toList();
+        var detail = action == Action.SKIP ? "skipped: " + String.join(", ", skipped) : "";
+        return RolloutActivity.entry(author, cluster, action.activity, rollout, detail);
+    }
+}
