@@ -58,7 +58,8 @@ version_of_director: {command: ["/opt/director/bin/director", "--version"]}
 # gateways:
 #   - {address: "gateway-1:8482", ca_file: gateway-ca.crt}   # CA that signed the gateway's certificate
 
-# Single-use key from the gateway, exchanged once for a certificate, which is stored in data_dir. Its file may then be removed.
+# Single-use key from `usher enrolment-key DIRECTOR`, exchanged once for a certificate, which is stored in data_dir. Its file
+# or variable may then be removed.
 # enrolment_key: ${file:director-1.key}
 
 # How long the sidecar waits on SIGTERM for the gateways to drain its Director: they send it no new requests, and let those in

@@ -20,8 +20,11 @@ final class EnrolmentKeyCommand extends OutputCommand {
         var response = apiClient().post("/directors/" + director + "/enrolment-key", new JsonObject());
         var key = response.getString("enrolment_key");
         var text = switch (format) {
-            case TABLE ->
-                "director       " + director + "\nenrolment_key  " + key + "\n\n" + response.getString("note");
+            case TABLE -> {
+                // Only the key on standard output, so that it can be written to a file.
+                context().terminal().err().println(response.getString("note"));
+                yield key;
+            }
             case JSON -> response.encode();
             case YAML -> "director: " + director + "\nenrolment_key: " + key;
         };

@@ -1,12 +1,17 @@
 package dev.usher.gateway.app;
 
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Prints lines that change: in place on a terminal, otherwise each line when it is new. *Confined to one thread.*
 final class ProgressPrinter {
 
     private static final String WRAP_OFF = "\033[?7l";
     private static final String WRAP_ON = "\033[?7h";
+
+    private static final int COLUMNS = 79;
+    private static final Pattern WORDS_OF_ONE_LINE = Pattern.compile("\\S.{0," + (COLUMNS - 1) + "}(?=\\s|$)|\\S+");
 
     private final Terminal terminal;
     private final boolean inPlace;
@@ -17,7 +22,8 @@ final class ProgressPrinter {
         this.inPlace = inPlace;
     }
 
-    void show(List<String> lines) {
+    void show(List<String> text) {
+        var lines = inPlace ? text.stream().flatMap(ProgressPrinter::wrap).toList() : text;
         if (!inPlace) {
             lines.stream()
                     .filter(line -> !line.isEmpty() && !shown.contains(line))
@@ -44,6 +50,12 @@ final class ProgressPrinter {
             write(inPlace ? erase() : "\n");
         }
         shown = List.of();
+    }
+
+    private static Stream<String> wrap(String line) {
+        return line.length() <= COLUMNS
+                ? Stream.of(line)
+                : WORDS_OF_ONE_LINE.matcher(line).results().map(words -> words.group());
     }
 
     private String erase() {

@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -24,18 +23,18 @@ record RolloutFormatter(ZoneId zone) {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
     private static final int OUTPUT_LINES_MAX = 20;
 
-    /// As many words as fit into a line of a narrow terminal.
-    private static final Pattern WORDS = Pattern.compile("\\S.{0,78}(?=\\s|$)|\\S+");
-
     /// Headline, a line for each Director, and what is waited for. No line changes just because time passes.
     List<String> progress(JsonObject status) {
         var lines = new ArrayList<>(List.of(headline(status)));
         addParagraph(lines, directorLines(status));
-        addParagraph(lines, wrap(status.getString("reason")));
+        addParagraph(lines, lineIfAny(status.getString("reason")));
         var next = status.getJsonObject("next");
         if (next != null) {
             var start = next.getValue("starts_at") == null ? "" : " at " + time(next, "starts_at");
-            addParagraph(lines, wrap("Next is " + text(next, "version") + start + ": " + text(next, "reason")));
+            var subject = start.isEmpty() && queuedVersion(status) == null
+                    ? "update.version " + text(next, "version") + " is not applied now"
+                    : "Next is " + text(next, "version") + start;
+            addParagraph(lines, List.of(subject + ": " + text(next, "reason")));
         }
         return lines.stream().map(ControlCharacterEscaper::escapeLine).toList();
     }
@@ -43,7 +42,7 @@ record RolloutFormatter(ZoneId zone) {
     /// The progress, the problems of steps, the totals, and the command that helps next.
     String report(JsonObject status) {
         var lines = new ArrayList<>(progress(status));
-        objects(status, "steps").forEach(step -> addParagraph(lines, problems(step)));
+        objects(status, "steps").forEach(step -> addParagraph(lines, problems(step, text(status, "reason"))));
         if (status.getValue("id") != null) {
             addParagraph(lines, totals(status));
         }
@@ -56,7 +55,7 @@ record RolloutFormatter(ZoneId zone) {
         var outcome = queued == null ? text(status, "to") + " would start" : queued + " would be queued";
         var lines = new ArrayList<>(List.of(text(status, "cluster") + ": a rollout to " + outcome));
         addParagraph(lines, queued == null ? directorLines(status) : List.of());
-        addParagraph(lines, wrap((queued == null ? status : status.getJsonObject("next")).getString("reason")));
+        addParagraph(lines, lineIfAny((queued == null ? status : status.getJsonObject("next")).getString("reason")));
         addParagraph(lines, List.of("Dry run: nothing was changed."));
         return join(lines);
     }
@@ -151,7 +150,8 @@ record RolloutFormatter(ZoneId zone) {
         return "[" + bar + "]  " + pad(state, "rolled back".length()) + "  " + detail;
     }
 
-    private static List<String> problems(JsonObject step) {
+    /// @param reason of the rollout, which is not repeated
+    private static List<String> problems(JsonObject step, String reason) {
         var lines = new ArrayList<String>();
         var director = text(step, "director") + ": ";
         var unconfirmed = step.getJsonArray("unconfirmed_gateways", new JsonArray());
@@ -160,8 +160,13 @@ record RolloutFormatter(ZoneId zone) {
                     + unconfirmed.stream().map(String::valueOf).collect(Collectors.joining(", ")));
         }
         if (step.getValue("problem") != null || "failed".equals(state(step))) {
-            lines.add(director + Objects.toString(step.getValue("problem"), "failed"));
+            var problem = director + Objects.toString(step.getValue("problem"), "failed");
             var output = Objects.toString(step.getValue("output"), "").lines().toList();
+            if (!reason.contains(problem)) {
+                lines.add(problem);
+            } else if (!output.isEmpty()) {
+                lines.add("Output of the update:");
+            }
             int omitted = Math.max(0, output.size() - OUTPUT_LINES_MAX);
             if (omitted > 0) {
                 lines.add("  (the last " + OUTPUT_LINES_MAX + " of " + output.size() + " lines; -o json shows all)");
@@ -246,10 +251,8 @@ record RolloutFormatter(ZoneId zone) {
         return text + " ".repeat(Math.max(0, width - text.length()));
     }
 
-    private static List<String> wrap(@Nullable String text) {
-        return text == null
-                ? List.of()
-                : WORDS.matcher(text).results().map(words -> words.group()).toList();
+    private static List<String> lineIfAny(@Nullable String text) {
+        return text == null ? List.of() : List.of(text);
     }
 
     private static void addParagraph(List<String> lines, List<String> paragraph) {

@@ -6,7 +6,9 @@ import dev.usher.gateway.core.config.ListenerTlsSettings;
 import dev.usher.gateway.core.config.ListenerTlsSettings.MinVersion;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
+import dev.usher.membership.config.SidecarSettings;
 import dev.usher.membership.configreader.ConfigException;
+import dev.usher.membership.configreader.ConfigMistake;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,17 +20,17 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// `usher validate FILE`: prints every mistake in a gateway's configuration file.
+/// `usher validate FILE`: prints every mistake in the configuration file of a gateway or a sidecar.
 @Command(
         name = "validate",
-        description = "Checks a gateway's configuration and prints every mistake in it.",
+        description = "Checks the configuration of a gateway or a sidecar, and prints every mistake in it.",
         mixinStandardHelpOptions = true)
 final class ValidateCommand implements Callable<Integer> {
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "FILE", description = "The configuration, as in config/gateway.yaml.")
+    @Parameters(paramLabel = "FILE", description = "The configuration, as in config/gateway.yaml or sidecar.yaml.")
     private Path file = Path.of("");
 
     @Override
@@ -57,10 +59,33 @@ final class ValidateCommand implements Callable<Integer> {
                                     + count(configuration.clusters().size(), "cluster") + ")");
             return 0;
         } catch (ConfigException mistakes) {
-            err.println(mistakes.getMessage());
-            err.println(file + ": " + count(mistakes.mistakes().size(), "mistake"));
-            return Usher.BAD_CONFIGURATION;
+            return isSidecarFile(mistakes) ? validateSidecar() : report(mistakes);
         }
+    }
+
+    /// A sidecar's file has `data_dir` at the top, and `cluster` or `gateways`.
+    private static boolean isSidecarFile(ConfigException asGateway) {
+        var keys = asGateway.mistakes().stream().map(ConfigMistake::path).toList();
+        return keys.contains("data_dir") && (keys.contains("cluster") || keys.contains("gateways"));
+    }
+
+    private int validateSidecar() {
+        try {
+            SidecarSettings.read(file)
+                    .warnings()
+                    .forEach(warning -> spec.commandLine().getErr().println("warning: " + warning));
+            spec.commandLine().getOut().println(file + ": valid (for sidecars)");
+            return 0;
+        } catch (ConfigException mistakes) {
+            return report(mistakes);
+        }
+    }
+
+    private int report(ConfigException mistakes) {
+        var err = spec.commandLine().getErr();
+        err.println(mistakes.getMessage());
+        err.println(file + ": " + count(mistakes.mistakes().size(), "mistake"));
+        return Usher.BAD_CONFIGURATION;
     }
 
     /// What is wrong with the certificates and keys of listeners, management API and control channel, and with the

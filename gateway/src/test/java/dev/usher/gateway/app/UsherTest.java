@@ -40,6 +40,17 @@ class UsherTest {
     }
 
     @Test
+    void acceptsTheFileOfASidecarWhoseEnrolmentKeyIsGone() throws IOException {
+        var file = Files.writeString(
+                folder.resolve("sidecar.yaml"),
+                Files.readString(MINIMAL.resolveSibling("sidecar.yaml")) + "enrolment_key: ${env:SPENT_KEY}\n");
+
+        assertThat(usher("validate", file.toString())).isZero();
+
+        assertThat(out).hasToString(file + ": valid (for sidecars)\n");
+    }
+
+    @Test
     void printsWarningsOfAValidFile() throws IOException {
         var file = folder.resolve("gateway.yaml");
         Files.writeString(

@@ -196,9 +196,9 @@ public final class ConfigSection {
         return optional(key, SECRET_EXPECTED, secrets::resolvePem);
     }
 
-    /// A secret that is needed only once; null also if its file does not exist any more.
+    /// A secret that is needed only once; null also if its file or variable does not exist any more.
     public @Nullable SecretText oneTimeSecret(String key) {
-        return valueNode(key) instanceof ScalarNode scalar && secrets.isFileMissing(scalar.getValue())
+        return valueNode(key) instanceof ScalarNode scalar && secrets.isSourceMissing(scalar.getValue())
                 ? null
                 : optionalSecret(key);
     }

@@ -54,14 +54,15 @@ record SecretResolver(Path folder, Function<String, @Nullable String> environmen
         return resolve(text);
     }
 
-    /// Whether `text` refers to a file that does not exist.
-    boolean isFileMissing(String text) {
+    /// Whether `text` refers to a file or a variable that does not exist.
+    boolean isSourceMissing(String text) {
         var reference = REFERENCE.matcher(text);
         try {
             return referencesAllowed
                     && reference.matches()
-                    && reference.group(1).equals("file")
-                    && Files.notExists(resolvePath(reference.group(2)));
+                    && (reference.group(1).equals("file")
+                            ? Files.notExists(resolvePath(reference.group(2)))
+                            : environment.apply(reference.group(2)) == null);
         } catch (InvalidPathException _) {
             return false;
         }

@@ -21,6 +21,7 @@ import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
@@ -173,6 +174,7 @@ public final class AdminApiClient {
         return escapeLine(problem.getString("detail", "The gateway answered with status " + status + "."))
                 + problem.getJsonArray("errors", new JsonArray()).stream()
                         .map(JsonObject.class::cast)
+                        .filter(error -> !Objects.equals(error.getString("detail"), problem.getString("detail")))
                         .map(error ->
                                 "\n  " + escapeLine(error.getString("pointer") + ": " + error.getString("detail")))
                         .collect(Collectors.joining())

@@ -64,9 +64,9 @@ final class PendingDirectives {
         LOG.log(
                 answer.succeeded() ? Level.INFO : Level.WARNING,
                 "{0} to {1}: {2}{3}",
-                pending.directive.getActionCase(),
+                pending.directive.hasUpdate() ? "order " + ack.getId() : pending.directive.getActionCase(),
                 director,
-                ack.getOutcome(),
+                pending.directive.hasUpdate() && answer.succeeded() ? "accepted" : ack.getOutcome(),
                 ack.getReason().isEmpty() ? "" : " (" + ack.getReason() + ")");
         pending.result.complete(answer);
     }

@@ -60,7 +60,12 @@ public record ClusterUpdateRecord(
         if (queued != null) {
             return new UpcomingRollout(queued, active == null ? "it starts now" : busy, now);
         }
-        if (update == null || !needsRollout(update.version(), cluster)) {
+        boolean versionsUnknown = active == null
+                && !automatic.reached()
+                && cluster.count(director -> director.sidecar() != null
+                                && !director.version().isEmpty())
+                        == 0;
+        if (update == null || !(versionsUnknown || needsRollout(update.version(), cluster))) {
             return null;
         }
         var request = new RolloutRequest(update.version(), update.options(), RolloutRequest.AUTOMATIC);
@@ -69,8 +74,10 @@ public record ClusterUpdateRecord(
         }
         var suspension = automatic.whySuspended(cluster);
         if (!suspension.isEmpty()) {
-            var reason = suspension + "; it starts when update changes, or by rollout start";
-            return new UpcomingRollout(request, reason, Long.MAX_VALUE);
+            return new UpcomingRollout(request, suspension + " (until update changes)", Long.MAX_VALUE);
+        }
+        if (versionsUnknown) {
+            return new UpcomingRollout(request, "no connected sidecar reports a version", Long.MAX_VALUE);
         }
         var problem = active == null ? startProblem(request, cluster) : null;
         if (problem != null) {
@@ -135,8 +142,9 @@ public record ClusterUpdateRecord(
     }
 
     ClusterUpdateRecord start(RolloutRequest request, ObservedCluster cluster, long now) {
-        var versions = outdated(request.version(), cluster)
+        var versions = cluster.directors().stream()
                 .map(ObservedDirector::version)
+                .filter(version -> !version.isEmpty() && !version.equals(request.version()))
                 .toList();
         var from = versions.stream()
                 .max(Comparator.comparingInt(version -> Collections.frequency(versions, version)))

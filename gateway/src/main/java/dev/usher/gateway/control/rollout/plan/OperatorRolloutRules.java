@@ -8,6 +8,7 @@ import dev.usher.gateway.core.config.RolloutOptions;
 import dev.usher.gateway.core.model.DirectorName;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -24,7 +25,7 @@ public record OperatorRolloutRules(ClusterUpdateRecord state, ObservedCluster cl
         var active = state.active();
         // Otherwise the settings would take this version back at once.
         var next = state.withAutomatic(state.automatic()
-                .suspended(version.equals(state.automatic().version()) ? "" : user + " has asked for " + version));
+                .suspended(version.equals(state.automatic().version()) ? "" : version + " was started by hand"));
         if (active != null) {
             if (active.isUpdating() && active.to().equals(version)) {
                 return options.equals(active.options())
@@ -51,8 +52,17 @@ public record OperatorRolloutRules(ClusterUpdateRecord state, ObservedCluster cl
         }
         var problem = ClusterUpdateRecord.startProblem(request, cluster);
         return problem == null
-                ? done(next.start(request, cluster, now))
+                ? done(withFirstReason(next.start(request, cluster, now)))
                 : new ChangeResult.Rejected<>(List.of(problem));
+    }
+
+    /// Shows at once, and so in a dry run, what the new rollout has to wait for.
+    private ClusterUpdateRecord withFirstReason(ClusterUpdateRecord started) {
+        var rollout = Objects.requireNonNull(started.rollout());
+        var first = new RolloutPlanner(new RolloutGates())
+                .next(rollout, cluster, false, now)
+                .rollout();
+        return started.withRollout(rollout.waitingFor(first.reason()));
     }
 
     public ChangeResult<ClusterUpdateRecord> pause() {
@@ -87,8 +97,16 @@ public record OperatorRolloutRules(ClusterUpdateRecord state, ObservedCluster cl
         }
         boolean undoing = rollout.intent().goal() == Goal.UNDO && !rollout.hasEnded();
         var intent = rollout.intent().withGoal(Goal.UNDO, 1);
-        return done(withIntent(rollout, undoing ? intent : intent.withSkipped(Set.of()))
-                .withQueued(null));
+        var next = undoing ? intent : intent.withSkipped(Set.of());
+        if (rollout.hasEnded()
+                && rollout.withIntent(next).remainingChanges(cluster).isEmpty()) {
+            return rejected(
+                    "",
+                    Code.NOTHING_TO_UPDATE,
+                    "Directors that the latest rollout has left at " + rollout.to()
+                            + ": none (expected: one to take back)");
+        }
+        return done(withIntent(rollout, next).withQueued(null));
     }
 
     public ChangeResult<ClusterUpdateRecord> skip(DirectorName director) {

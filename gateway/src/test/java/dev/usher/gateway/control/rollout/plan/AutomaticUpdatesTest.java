@@ -96,7 +96,7 @@ class AutomaticUpdatesTest {
         cluster.run(300);
 
         assertThat(cluster.machines).allMatch(machine -> machine.version.equals("2.5.0"));
-        assertThat(cluster.upcoming().reason()).startsWith("ops@example.com has asked for 2.5.0");
+        assertThat(cluster.upcoming().reason()).startsWith("2.5.0 was started by hand");
     }
 
     @Test
@@ -160,5 +160,14 @@ class AutomaticUpdatesTest {
 
         assertThat(cluster.state.rollout()).isNull();
         assertThat(cluster.upcoming().reason()).startsWith("most Directors have left this version");
+    }
+
+    @Test
+    void aVersionThatCannotStartWithoutSidecarsSaysSo() {
+        cluster.machines.forEach(machine -> machine.connected = false);
+
+        cluster.configure(IMMEDIATE);
+
+        assertThat(cluster.upcoming().reason()).isEqualTo("no connected sidecar reports a version");
     }
 }

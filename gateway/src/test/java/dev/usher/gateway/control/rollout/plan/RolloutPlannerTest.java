@@ -325,4 +325,24 @@ class RolloutPlannerTest {
         assertThat(three.command(operator -> operator.start("2.5.0", withCanary)))
                 .contains("with other settings");
     }
+
+    @Test
+    void aStartSaysAtOnceWhatItWaitsFor() {
+        var cluster = new ScriptedRollout(3);
+        cluster.machines.forEach(machine -> machine.connected = false);
+
+        cluster.start("2.5.0");
+
+        assertThat(cluster.summary()).startsWith("waiting: the sidecar of d1 is not connected");
+        assertThat(cluster.rollout().from()).isEqualTo("2.4.0");
+    }
+
+    @Test
+    void aFailureThatChangedNothingCannotBeUndone() {
+        three.pass(2);
+        three.report(Phase.ROLLED_BACK, "exit code 1");
+        three.run(10);
+
+        assertThat(three.command(OperatorRolloutRules::undo)).contains("at 2.5.0: none");
+    }
 }
