@@ -336,7 +336,8 @@ clusters:
       drain_timeout: 60s
       # A Director that is not healthy at the new version by then is rolled back. 1s..1h. Default: 5m.
       health_timeout: 5m
-      # How long an updated Director must be healthy before the next one is updated. 0s..24h. Default: 30s.
+      # How long an updated Director must be healthy before the next one is updated; it is always given 2 s, so
+      # that all gateways use it again. 0s..24h. Default: 30s.
       soak: 30s
       # The rollout pauses after this many Directors until it is resumed; 0 for no pause. 0..14. Default: 0.
       canary: 0

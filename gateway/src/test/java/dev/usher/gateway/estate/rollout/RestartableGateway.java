@@ -1,0 +1,107 @@
+package dev.usher.gateway.estate.rollout;
+
+import dev.usher.gateway.testkit.AdminApi;
+import dev.usher.gateway.testkit.GatewayProcess;
+import dev.usher.gateway.testkit.LocalPorts;
+import dev.usher.membership.time.Ticker;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/// A gateway process that keeps its listeners and its control port when it is started again.
+/// *Thread-safe:* only the test's thread changes it.
+final class RestartableGateway implements AutoCloseable {
+    private final LocalPorts ports = new LocalPorts();
+    private final int controlPort = ports.findFree();
+    private final Map<String, Integer> listeners = new LinkedHashMap<>();
+    private final Path folder;
+    private final String storeUrl;
+    private volatile GatewayProcess process;
+    private volatile boolean up;
+    private volatile long upSinceNanos;
+
+    RestartableGateway(Path folder, String storeUrl, List<String> clusters) {
+        this.folder = folder;
+        this.storeUrl = storeUrl;
+        clusters.forEach(cluster -> listeners.put(cluster, ports.findFree()));
+        this.process = launch();
+    }
+
+    private GatewayProcess launch() {
+        var entries = listeners.keySet().stream()
+                .map(cluster -> "{name: %s, address: '127.0.0.1:%d', target: {cluster: %s, service: http}}"
+                        .formatted(cluster, port(cluster), cluster))
+                .toList();
+        return GatewayProcess.startNamed(name(), folder, ports, "{ready_delay: 0s}", """
+                store: {url: "%s", secret_key: "%s"}
+                control:
+                  address: 127.0.0.1:%d
+                  tls: {cert_file: ../control.crt, key_file: ../control.key}
+                listeners: %s
+                """.formatted(
+                        storeUrl, "0123456789abcdef".repeat(4), controlPort, entries));
+    }
+
+    String name() {
+        return folder.getFileName().toString();
+    }
+
+    int controlPort() {
+        return controlPort;
+    }
+
+    int port(String cluster) {
+        return Objects.requireNonNull(listeners.get(cluster));
+    }
+
+    AdminApi api() {
+        return process.adminApi();
+    }
+
+    /// The Directors of a cluster as this gateway sees them.
+    List<JsonObject> directors(String cluster) {
+        return ObservedRollout.objects(api().get("/api/v1/clusters/" + cluster).json(), "directors");
+    }
+
+    boolean isUp() {
+        return up;
+    }
+
+    /// Whether it was neither killed nor frozen at any time since then.
+    boolean wasUpSince(long nanos) {
+        return up && nanos - upSinceNanos >= 0;
+    }
+
+    void kill() {
+        up = false;
+        process.close();
+    }
+
+    void freeze() {
+        up = false;
+        process.process().signal("STOP");
+    }
+
+    /// Starts it after [#kill], or lets it continue after [#freeze], and waits until it is ready.
+    void recover() {
+        if (up) {
+            return;
+        }
+        if (process.process().alive()) {
+            process.process().signal("CONT");
+        } else {
+            process = launch();
+        }
+        process.awaitReady();
+        upSinceNanos = Ticker.system().nanos();
+        up = true;
+    }
+
+    @Override
+    public void close() {
+        kill();
+    }
+}

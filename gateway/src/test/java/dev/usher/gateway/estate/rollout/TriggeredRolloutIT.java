@@ -1,0 +1,77 @@
+package dev.usher.gateway.estate.rollout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.gateway.estate.rollout.DirectorMachine.Driver;
+import dev.usher.membership.time.Ticker;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/// Tests rollouts that the `update` section starts, with three Directors behind one gateway on SQLite.
+@Tag("full")
+@Isolated
+class TriggeredRolloutIT {
+    private static final String CLUSTER = "west";
+
+    private static RolloutEstate estate;
+
+    @BeforeAll
+    static void startEstate(@TempDir Path folder) throws Exception {
+        estate = new RolloutEstate(folder);
+        estate.startOneGatewayOnSqlite(CLUSTER);
+        estate.addCluster(CLUSTER, 3, Driver.RELEASE_DIR);
+    }
+
+    @AfterAll
+    static void closeEstate() throws IOException {
+        estate.close();
+    }
+
+    @Test
+    void aScheduledRolloutStartsAndSurvivesAKilledSidecar() {
+        try (var rollout = new RolloutScenario(estate, CLUSTER)) {
+            long period = TimeUnit.SECONDS.toMillis(30);
+            long firing = (Ticker.system().epochMillis() / period + 1) * period;
+
+            rollout.holdInstallations().setUpdate(JsonObject.of("method", "schedule", "cron", "*/30 * * * * *"));
+            rollout.await("the first step", status -> !status.steps().isEmpty());
+            assertThat(Ticker.system().epochMillis()).isGreaterThanOrEqualTo(firing);
+
+            var target = rollout.awaitInstalling();
+            target.killSidecar();
+            rollout.releaseAll();
+            target.startSidecar();
+
+            rollout.finish("completed", 3);
+        }
+    }
+
+    @Test
+    void anImmediateRolloutThatFailedStartsAgainOnlyOnRequest() {
+        try (var rollout = new RolloutScenario(estate, CLUSTER)) {
+            rollout.holdInstallations().setUpdate(JsonObject.of("method", "immediate", "health_timeout", "10s"));
+            var failed = rollout.awaitEnd("failed", 0);
+
+            // A gateway that starts looks at `update` without waiting for its interval.
+            estate.gateways().getFirst().kill();
+            estate.gateways().getFirst().recover();
+            estate.awaitWhole(CLUSTER);
+            rollout.assertNoRestartFor(Duration.ofSeconds(3));
+            assertThat(rollout.status().id()).isEqualTo(failed.id());
+
+            rollout.releaseAll();
+            rollout.start();
+            rollout.await("another rollout", status -> !status.id().equals(failed.id()));
+            rollout.finish("completed", 3);
+        }
+    }
+}
