@@ -288,6 +288,7 @@ class AdminCommandsIT {
                 inFlight.get(),
                 0,
                 0,
+                0,
                 0);
     }
 }

@@ -5,6 +5,7 @@ import dev.usher.gateway.control.cluster.DirectorWithCurrentState;
 import dev.usher.gateway.control.rollout.plan.ObservedCluster;
 import dev.usher.gateway.control.rollout.plan.ObservedDirector;
 import dev.usher.gateway.control.rollout.plan.ObservedDirector.Health;
+import dev.usher.gateway.control.rollout.plan.TrafficSinceReturn;
 import dev.usher.gateway.control.store.DrainRow;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.core.config.ClusterSettings;
@@ -27,13 +28,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Joins health checks, holds, roster and sidecars' reports into the planner's view of a cluster.
-/// *Thread-safe:* a concurrent map, with entries for configured Directors only.
+/// *Thread-safe:* concurrent maps, with entries for configured Directors only.
 public final class ClusterObserver {
     private final String gateway;
     private final ClusterStateTracker clusterStates;
     private final DataPlaneDirectorStatuses statuses;
     private final Ticker ticker;
     private final Map<DirectorName, Long> availableSinceNanos = new ConcurrentHashMap<>();
+    private final Map<DirectorName, TrafficSinceReturn> totalsAtReturn = new ConcurrentHashMap<>();
 
     /// @param gateway this gateway's name
     public ClusterObserver(
@@ -53,6 +55,7 @@ public final class ClusterObserver {
         var byName = new HashMap<DirectorName, DirectorStatus>();
         statuses.directorStatuses().forEach(status -> byName.put(status.director(), status));
         availableSinceNanos.keySet().retainAll(byName.keySet());
+        totalsAtReturn.keySet().retainAll(byName.keySet());
         return byName;
     }
 
@@ -70,7 +73,8 @@ public final class ClusterObserver {
         var directors = new ArrayList<ObservedDirector>();
         for (var director : clusterStates.view(cluster).directors()) {
             var name = director.settings().name();
-            directors.add(observeDirector(director, byName.get(name), drained.contains(name)));
+            directors.add(
+                    observeDirector(director, byName.get(name), drained.contains(name), totals(cluster, name, byName)));
         }
         var gateways = new HashSet<>(liveGateways);
         gateways.add(gateway);
@@ -78,7 +82,10 @@ public final class ClusterObserver {
     }
 
     private ObservedDirector observeDirector(
-            DirectorWithCurrentState view, @Nullable DirectorStatus status, boolean drained) {
+            DirectorWithCurrentState view,
+            @Nullable DirectorStatus status,
+            boolean drained,
+            TrafficSinceReturn totals) {
         var name = view.settings().name();
         var report = view.sidecarReport();
         var reported = EnumSet.noneOf(DirectorRosterEntry.State.class);
@@ -98,6 +105,8 @@ public final class ClusterObserver {
                 || reported.contains(DirectorRosterEntry.State.DRAINING)
                 || reported.contains(DirectorRosterEntry.State.UPDATING);
         var health = reported.contains(DirectorRosterEntry.State.UNHEALTHY) ? Health.UNHEALTHY : health(status);
+        boolean passesChecks = health == Health.HEALTHY
+                || (totals.ejected() && !reported.contains(DirectorRosterEntry.State.UNHEALTHY));
         return new ObservedDirector(
                 name,
                 Objects.requireNonNullElse(view.version(), ""),
@@ -105,8 +114,33 @@ public final class ClusterObserver {
                 health,
                 takenOut,
                 status == null ? 0 : status.inFlight(),
-                availableMillis(name, enabled && !takenOut && health == Health.HEALTHY),
+                availableMillis(name, enabled && !takenOut && passesChecks),
+                totals.minus(totalsAtReturn.merge(name, totals, (earlier, now) -> takenOut ? now : earlier)),
                 report == null ? null : report.updateStatus());
+    }
+
+    /// The counts since this gateway started.
+    private static TrafficSinceReturn totals(
+            ClusterSettings cluster, DirectorName name, Map<DirectorName, DirectorStatus> byName) {
+        var own = byName.get(name);
+        if (own == null) {
+            return TrafficSinceReturn.NONE;
+        }
+        long requests = 0;
+        long errors = 0;
+        for (var director : cluster.directors()) {
+            var other = byName.get(director.name());
+            if (other != null && !director.name().equals(name)) {
+                requests += other.requests();
+                errors += other.failures() + other.errorResponses();
+            }
+        }
+        return new TrafficSinceReturn(
+                own.requests(),
+                own.failures() + own.errorResponses(),
+                requests,
+                errors,
+                own.health().equals("ejected"));
     }
 
     private static Health health(@Nullable DirectorStatus status) {

@@ -58,6 +58,9 @@ final class RolloutCoordinator {
 
     private @Nullable StoredClusterUpdate stored;
     private long storedChangeCount = -1;
+    /// Whether the store was away since `stored` was read.
+    private boolean missedChanges;
+
     private boolean mustWrite;
     private long term;
     private long lastRoundNanos;
@@ -89,14 +92,19 @@ final class RolloutCoordinator {
         boolean storeReachable = dependencies.store().availability().reachable();
         if (!storeReachable) {
             storeAwayNanos = ticker.nanos();
+            missedChanges = true;
         }
         var observed = dependencies
                 .observer()
                 .observe(cluster, known == null ? Set.of() : known.liveGateways(), statuses, Set.of());
-        holds.apply(observed, known != null && storeReachable ? known.state() : null);
-        ledgers.add(
-                dependencies.takeTraffic().apply(name),
-                known == null ? null : known.state().active());
+        var current = known != null && !missedChanges ? known.state() : null;
+        holds.apply(observed, current);
+        var traffic = dependencies.takeTraffic().apply(name);
+        if (current == null) {
+            ledgers.addWithoutStore(traffic, observed);
+        } else {
+            ledgers.add(traffic, current.active());
+        }
         if (known == null) {
             return null;
         }
@@ -141,7 +149,9 @@ final class RolloutCoordinator {
     boolean needsStore() {
         var store = dependencies.store();
         return store.availability().reachable()
-                && (mustWrite || storedChangeCount != store.changeCounters().rollouts());
+                && (mustWrite
+                        || missedChanges
+                        || storedChangeCount != store.changeCounters().rollouts());
     }
 
     /// Runs one transaction; completes when its result was applied.
@@ -211,6 +221,7 @@ final class RolloutCoordinator {
             logChanges(stored.state(), state);
         }
         stored = round.stored;
+        missedChanges = false;
         term = state.lease().holder().equals(dependencies.self().toString())
                 ? state.lease().term()
                 : 0;

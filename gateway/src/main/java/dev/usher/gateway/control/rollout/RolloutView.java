@@ -35,7 +35,8 @@ public record RolloutView(
         if (active == null) {
             return this;
         }
-        var waiting = stored.state().withRollout(active.waitingFor("this gateway cannot reach the store"));
+        var waiting =
+                stored.state().withRollout(active.waitingFor("this gateway gets no timely answer from the store"));
         return new RolloutView(cluster, stored.withState(waiting), observed, upcoming, coordinator);
     }
 

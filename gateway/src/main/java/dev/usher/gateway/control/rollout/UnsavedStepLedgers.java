@@ -1,5 +1,7 @@
 package dev.usher.gateway.control.rollout;
 
+import dev.usher.gateway.control.rollout.plan.ObservedCluster;
+import dev.usher.gateway.control.rollout.plan.ReportedStep;
 import dev.usher.gateway.control.rollout.plan.Rollout;
 import dev.usher.gateway.core.status.TrafficLedger;
 import java.util.HashMap;
@@ -7,9 +9,12 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// What this gateway has counted during each step of one cluster's rollout, until the store has it. While the store
-/// is away no new step is known, so the number of entries is limited. *Confined to one thread.*
+/// What this gateway has counted during each step of one cluster's rollout, until the store has it.
+/// *Confined to one thread.*
 final class UnsavedStepLedgers {
+    /// More than a rollout has steps.
+    private static final int UNSAVED_MAX = 256;
+
     private final Map<StepKey, TrafficLedger> unsaved = new HashMap<>();
     private @Nullable StepKey current;
     private TrafficLedger total = TrafficLedger.EMPTY;
@@ -19,14 +24,29 @@ final class UnsavedStepLedgers {
     /// Adds the traffic since the last call to the latest step. A step counts until the next one begins, or the
     /// rollout ends, pauses or waits.
     void add(TrafficLedger traffic, @Nullable Rollout active) {
-        var next = countingStep(active);
+        addThenContinueWith(traffic, countingStep(active));
+    }
+
+    /// The same while the store is away: the sidecars show when a step begins, but not when the rollout ends.
+    void addWithoutStore(TrafficLedger traffic, ObservedCluster cluster) {
+        var next = current;
+        for (var director : cluster.directors()) {
+            var reported = director.isHeldBySidecar() ? ReportedStep.of(director) : null;
+            if (reported != null && unsaved.size() < UNSAVED_MAX) {
+                next = new StepKey(reported.rollout(), reported.step());
+            }
+        }
+        addThenContinueWith(traffic, next);
+    }
+
+    private void addThenContinueWith(TrafficLedger traffic, @Nullable StepKey next) {
         if (current != null && !traffic.equals(TrafficLedger.EMPTY)) {
             total = total.plus(traffic);
             unsaved.put(current, total);
         }
         if (!Objects.equals(next, current)) {
             current = next;
-            total = TrafficLedger.EMPTY;
+            total = unsaved.getOrDefault(next, TrafficLedger.EMPTY);
         }
     }
 

@@ -20,6 +20,7 @@ public record StoreChangeCounters(
                 && (directors < other.directors
                         || clusters < other.clusters
                         || tokens < other.tokens
+                        || rollouts < other.rollouts
                         || devices < other.devices);
     }
 }

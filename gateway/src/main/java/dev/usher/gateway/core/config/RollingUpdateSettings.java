@@ -27,6 +27,9 @@ public record RollingUpdateSettings(
         ZoneId timeZone,
         RolloutOptions options) {
 
+    public static final String VERSION_EXPECTED =
+            "1 to 64 letters, digits, '.', '_', '+' or '-', the first a letter or digit";
+
     /// When an update starts.
     public enum Method {
         IMMEDIATE,
@@ -64,8 +67,7 @@ public record RollingUpdateSettings(
     }
 
     static ValueOrReportedMistake<String> readVersion(ConfigSection section) {
-        return section.value(
-                "version", "1 to 64 letters, digits, '.', '_', '+' or '-'", RollingUpdateSettings::parseVersion);
+        return section.value("version", VERSION_EXPECTED, RollingUpdateSettings::parseVersion);
     }
 
     /// When the schedule is due next, strictly after `moment`. Empty with [Method#IMMEDIATE].

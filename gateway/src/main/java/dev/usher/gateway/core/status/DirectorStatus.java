@@ -11,6 +11,7 @@ import dev.usher.gateway.core.model.DirectorName;
 /// @param inFlight exchanges that it has now
 /// @param requests exchanges sent to it since the gateway started
 /// @param failures how many of those it failed
+/// @param errorResponses how many of the others it answered with 5xx or UNAVAILABLE
 /// @param healthSinceEpochMillis since when it has this health, by the wall clock
 public record DirectorStatus(
         ClusterName cluster,
@@ -21,4 +22,5 @@ public record DirectorStatus(
         int inFlight,
         long requests,
         long failures,
+        long errorResponses,
         long healthSinceEpochMillis) {}

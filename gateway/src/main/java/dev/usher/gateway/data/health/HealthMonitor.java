@@ -153,6 +153,7 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
                 state.inFlight(),
                 state.requests(),
                 state.failures(),
+                state.errorResponses(),
                 nowMillis - ageMillis);
     }
 

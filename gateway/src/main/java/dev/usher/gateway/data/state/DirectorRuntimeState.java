@@ -22,6 +22,7 @@ public final class DirectorRuntimeState {
     final AtomicInteger inFlight = new AtomicInteger();
 
     final LongAdder successes = new LongAdder();
+    private final LongAdder errorResponses = new LongAdder();
     final LongAdder failures = new LongAdder();
     private final ConcurrentHashMap<EndpointHealth.Address, EndpointHealth> endpoints = new ConcurrentHashMap<>();
     private volatile HealthStatus healthCheckStatus = HealthStatus.NOT_CHECKED;
@@ -57,6 +58,15 @@ public final class DirectorRuntimeState {
     /// Exchanges that it failed: no connection, broken off, or no answer in time; never decreases.
     public long failures() {
         return failures.sum();
+    }
+
+    /// Those of the successes that it answered with 5xx or UNAVAILABLE; never decreases.
+    public long errorResponses() {
+        return errorResponses.sum();
+    }
+
+    public void countErrorResponse() {
+        errorResponses.increment();
     }
 
     /// Whether its health checks pass. A service of it may still be ejected

@@ -130,7 +130,7 @@ class ClusterSettingsEditTest {
                         "/update/mode missing: update.mode: missing (expected: auto)",
                         "/update/method missing: update.method: missing (expected: immediate, schedule)",
                         "/update/version missing: update.version: missing (expected: 1 to 64 letters, digits, '.', '_', '+'"
-                                + " or '-')");
+                                + " or '-', the first a letter or digit)");
     }
 
     @Test

@@ -13,6 +13,7 @@ import dev.usher.gateway.core.config.DirectorSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.DirectorRosterEntry;
 import dev.usher.gateway.core.status.DirectorStatus;
+import dev.usher.gateway.core.status.TrafficLedger;
 import dev.usher.membership.protocol.proto.Status;
 import dev.usher.membership.protocol.proto.Update;
 import dev.usher.membership.protocol.proto.UpdateStep;
@@ -20,10 +21,11 @@ import dev.usher.membership.protocol.proto.UpdateStep.Phase;
 import dev.usher.membership.time.FakeTicker;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/// Holds and the planner's view at a gateway that has lost its store.
+/// Holds, ledgers and the planner's view at a gateway that has lost its store.
 class RolloutDirectorHoldsTest {
     private final FakeTicker time = new FakeTicker();
     private final ClusterSettings cluster = ClusterFixtures.cluster(3);
@@ -81,6 +83,20 @@ class RolloutDirectorHoldsTest {
         assertThat(observe().directors().getFirst().health()).isEqualTo(ObservedDirector.Health.UNHEALTHY);
     }
 
+    @Test
+    void trafficIsCountedForTheStepThatASidecarReports() {
+        var ledgers = new UnsavedStepLedgers();
+        var traffic = new TrafficLedger(1, 0, 1, 0, 0, 0, 0);
+        var status = step(Phase.DRAINING);
+        status.getUpdateStepBuilder().getUpdateBuilder().setRollout("7-1000").setStep(2);
+        report(0, status);
+
+        ledgers.addWithoutStore(TrafficLedger.EMPTY, observe());
+        ledgers.addWithoutStore(traffic, observe());
+
+        assertThat(ledgers.unsaved()).isEqualTo(Map.of(new UnsavedStepLedgers.StepKey(7, 2), traffic));
+    }
+
     private static Status.Builder step(Phase phase) {
         return Status.newBuilder()
                 .setUpdateStep(UpdateStep.newBuilder()
@@ -108,7 +124,7 @@ class RolloutDirectorHoldsTest {
 
     private List<DirectorStatus> statuses() {
         return names.stream()
-                .map(name -> new DirectorStatus(cluster.name(), name, !dead.contains(name), "", "", 0, 0, 0, 0))
+                .map(name -> new DirectorStatus(cluster.name(), name, !dead.contains(name), "", "", 0, 0, 0, 0, 0))
                 .toList();
     }
 }

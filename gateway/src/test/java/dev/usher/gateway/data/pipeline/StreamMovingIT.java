@@ -69,7 +69,7 @@ class StreamMovingIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"GET, application/json", "POST, text/event-stream"})
+    @CsvSource({"GET, application/json", "GET, text/event-stream-archive", "POST, text/event-stream"})
     void otherLongResponsesStay(String method, String type) throws IOException {
         try (var gateway = TestGatewayOptions.with(streaming("one", type)).start();
                 var client = open(gateway, method, "/")) {

@@ -125,6 +125,10 @@ final class DirectorMachine implements AutoCloseable {
         EstateFiles.setPresent(folder.resolve("unhealthy-" + version), !healthy);
     }
 
+    void refuseEventsAt(String version) {
+        EstateFiles.setPresent(folder.resolve("refusing-" + version), true);
+    }
+
     void setHoldsRequests(boolean holds) {
         EstateFiles.setPresent(folder.resolve("hold-requests"), holds);
     }

@@ -61,17 +61,39 @@ class TriggeredRolloutIT {
             rollout.holdInstallations().setUpdate(JsonObject.of("method", "immediate", "health_timeout", "10s"));
             var failed = rollout.awaitEnd("failed", 0);
 
-            // A gateway that starts looks at `update` without waiting for its interval.
             estate.gateways().getFirst().kill();
             estate.gateways().getFirst().recover();
             estate.awaitWhole(CLUSTER);
             rollout.assertNoRestartFor(Duration.ofSeconds(3));
             assertThat(rollout.status().id()).isEqualTo(failed.id());
+            assertThat(rollout.status().json().getJsonObject("next").getString("reason"))
+                    .contains("ended as failed");
 
             rollout.releaseAll();
             rollout.start();
             rollout.await("another rollout", status -> !status.id().equals(failed.id()));
             rollout.finish("completed", 3);
+        }
+    }
+
+    @Test
+    void aReleaseThatIsHealthyButRefusesRequestsIsRolledBack() {
+        try (var rollout = new RolloutScenario(estate, CLUSTER)) {
+            rollout.machines().forEach(machine -> machine.refuseEventsAt(rollout.to()));
+
+            rollout.soak(Duration.ofHours(1)).setUpdate(JsonObject.of("method", "immediate"));
+
+            assertThat(rollout.finish("failed", 0).text("reason")).contains("requests at " + rollout.to());
+            assertThat(estate.api().get("/api/v1/activity?action=EndedRollout").body())
+                    .contains("to " + rollout.to() + "; failed");
+            RolloutEstate.await(
+                    "the metric",
+                    () -> estate.api()
+                            .metrics()
+                            .getOrDefault("usher_rollout_state{cluster=\"west\",state=\"failed\"}", 0.0),
+                    value -> value == 1);
+            assertThat(estate.api().get("/api/v1/clusters/west").json().getString("cluster_update_status"))
+                    .isEqualTo("failed");
         }
     }
 }

@@ -53,7 +53,12 @@ public final class VersionedDirector {
             case "/hold" -> hold(request);
             case "/events" ->
                 request.body().onSuccess(body -> {
-                    recordEvent(body.toString());
+                    if (Files.exists(folder.resolve("refusing-" + version))) {
+                        // With Retry-After, so that no ejection notices it.
+                        request.response().setStatusCode(503).putHeader("Retry-After", "0");
+                    } else {
+                        recordEvent(body.toString());
+                    }
                     request.response().end();
                 });
             case "/socket" ->

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// @param health by the gateway's own checks, live traffic and the sidecar's checks together
 /// @param takenOut whether a drain or a step of a rollout keeps it out of rotation
 /// @param inFlight its exchanges at this gateway
-/// @param availableMillis how long it has been available without a break
+/// @param availableMillis how long it has been available without a break other than an ejection
 /// @param sidecar the latest status; null without a control stream to this gateway
 public record ObservedDirector(
         DirectorName name,
@@ -21,6 +21,7 @@ public record ObservedDirector(
         boolean takenOut,
         int inFlight,
         long availableMillis,
+        TrafficSinceReturn traffic,
         @Nullable Status sidecar) {
 
     public enum Health {

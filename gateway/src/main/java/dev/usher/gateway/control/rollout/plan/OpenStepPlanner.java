@@ -23,6 +23,12 @@ final class OpenStepPlanner {
     /// The gateway's own health checks get at least this long to find what those of the sidecar have found.
     private static final long HEALTH_TIMEOUT_MILLIS_MIN = 10_000;
 
+    /// Errors are judged after this much of the soak, so that those of the first moment count for little.
+    private static final long WARM_UP_MILLIS = 10_000;
+
+    /// An ejection may be left from the previous version, or caused by one Agent; it ends within this time.
+    private static final long EJECTION_MILLIS_MAX = 60_000;
+
     private final RolloutGates gates;
     private final Rollout rollout;
     private final RolloutStep step;
@@ -185,21 +191,33 @@ final class OpenStepPlanner {
             return rollout.withStep(step.enter(isSkipped() ? State.SKIPPED : State.DONE, now));
         }
         long soakMillis = change.rollback() ? 0 : rollout.options().soak().toMillis();
+        long millis = now - step.sinceMillis();
+        var traffic = target.traffic();
+        if (!change.rollback()
+                && millis >= Math.min(soakMillis, WARM_UP_MILLIS)
+                && target.version().equals(change.to())
+                && traffic.isFarWorseThanOthers()) {
+            var problem = "failed " + traffic.errors() + " of " + traffic.requests() + " requests at " + change.to()
+                    + ", the other Directors " + traffic.otherErrors() + " of " + traffic.otherRequests();
+            return fail(step.withProblem(problem).enter(State.FAILED, now), true);
+        }
         if (gates.hasSoaked(target, step, Math.max(soakMillis, RolloutPlanner.RETURN_MILLIS), now)) {
             return pauseAfterCanaries(rollout.withStep(step.enter(State.DONE, now)));
         }
         if (target.sidecar() == null) {
             return rollout.waitingFor(RolloutPlanner.notConnected(target));
         }
-        long millis = now - step.sinceMillis();
         if (target.servesVersion(change.to()) || millis < HEALTH_TIMEOUT_MILLIS_MIN) {
             return rollout;
         }
         boolean otherVersion = !target.version().isEmpty() && !target.version().equals(change.to());
         boolean broken = target.enabled() && (otherVersion || target.health() == ObservedDirector.Health.UNHEALTHY);
-        if (broken && millis >= rollout.options().healthTimeout().toMillis()) {
-            var failed =
-                    step.withProblem("did not stay healthy at " + change.to()).enter(State.FAILED, now);
+        long timeoutMillis = Math.max(
+                rollout.options().healthTimeout().toMillis(), traffic.ejected() ? soakMillis + EJECTION_MILLIS_MAX : 0);
+        if (broken && millis >= timeoutMillis) {
+            var failed = step.withProblem(
+                            (traffic.ejected() ? "stayed ejected at " : "did not stay healthy at ") + change.to())
+                    .enter(State.FAILED, now);
             // Another version is not from this rollout, whose record may be from a restored backup.
             return fail(failed, !change.rollback() && !otherVersion);
         }

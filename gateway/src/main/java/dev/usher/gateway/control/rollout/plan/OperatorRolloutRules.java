@@ -95,6 +95,12 @@ public record OperatorRolloutRules(ClusterUpdateRecord state, ObservedCluster cl
         if (rollout == null) {
             return rejected("", Code.NO_ROLLOUT, "rollout: none (expected: one to undo)");
         }
+        if (rollout.isFromBackup(cluster)) {
+            return rejected(
+                    "",
+                    Code.NO_ROLLOUT,
+                    RolloutPlanner.FROM_BACKUP + " (expected: a start of the version to go back to)");
+        }
         boolean undoing = rollout.intent().goal() == Goal.UNDO && !rollout.hasEnded();
         var intent = rollout.intent().withGoal(Goal.UNDO, 1);
         var next = undoing ? intent : intent.withSkipped(Set.of());

@@ -74,6 +74,13 @@ public record Rollout(
         return intent.goal() == RolloutIntent.Goal.UPDATE;
     }
 
+    /// Whether sidecars know of steps that the store has lost.
+    boolean isFromBackup(ObservedCluster cluster) {
+        return cluster.directors().stream()
+                .map(ReportedStep::of)
+                .anyMatch(reported -> reported != null && reported.isLaterThanAllOf(this));
+    }
+
     /// The changes between the cluster as it is and the rollout's goal.
     List<VersionChange> remainingChanges(ObservedCluster cluster) {
         var changes = new ArrayList<VersionChange>();

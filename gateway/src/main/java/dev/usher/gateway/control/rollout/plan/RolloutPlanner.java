@@ -24,6 +24,8 @@ final class RolloutPlanner {
     /// A rollout fails after so many steps, cancelled ones included. Rolling back may take as many again.
     static final int STEPS_MAX = 100;
 
+    static final String FROM_BACKUP = "the sidecars know of later steps, as after a restore of the store from a backup";
+
     /// Unhealthy Directors are only ever rolled back, and that is urgent.
     private static final Comparator<ObservedDirector> FIRST_TO_GO = Comparator.<ObservedDirector, Boolean>comparing(
                     director -> director.health() != ObservedDirector.Health.UNHEALTHY)
@@ -39,6 +41,10 @@ final class RolloutPlanner {
     /// @param successorDue whether another version waits; then Directors that cannot be updated are left out
     RolloutDecision next(Rollout rollout, ObservedCluster cluster, boolean successorDue, long now) {
         var step = rollout.openStep();
+        if (rollout.isFromBackup(cluster)) {
+            var closed = step == null ? rollout : rollout.withStep(step.enter(State.SKIPPED, now));
+            return RolloutDecision.withoutOrder(giveUp(closed, FROM_BACKUP, now));
+        }
         if (step == null) {
             var next = betweenSteps(rollout, cluster, successorDue, now);
             return new RolloutDecision(next, next.openStep() == null ? null : Update.Order.DRAIN);
@@ -103,8 +109,8 @@ final class RolloutPlanner {
             return "the version of " + director.name() + " is unknown";
         }
         if (!RollingUpdateSettings.isVersion(change.from())) {
-            return "version of " + director.name() + ": " + change.from()
-                    + " (expected: letters, digits, '.', '_', '+' or '-', so that it can be rolled back to)";
+            return "version of " + director.name() + ": " + change.from() + " (expected: "
+                    + RollingUpdateSettings.VERSION_EXPECTED + ")";
         }
         if (!options.allowVersionSkip() && !VersionChange.areAdjacent(change.from(), change.to())) {
             return notAdjacent(director, change.to());
@@ -152,10 +158,16 @@ final class RolloutPlanner {
     private static Rollout beginStep(Rollout rollout, VersionChange change, long now) {
         int number = rollout.steps().size() + 1;
         if (number > (change.rollback() ? 2 * STEPS_MAX : STEPS_MAX)) {
-            return rollout.withIntent(rollout.intent().withGoal(RolloutIntent.Goal.FAIL, number))
-                    .end("given up after " + rollout.steps().size() + " steps", now);
+            return giveUp(rollout, "given up after " + rollout.steps().size() + " steps", now);
         }
         return rollout.withStep(RolloutStep.begin(number, change, now));
+    }
+
+    /// Ends it as failed, and takes nothing back.
+    private static Rollout giveUp(Rollout rollout, String reason, long now) {
+        return rollout.withIntent(rollout.intent()
+                        .withGoal(RolloutIntent.Goal.FAIL, rollout.steps().size() + 1))
+                .end(reason, now);
     }
 
     /// Why a rollout failed, and which Directors it left out.
@@ -172,6 +184,12 @@ final class RolloutPlanner {
         var names = cluster.names(director -> leftOut.contains(director.name()));
         if (!names.isEmpty()) {
             parts.add("left out: " + names);
+        }
+        var changed = cluster.names(director -> !leftOut.contains(director.name())
+                && !director.version().isEmpty()
+                && !director.version().equals(rollout.to()));
+        if (rollout.isUpdating() && !changed.isEmpty()) {
+            parts.add("at another version since their step: " + changed);
         }
         return String.join("; ", parts);
     }

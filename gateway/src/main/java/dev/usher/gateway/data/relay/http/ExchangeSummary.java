@@ -120,11 +120,15 @@ public final class ExchangeSummary {
     /// An exchange that its client abandoned is neither handed over nor failed.
     void onEnd(long now) {
         endedNanos = now;
-        if (status >= 500 || grpcUnavailable || cause != null && !completed) {
+        if (isServerError() || cause != null && !completed) {
             count(Count.FAILED);
         } else if (completed) {
             count(Count.HANDED_OVER);
         }
+    }
+
+    boolean isServerError() {
+        return status >= 500 || grpcUnavailable;
     }
 
     private void count(Count count) {

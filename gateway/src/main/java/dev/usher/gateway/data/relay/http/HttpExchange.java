@@ -468,6 +468,9 @@ public final class HttpExchange {
         request.release();
         if (slot != null) {
             slot.release(directorFailed);
+            if (summary.isServerError() && summary.completed && !directorFailed) {
+                slot.director().countErrorResponse();
+            }
         }
     }
 

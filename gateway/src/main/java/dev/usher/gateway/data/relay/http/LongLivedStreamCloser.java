@@ -24,6 +24,7 @@ public final class LongLivedStreamCloser {
                 int end = Math.min(response.valueEnd[i], response.valueStart[i] + EVENT_STREAM.length());
                 // A compressed body that ends early is an error to the client.
                 return HttpCharacters.equalsIgnoreCase(response.bytes, response.valueStart[i], end, EVENT_STREAM)
+                        && (end == response.valueEnd[i] || response.bytes[end] == ';' || response.bytes[end] == ' ')
                         && !response.hasField("content-encoding");
             }
         }

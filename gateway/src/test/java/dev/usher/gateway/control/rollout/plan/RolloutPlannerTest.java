@@ -345,4 +345,70 @@ class RolloutPlannerTest {
 
         assertThat(three.command(OperatorRolloutRules::undo)).contains("at 2.5.0: none");
     }
+
+    @ParameterizedTest
+    @CsvSource({"100, 0, failed", "20, 10, failed", "19, 0, completed", "60, 100, completed"})
+    void aVersionThatFailsFarMoreRequestsThanTheOthersIsRolledBack(int errors, int otherErrors, String end) {
+        three.director(1).traffic = new TrafficSinceReturn(100, errors, 200, otherErrors, false);
+
+        three.run(TO_THE_END);
+
+        assertThat(three.summary()).startsWith(end);
+        assertThat(three.director(1).version).isEqualTo(end.equals("failed") ? "2.4.0" : "2.5.0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"40, completed", "70, failed: d1: stayed ejected at 2.5.0"})
+    void onlyAnEjectionThatLastsFailsAStep(int seconds, String end) {
+        var cluster = new ScriptedRollout(3);
+        cluster.configure("'method': 'immediate', 'version': '2.5.0', 'health_timeout': '5s', 'soak': '5s'");
+        cluster.run(4);
+        cluster.director(1).healthy = false;
+        cluster.director(1).traffic = new TrafficSinceReturn(0, 0, 0, 0, true);
+
+        cluster.run(seconds);
+        cluster.director(1).healthy = true;
+        cluster.run(100);
+
+        assertThat(cluster.summary()).isEqualTo(end);
+    }
+
+    @Test
+    void aRestoredBackupDoesNotContinueARolloutThatWasUndone() {
+        three.run(45);
+        var backup = three.state;
+        three.command(OperatorRolloutRules::undo);
+        three.run(100);
+
+        three.state = backup;
+        three.run(TO_THE_END);
+
+        assertThat(three.summary()).isEqualTo("failed: " + RolloutPlanner.FROM_BACKUP);
+        assertThat(three.machines).allMatch(machine -> machine.version.equals("2.4.0"));
+    }
+
+    @Test
+    void aRolloutFromABackupCannotBeUndoneButANewOneStarts() {
+        three.run(200);
+        var backup = three.state;
+        three.start("2.6.0");
+        three.run(200);
+        three.state = backup;
+
+        assertThat(three.command(OperatorRolloutRules::undo)).startsWith(RolloutPlanner.FROM_BACKUP);
+
+        three.start("2.5.0");
+        three.run(200);
+        assertThat(three.summary()).isEqualTo("completed");
+    }
+
+    @Test
+    void theEndNamesADirectorThatHasLeftTheVersion() {
+        three.run(45);
+        three.director(1).version = "2.4.0";
+
+        three.run(TO_THE_END);
+
+        assertThat(three.summary()).isEqualTo("completed: at another version since their step: d1");
+    }
 }

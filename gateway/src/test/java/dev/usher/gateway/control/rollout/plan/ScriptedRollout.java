@@ -43,6 +43,7 @@ final class ScriptedRollout {
         boolean drainedByOperator;
         int inFlight;
         long availableMillis;
+        TrafficSinceReturn traffic = TrafficSinceReturn.NONE;
         final Status.Builder status =
                 Status.newBuilder().setCanUpdate(true).setPresent(3).setConfigured(3);
     }
@@ -159,6 +160,7 @@ final class ScriptedRollout {
                                             status.getUpdateStep().getPhase())),
                     machine.inFlight,
                     machine.availableMillis,
+                    machine.traffic,
                     machine.connected ? status : null));
         }
         return new ObservedCluster(true, directors, liveGateways);

@@ -164,6 +164,7 @@ final class SimulatedDirector {
                 link.held || drainedByOperator,
                 inFlight,
                 now - availableSince,
+                TrafficSinceReturn.NONE,
                 received);
     }
 }
