@@ -150,6 +150,7 @@ final class Gateway {
         }
         publisher.start(timers);
         dataPlane.rebalancer().start(timers);
+        dataPlane.trafficRecorder().start(timers);
         if (storeComponents != null) {
             new RebalanceRequestBroadcaster(storeComponents.store(), ticker, dataPlane.rebalancer()::request)
                     .start(timers);
@@ -200,6 +201,7 @@ final class Gateway {
                 this::declarations,
                 controlChannel::channel,
                 dataPlane.rebalancer()::request,
+                dataPlane.trafficRecorder()::history,
                 meters::scrape,
                 List.of(
                         new ReadinessCondition(

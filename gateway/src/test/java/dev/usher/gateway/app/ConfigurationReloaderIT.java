@@ -142,6 +142,56 @@ class ConfigurationReloaderIT {
         }
     }
 
+    @Tag("full")
+    @Test
+    void trafficHistorySurvivesAReload() throws IOException {
+        try (var gateway = start();
+                var upload = new Socket(InetAddress.ofLiteral("127.0.0.1"), agents)) {
+            var api = gateway.adminApi();
+            var path = "/api/v1/clusters/one/traffic";
+            Eventually.holds("the cluster is served", LIMIT, () -> status("/one") == 200);
+            upload.getOutputStream().write(head("/one", UPLOAD_BYTES));
+            Eventually.holds("both requests are recorded", LIMIT, () -> {
+                var total = api.get(path).json().getJsonObject("total");
+                return sum(total, "requests") - sum(total, "failures") == 2 && sum(total, "in_flight") > 0;
+            });
+
+            write(yaml -> withSecond(yaml, ALLOWS_ALL));
+            awaitAppliedReloads(gateway, 1);
+
+            var traffic = api.get(path).json();
+            assertThat(traffic.getJsonArray("directors")).hasSize(3);
+            assertThat(sum(traffic.getJsonObject("total"), "latency_p99_ms")).isPositive();
+            assertThat(sum(traffic.getJsonObject("total"), "connections")).isPositive();
+            assertThat(IntStream.rangeClosed(1, 3)
+                            .mapToObj(number -> api.get("/api/v1/directors/d-" + number + "/traffic")
+                                    .json())
+                            .mapToDouble(json -> sum(json.getJsonObject("total"), "requests"))
+                            .sum())
+                    .isEqualTo(2);
+            assertThat(api.get("/api/v1/cluster-traffic?names=one,d-1,one")
+                            .json()
+                            .getJsonArray("items"))
+                    .hasSize(1);
+            assertThat(api.get("/api/v1/director-traffic?names=one,d-1,d-2")
+                            .json()
+                            .getJsonArray("items"))
+                    .hasSize(2);
+            assertThat(api.get("/api/v1/director-traffic?names=a" + ",a".repeat(100))
+                            .status())
+                    .isEqualTo(400);
+            assertThat(api.get("/api/v1/clusters/three/traffic").status()).isEqualTo(404);
+            var longest = "/api/v1/director-traffic?names=a" + ("%2C" + "a".repeat(64)).repeat(99);
+            assertThat(api.get(longest).status()).isEqualTo(200);
+        }
+    }
+
+    private static double sum(JsonObject series, String key) {
+        return series.getJsonArray(key).stream()
+                .mapToDouble(value -> value instanceof Number number ? number.doubleValue() : 0)
+                .sum();
+    }
+
     private GatewayProcess start() {
         var yaml = """
                 listeners:

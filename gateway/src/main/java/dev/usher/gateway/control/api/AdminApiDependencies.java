@@ -8,6 +8,7 @@ import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.DataPlaneDirectorStatuses;
+import dev.usher.gateway.core.status.TrafficHistory;
 import dev.usher.membership.time.Ticker;
 import java.util.List;
 import java.util.function.Consumer;
@@ -33,6 +34,7 @@ public record AdminApiDependencies(
         Supplier<DeclaredClustersAndListeners> declarations,
         Supplier<@Nullable ControlChannelServer> controlChannel,
         Consumer<ClusterName> rebalance,
+        Supplier<TrafficHistory> traffic,
         Supplier<String> metrics,
         List<ReadinessCondition> readinessChecks,
         Ticker ticker,

@@ -119,7 +119,8 @@ public final class AdminServer {
     }
 
     private static HttpServerOptions options(AdminServerBinding binding) {
-        var options = new HttpServerOptions();
+        // A query may list 100 names of 64 characters.
+        var options = new HttpServerOptions().setMaxInitialLineLength(8192);
         options.setHost(binding.host()).setPort(binding.port());
         options.setIdleTimeout((int) IDLE_TIMEOUT.toSeconds()).setIdleTimeoutUnit(TimeUnit.SECONDS);
         options.setHttp2ClearTextEnabled(false);

@@ -29,6 +29,7 @@ final class ApiOperationTable {
                 .operations());
         operations.addAll(
                 new TokenApiHandlers(inventoryReader, storeHandlers, dependencies.storeDependencies()).operations());
+        operations.addAll(new TrafficApiHandlers(inventoryReader, dependencies).operations());
         operations.addAll(new RolloutApiHandlers(storeHandlers).operations());
         operations.addAll(new DeviceApiHandlers(inventoryReader, storeHandlers).operations());
         operations.addAll(new ActivityLogApiHandlers(storeHandlers).operations());

@@ -10,6 +10,7 @@ import dev.usher.gateway.data.relay.http.HttpExchange;
 import dev.usher.gateway.data.relay.http.UpstreamConnectionPool;
 import dev.usher.gateway.data.state.ClusterBalancingState;
 import dev.usher.gateway.data.state.EndpointOutlierDetector;
+import dev.usher.gateway.data.state.LatencyHistogram;
 import dev.usher.gateway.data.state.TrafficCounters;
 import java.util.HashMap;
 import java.util.Map;
@@ -41,6 +42,10 @@ final class ClusterConnectionPools {
         UpstreamConnectionPool pool(int index, HttpExchange exchange) {
             var both = Objects.requireNonNull(pools[index]);
             return usesHttp2(exchange) ? both.http2(exchange.isUnusual()) : both.http1();
+        }
+
+        LatencyHistogram latency(int index) {
+            return Objects.requireNonNull(pools[index]).latency();
         }
 
         /// Those of `directors` that speak the protocol of `exchange`, as far as is known; both are bit sets of

@@ -41,6 +41,7 @@ public final class DataPlane {
     private final IdentityHashMap<EventLoop, EventLoopState> states = new IdentityHashMap<>();
     final ReconnectTargets reconnectTargets = new ReconnectTargets();
     private final StreamRebalancer rebalancer;
+    private final TrafficHistoryRecorder trafficRecorder;
     private volatile boolean shuttingDown;
 
     public DataPlane(DataPlaneDependencies shared, NettyResources netty) {
@@ -49,6 +50,11 @@ public final class DataPlane {
         this.memory = new BufferMemoryMonitor(netty.bufferBytes(), shared.ticker());
         this.internalErrors = new LogThrottle(shared.ticker());
         this.rebalancer = new StreamRebalancer(this, shared, reconnectTargets);
+        this.trafficRecorder = new TrafficHistoryRecorder(
+                shared.snapshots(),
+                shared.directorStates(),
+                shared.ticker(),
+                () -> collect(EventLoopState::sampleTraffic, TrafficSample::merge));
         var eventLoops = StreamSupport.stream(netty.eventLoops().spliterator(), false)
                 .map(EventLoop.class::cast)
                 .toList();
@@ -89,6 +95,10 @@ public final class DataPlane {
         return states.values().stream()
                 .map(state -> state.takeTrafficLedger(cluster))
                 .reduce(TrafficLedger.EMPTY, TrafficLedger::plus);
+    }
+
+    public TrafficHistoryRecorder trafficRecorder() {
+        return trafficRecorder;
     }
 
     public StreamRebalancer rebalancer() {

@@ -14,6 +14,7 @@ import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.RetryBudget;
 import dev.usher.gateway.data.state.TrafficCounters;
+import dev.usher.gateway.data.state.TrafficCounters.Count;
 import dev.usher.membership.log.LogThrottle;
 import dev.usher.membership.time.Timers;
 import io.netty.channel.EventLoop;
@@ -87,6 +88,18 @@ final class EventLoopState {
     TrafficLedger takeTrafficLedger(ClusterName name) {
         var cluster = clusters.get(name);
         return cluster == null ? TrafficLedger.EMPTY : cluster.traffic.take();
+    }
+
+    /// What was measured since the previous call.
+    TrafficSample sampleTraffic() {
+        var sample = new TrafficSample();
+        clusters.forEach((name, cluster) -> {
+            var measured = sample.of(name);
+            measured.requests = cluster.traffic.sample(Count.REQUESTS_IN) + cluster.traffic.sample(Count.STREAMS_IN);
+            measured.failures = cluster.traffic.sample(Count.FAILED);
+        });
+        pools.addTo(sample);
+        return sample;
     }
 
     /// Withdraws a retry for `exchange` from its cluster's budget.

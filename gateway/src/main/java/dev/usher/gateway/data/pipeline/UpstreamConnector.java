@@ -54,6 +54,7 @@ final class UpstreamConnector implements UpstreamConnectionPool.ConnectCallback 
             exchange.summary().countRetry();
         }
         exchange.triedDirectors().add(index);
+        exchange.summary().recordLatencyIn(service.latency(index));
         slot = InFlightSlot.acquire(service.endpoints().endpoint(index));
         service.pool(index, exchange).connect(timeouts.connect(), this);
     }

@@ -7,6 +7,7 @@ import dev.usher.gateway.data.relay.http.HttpEventLoopState;
 import dev.usher.gateway.data.relay.http.UpstreamConnectionPool;
 import dev.usher.gateway.data.relay.http.UpstreamEndpoint;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.state.LatencyHistogram;
 import dev.usher.gateway.data.tls.ClientTlsContexts;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.EventLoop;
@@ -49,9 +50,12 @@ final class UpstreamPools {
             int port,
             @Nullable DirectorTls tls) {}
 
-    /// The connections to one Director's port, which may speak both protocols.
+    /// The connections to one Director's port, which may speak both protocols, and the latency of their responses.
     record EndpointPools(
-            UpstreamConnectionPool http1, UpstreamConnectionPool http2, UpstreamConnectionPool unusualHttp2) {
+            UpstreamConnectionPool http1,
+            UpstreamConnectionPool http2,
+            UpstreamConnectionPool unusualHttp2,
+            LatencyHistogram latency) {
 
         UpstreamConnectionPool http2(boolean unusualRequest) {
             return unusualRequest ? unusualHttp2 : http2;
@@ -96,7 +100,8 @@ final class UpstreamPools {
         return new EndpointPools(
                 new Http1ConnectionPool(loop, endpoint, http1Limits),
                 new Http2ConnectionPool(loop, endpoint, http2Limits),
-                new Http2ConnectionPool(loop, endpoint, http2Limits));
+                new Http2ConnectionPool(loop, endpoint, http2Limits),
+                new LatencyHistogram());
     }
 
     private UpstreamEndpoint.@Nullable TlsHandlerFactory tlsHandlers(@Nullable DirectorTls tls, String host) {
@@ -131,6 +136,18 @@ final class UpstreamPools {
         pools.forEach((key, pool) -> {
             if (key.director.equals(director)) {
                 pool.forEach(UpstreamConnectionPool::closeIdle);
+            }
+        });
+    }
+
+    /// Adds the open connections, and the latencies since the previous call.
+    void addTo(TrafficSample sample) {
+        pools.forEach((key, pool) -> {
+            int connections = pool.http1.connections() + pool.http2.connections() + pool.unusualHttp2.connections();
+            if (connections > 0 || !pool.latency.isEmpty()) {
+                var measured = sample.of(key.director);
+                measured.connections += connections;
+                pool.latency.moveTo(measured.latency);
             }
         });
     }

@@ -24,6 +24,7 @@ public final class TrafficCounters {
     private static final int PADDING = 8;
 
     private final long[] taken = new long[Count.values().length];
+    private final long[] sampled = new long[taken.length];
     private final AtomicLongArray totals = new AtomicLongArray(taken.length + PADDING);
     private final AtomicLong longestWaitNanos = new AtomicLong();
 
@@ -51,8 +52,17 @@ public final class TrafficCounters {
     }
 
     private long take(Count count) {
-        long added = totals.get(index(count)) - taken[index(count)];
-        taken[index(count)] += added;
+        return growth(count, taken);
+    }
+
+    /// How much `count` grew since the previous call, regardless of [#take()]. Only for the event loop that counts.
+    public long sample(Count count) {
+        return growth(count, sampled);
+    }
+
+    private long growth(Count count, long[] seen) {
+        long added = totals.get(index(count)) - seen[index(count)];
+        seen[index(count)] += added;
         return added;
     }
 

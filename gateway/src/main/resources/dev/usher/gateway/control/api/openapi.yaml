@@ -629,6 +629,76 @@ paths:
         "409": {$ref: "#/components/responses/Conflict"}
         "412": {$ref: "#/components/responses/Stale"}
         "503": {$ref: "#/components/responses/Unavailable"}
+  /clusters/{name}/traffic:
+    parameters:
+      - {$ref: "#/components/parameters/Cluster"}
+    get:
+      operationId: getClusterTraffic
+      summary: What this gateway relayed to a cluster in the last 15 minutes
+      tags: [Clusters]
+      x-permissions: [CLUSTER_READ]
+      responses:
+        "200":
+          description: The total counts each authorised request once, also if it was retried or reached no Director
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Traffic"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+  /cluster-traffic:
+    get:
+      operationId: listClusterTraffic
+      summary: Summaries of this gateway's traffic to several clusters
+      tags: [Clusters]
+      x-permissions: [CLUSTER_READ]
+      parameters:
+        - {$ref: "#/components/parameters/Names"}
+      responses:
+        "200":
+          description: In the order of the names; unknown ones are left out
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/TrafficSummaries"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+  /directors/{name}/traffic:
+    parameters:
+      - {$ref: "#/components/parameters/Director"}
+    get:
+      operationId: getDirectorTraffic
+      summary: What this gateway relayed to a Director in the last 15 minutes
+      tags: [Directors]
+      x-permissions: [DIRECTOR_READ]
+      responses:
+        "200":
+          description: Every attempt counts, also if another Director then served the request. Nothing is measured outside a cluster
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Traffic"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+  /director-traffic:
+    get:
+      operationId: listDirectorTraffic
+      summary: Summaries of this gateway's traffic to several Directors
+      tags: [Directors]
+      x-permissions: [DIRECTOR_READ]
+      parameters:
+        - {$ref: "#/components/parameters/Names"}
+      responses:
+        "200":
+          description: In the order of the names; unknown ones are left out
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/TrafficSummaries"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
   /clusters/{name}/rebalance:
     parameters:
       - {$ref: "#/components/parameters/Cluster"}
@@ -1213,6 +1283,7 @@ components:
     Member: {name: name, in: path, required: true, schema: {$ref: "#/components/schemas/Name"}, description: A Director in a cluster, example: director-1}
     Cluster: {name: name, in: path, required: true, schema: {$ref: "#/components/schemas/Name"}, example: eu-north}
     Device: {name: name, in: path, required: true, schema: {$ref: "#/components/schemas/Name"}, example: firewall-7}
+    Names: {name: names, in: query, schema: {type: string}, description: "At most 100 names, separated by commas"}
     TokenId: {name: id, in: path, required: true, schema: {type: string}}
     IfMatch: {name: If-Match, in: header, required: true, schema: {type: string}, description: ETag of the object as it was last read}
     IfMatchOptional: {name: If-Match, in: header, schema: {type: string}, description: ETag that the object must still have}
@@ -1592,6 +1663,42 @@ components:
       properties:
         connections_closed: {type: integer}
         gateways_unreachable: {type: array, items: {type: string}}
+    TrafficValues: {type: array, minItems: 180, maxItems: 180, items: {type: [number, "null"]}, description: "One for each step, oldest first; null if not measured"}
+    TrafficSeries:
+      type: object
+      required: [requests, failures, latency_p50_ms, latency_p99_ms, connections, in_flight]
+      properties:
+        name: {type: string, description: Only in directors}
+        requests: {$ref: "#/components/schemas/TrafficValues", description: "Requests and streams that began"}
+        failures: {$ref: "#/components/schemas/TrafficValues", description: "Those that ended with an error of gateway or Director, whenever they began"}
+        latency_p50_ms: {$ref: "#/components/schemas/TrafficValues", description: "How long a Director took from a complete request to the start of its response, within 7 %; null without responses"}
+        latency_p99_ms: {$ref: "#/components/schemas/TrafficValues", description: "The 99th percentile of the same"}
+        connections: {$ref: "#/components/schemas/TrafficValues", description: "Connections to Directors at the end of the step"}
+        in_flight: {$ref: "#/components/schemas/TrafficValues", description: "Requests and streams at the end of the step"}
+    Traffic:
+      type: object
+      required: [gateway, step_seconds, end, total]
+      properties:
+        gateway: {type: string}
+        step_seconds: {type: integer}
+        end: {$ref: "#/components/schemas/Time", description: When the last step ended}
+        total: {$ref: "#/components/schemas/TrafficSeries"}
+        directors: {type: array, items: {$ref: "#/components/schemas/TrafficSeries"}, description: Only for a cluster}
+    TrafficSummaries:
+      type: object
+      required: [gateway, items]
+      properties:
+        gateway: {type: string}
+        items:
+          type: array
+          items:
+            type: object
+            required: [name, requests_per_second, failures, trend]
+            properties:
+              name: {type: string}
+              requests_per_second: {type: [number, "null"], description: In the last step; null if not measured}
+              failures: {type: integer, description: In 15 minutes}
+              trend: {type: array, minItems: 30, maxItems: 30, items: {type: [number, "null"]}, description: "Requests a second for each 30 s, oldest first; null if not measured"}
     RolloutStart:
       type: object
       additionalProperties: false

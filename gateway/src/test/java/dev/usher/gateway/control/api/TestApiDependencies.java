@@ -7,6 +7,7 @@ import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.DataPlaneDirectorStatuses;
+import dev.usher.gateway.core.status.TrafficHistory;
 import dev.usher.membership.time.Ticker;
 import java.util.List;
 import java.util.function.Supplier;
@@ -40,6 +41,7 @@ public final class TestApiDependencies {
                 declarations,
                 () -> null,
                 _ -> {},
+                () -> TrafficHistory.empty(ticker.epochMillis()),
                 metrics,
                 readinessChecks,
                 ticker,

@@ -3,6 +3,7 @@ package dev.usher.gateway.data.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.status.TrafficLedger;
+import dev.usher.gateway.core.status.TrafficStep;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.RawClient;
@@ -59,6 +60,33 @@ class TrafficLedgerIT {
             assertThat(sending.get()).isTrue();
             assertThat(counts(sum.plus(take(gateway)))).isEqualTo(Map.of("requests", 200L, "handed over", 200L));
             assertThat(take(gateway)).isEqualTo(TrafficLedger.EMPTY);
+        }
+    }
+
+    @Test
+    void samplesOfAllEventLoopsCountOnceAndLeaveTheLedgerAlone() throws IOException {
+        var director = StubDirector.answering("one");
+        try (var gateway = TestGatewayOptions.with(director).eventLoops(2).start();
+                var one = RawClient.connect(gateway.port());
+                var other = RawClient.connect(gateway.port())) {
+            one.get("/");
+            gateway.setHealth(director, DirectorHealth.DOWN);
+            other.get("/");
+
+            var first = gateway.dataPlane()
+                    .collect(EventLoopState::sampleTraffic, TrafficSample::merge)
+                    .join();
+            var second = gateway.dataPlane()
+                    .collect(EventLoopState::sampleTraffic, TrafficSample::merge)
+                    .join();
+
+            assertThat(first.of(SampleClusters.EU_WEST).toStep()).isEqualTo(new TrafficStep(2, 1, 0, 0, 0, 0));
+            assertThat(first.of(gateway.directorState(director)).latency.isEmpty())
+                    .isFalse();
+            assertThat(second.of(SampleClusters.EU_WEST).toStep()).isEqualTo(TrafficStep.IDLE);
+            assertThat(second.of(gateway.directorState(director)).latency.isEmpty())
+                    .isTrue();
+            assertThat(take(gateway).requestsIn()).isEqualTo(2);
         }
     }
 

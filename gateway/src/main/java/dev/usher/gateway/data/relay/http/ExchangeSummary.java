@@ -4,6 +4,7 @@ import dev.usher.gateway.core.exchange.AccessLogEntry.Timings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.state.LatencyHistogram;
 import dev.usher.gateway.data.state.TrafficCounters;
 import dev.usher.gateway.data.state.TrafficCounters.Count;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +63,9 @@ public final class ExchangeSummary {
     /// Null until the exchange is authorised.
     private @Nullable TrafficCounters traffic;
 
+    /// Of the endpoint that was tried last.
+    private @Nullable LatencyHistogram latency;
+
     /// Starts the summary of `request`. Creates no strings for method and path when the access log is off.
     ExchangeSummary(HttpHead request, ClientConnectionContext context, long startedNanos, long headCompleteNanos) {
         boolean logged = context.callbacks().accessLogEnabled() && request.methodEnd > 0;
@@ -101,11 +105,19 @@ public final class ExchangeSummary {
         count(grpc || request.isWebSocketUpgrade() ? Count.STREAMS_IN : Count.REQUESTS_IN);
     }
 
+    public void recordLatencyIn(LatencyHistogram histogram) {
+        latency = histogram;
+    }
+
     void onResponseStart(int newStatus, long now, RelayedRequest request) {
         status = newStatus;
         respondedNanos = now;
         if (traffic != null && request.complete()) {
             traffic.recordWait(now - request.completeNanos());
+            if (latency != null && cause == null) {
+                // Time spent on earlier attempts is not this Director's.
+                latency.record(Math.min(now - request.completeNanos(), now - connectedNanos));
+            }
         }
     }
 

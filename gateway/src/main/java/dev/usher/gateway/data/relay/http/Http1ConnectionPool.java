@@ -53,6 +53,11 @@ public final class Http1ConnectionPool implements UpstreamConnectionPool {
         return connection;
     }
 
+    @Override
+    public int connections() {
+        return openCount;
+    }
+
     private void open(Duration timeout, ConnectCallback callback) {
         openCount++;
         var connection = new Http1UpstreamHandler(loop, this);

@@ -81,6 +81,11 @@ public final class Http2ConnectionPool implements UpstreamConnectionPool {
         return best;
     }
 
+    @Override
+    public int connections() {
+        return openCount;
+    }
+
     private void open(Duration timeout) {
         if (openCount >= limits.connections()) {
             failWaiting(new ConnectFailure(

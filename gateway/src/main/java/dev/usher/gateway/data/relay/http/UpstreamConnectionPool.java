@@ -34,6 +34,9 @@ public interface UpstreamConnectionPool {
     /// time.
     boolean suspended();
 
+    /// How many connections are open or being opened.
+    int connections();
+
     /// Closes connections that have been idle for longer than the limit.
     void closeExpired();
 

@@ -1,0 +1,31 @@
+package dev.usher.gateway.core.status;
+
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/// The last 15 minutes of one cluster's or Director's traffic. Idle steps share one object. *Immutable.*
+public final class TrafficSeries {
+    public static final Duration STEP = Duration.ofSeconds(5);
+    public static final int STEPS = 180;
+    public static final TrafficSeries NOT_MEASURED = new TrafficSeries(new TrafficStep[STEPS]);
+
+    private final @Nullable TrafficStep[] steps;
+
+    private TrafficSeries(@Nullable TrafficStep[] steps) {
+        this.steps = steps;
+    }
+
+    /// The oldest step has index 0. Null if it was not measured.
+    public @Nullable TrafficStep step(int index) {
+        return steps[index];
+    }
+
+    /// The series `elapsedSteps` later, which ends with `last`; steps in between were not measured.
+    public TrafficSeries advance(long elapsedSteps, TrafficStep last) {
+        int dropped = Math.clamp(elapsedSteps, 1, STEPS);
+        var next = new TrafficStep[STEPS];
+        System.arraycopy(steps, dropped, next, 0, STEPS - dropped);
+        next[STEPS - 1] = last.equals(TrafficStep.IDLE) ? TrafficStep.IDLE : last;
+        return new TrafficSeries(next);
+    }
+}
