@@ -86,9 +86,10 @@ final class ApiCallerAuthenticator {
         var authorization = request.getHeader("Authorization");
         var cookie = request.getCookie(LoginApiHandlers.cookieName(request.isSSL()));
         if (authorization == null && cookie != null) {
-            return Future.fromCompletionStage(
-                            authentication.logins().findAndRenew(cookie.getValue()),
-                            context.vertx().getOrCreateContext())
+            var lookup = "true".equals(request.getHeader("X-Usher-Idle"))
+                    ? authentication.logins().findWithoutRenewal(cookie.getValue())
+                    : authentication.logins().findAndRenew(cookie.getValue());
+            return Future.fromCompletionStage(lookup, context.vertx().getOrCreateContext())
                     .map(found -> found.<Identity>map(session -> new Identity.Authenticated(session.user(), session))
                             .orElseGet(() -> unauthorized("session_unknown", "The session has ended.", CHALLENGE)));
         }

@@ -71,6 +71,15 @@ public final class DatabaseLoginSessions extends LoginSessions {
 
     @Override
     CompletableFuture<Optional<LoginSessionRow>> findAndRenew(String digest) {
+        return find(digest, true);
+    }
+
+    @Override
+    CompletableFuture<Optional<LoginSessionRow>> findWithoutRenewal(String digest) {
+        return find(digest, false);
+    }
+
+    private CompletableFuture<Optional<LoginSessionRow>> find(String digest, boolean renew) {
         var cached = cache.get(digest);
         if (cached != null && cached.ended) {
             return CompletableFuture.completedFuture(Optional.empty());
@@ -80,25 +89,12 @@ public final class DatabaseLoginSessions extends LoginSessions {
             return cached == null
                     ? CompletableFuture.failedFuture(new StoreUnavailableException(
                             StoreUnavailableException.Reason.STORE_BUSY, "too many login sessions are being looked up"))
-                    : CompletableFuture.completedFuture(renew(cached.session, cached, cached.readNanos));
+                    : CompletableFuture.completedFuture(onFound(cached.session, cached, cached.readNanos, renew));
         }
         return store.read(transaction -> transaction.session(digest))
                 .whenComplete((_, _) -> lookups.release())
-                .thenApply(found -> found.isEmpty() ? onMissing(digest) : renew(found.get(), cached, ticker.nanos()))
-                .exceptionally(problem -> renew(cachedOrThrow(cached, problem), cached, ticker.nanos()));
-    }
-
-    /// While the database cannot be reached, returns the session as it was last read.
-    @Override
-    CompletableFuture<Optional<LoginSessionRow>> findWithoutRenewal(String digest) {
-        var cached = cache.get(digest);
-        if (cached != null && cached.ended) {
-            return CompletableFuture.completedFuture(Optional.empty());
-        }
-        return store.read(transaction -> transaction.session(digest))
-                .exceptionally(problem -> Optional.of(cachedOrThrow(cached, problem)))
-                .thenApply(found ->
-                        found.map(stored -> withCachedLastUse(stored, cached)).filter(this::isValid));
+                .thenApply(found -> found.isEmpty() ? onMissing(digest) : onFound(found.get(), cached, ticker.nanos(), renew))
+                .exceptionally(problem -> onFound(cachedOrThrow(cached, problem), cached, ticker.nanos(), renew));
     }
 
     @Override
@@ -131,13 +127,13 @@ public final class DatabaseLoginSessions extends LoginSessions {
 
     /// @param stored the session as the database has it
     /// @param readNanos when the database was last asked for it
-    private Optional<LoginSessionRow> renew(LoginSessionRow stored, @Nullable CachedSession cached, long readNanos) {
+    private Optional<LoginSessionRow> onFound(LoginSessionRow stored, @Nullable CachedSession cached, long readNanos, boolean renew) {
         var session = withCachedLastUse(stored, cached);
         if (!isValid(session)) {
             return onMissing(session.digest());
         }
         long now = ticker.epochMillis();
-        boolean saveDue = now - stored.usedEpochMillis() >= LAST_USE_SAVE_MILLIS;
+        boolean saveDue = renew && now - stored.usedEpochMillis() >= LAST_USE_SAVE_MILLIS;
         var renewed = saveDue ? withLastUse(session, now) : session;
         // A session that was ended during the look-up stays ended.
         cache.compute(

@@ -84,7 +84,9 @@ public final class LoginAuthenticator implements AutoCloseable {
 
     /// The same, but does not count as a use.
     public CompletableFuture<Optional<LoginSession>> findWithoutRenewal(String cookie) {
-        return checkAccount(cookie, sessions.findWithoutRenewal(digest(cookie)));
+        return COOKIE.matcher(cookie).matches()
+                ? checkAccount(cookie, sessions.findWithoutRenewal(digest(cookie)))
+                : CompletableFuture.completedFuture(Optional.empty());
     }
 
     public CompletableFuture<Void> logout(LoginSession session, String ip) {

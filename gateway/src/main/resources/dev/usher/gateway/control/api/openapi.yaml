@@ -7,7 +7,8 @@ info:
   description: |
     Scripts send `Authorization: Bearer <API token>`. Operators log in (`POST /sessions`); then they send the session cookie,
     and with each change the CSRF token from the login response as `X-CSRF-Token`. `x-permissions` lists the permissions of
-    which a request needs one; with an empty list every authenticated user may send it.
+    which a request needs one; with an empty list every authenticated user may send it. A request with
+    `X-Usher-Idle: true` does not keep its session alive.
 
     Bodies are JSON with the keys of the configuration file; unknown keys are errors. One response reports all errors of a
     body (RFC 9457), each with a JSON pointer. Objects that can be edited have a revision, which is their ETag: `PUT`,

@@ -61,6 +61,19 @@ class SessionsIT {
     }
 
     @Test
+    void requestsOfAnIdlePageDoNotKeepASessionAlive() throws Exception {
+        var cookie = login(ADA, PASSWORD).headers().firstValue("Set-Cookie").orElseThrow();
+        var idle = server.request("GET", "/sessions/current", null)
+                .header("Cookie", cookie.split(";", 2)[0])
+                .header("X-Usher-Idle", "true");
+
+        server.time.advance(Duration.ofMinutes(20));
+        assertThat(server.send(idle).statusCode()).isEqualTo(200);
+        server.time.advance(Duration.ofMinutes(20));
+        assertProblem(server.send(idle), 401, "session_unknown");
+    }
+
+    @Test
     void failedLoginDoesNotRevealWhetherTheUserExists() throws Exception {
         var wrongPassword = login(ADA, "wrong");
         var wrongAddress = login("eve@example.com", PASSWORD);
