@@ -1,0 +1,112 @@
+// What surrounds every view: navigation, the age of the data, problems of the gateway itself.
+import { can, send, session } from './api.js';
+import { clock, sentence, time } from './format.js';
+import { showKeys } from './keys.js';
+import { html, keyed, nothing } from './lit.js';
+import { isLive } from './live-updates.js';
+import { page } from './page.js';
+import { icon, logo, notice, status } from './ui/elements.js';
+import { listUrl } from './ui/list.js';
+import { openMenu, overlays } from './ui/overlays.js';
+
+const SECTIONS = [
+  ['clusters', 'Clusters', 'CLUSTER_READ'],
+  ['directors', 'Directors', 'DIRECTOR_READ'],
+  ['devices', 'Devices', 'DEVICE_READ'],
+  ['activity', 'Activity'],
+];
+
+const ACCOUNT_MENU = [
+  { label: 'Keys', run: showKeys },
+  { label: 'Log out', run: logOut },
+];
+
+export function frame() {
+  const sections = SECTIONS.filter(([, , permission]) => !permission || can(permission));
+  const home = `/${sections[0][0]}`;
+  return html`
+    <header class="bar">
+      <div class="top">
+        <a class="brand" href=${home} aria-label="Usher">${logo}<span class="wide-only">Usher</span></a>
+        <nav class="tabs" aria-label="Main">${sections.map(sectionLink)}</nav>
+        ${freshness()}
+        <button
+          class="button quiet user"
+          aria-haspopup="menu"
+          aria-label="Account ${session.user.email}"
+          @click=${(event) => openMenu(event.currentTarget, ACCOUNT_MENU)}
+        >
+          <span class="wide-only">${session.user.email}</span>${icon('user')}
+        </button>
+      </div>
+    </header>
+    <main tabindex="-1">
+      ${gatewayProblems(page.status ?? {})}
+      ${page.data && page.error?.status ? notice('warn', sentence(page.error.message)) : nothing}
+      ${keyed(page.view.group ?? page.view, page.data ? page.view.render(page.data) : failure(home))}
+    </main>
+    <footer>
+      <span><kbd>/</kbd> Search</span><span><kbd>?</kbd> All keys</span><span>Usher ${page.status?.version}</span>
+    </footer>
+    ${overlays()}
+  `;
+}
+
+function sectionLink([section, label]) {
+  const attention = page.status?.attention?.[section];
+  const current = page.view.path.startsWith(`/${section}`);
+  return html`
+    <a href=${listUrl(`/${section}`)} aria-current=${current ? 'page' : nothing}
+      >${label}
+      ${attention ? html`<span class="badge">${attention}<span class="hidden"> to look at</span></span>` : nothing}</a
+    >
+  `;
+}
+
+function freshness() {
+  const old = page.loadedAt && (!isLive() || page.error?.status === 0);
+  return html`
+    <span class="live ${old ? 'lost' : ''}" role="status"
+      >${
+        old
+          ? status('warning', `Data from ${clock(page.loadedAt, true)}, connecting again`)
+          : page.status && `Live from ${page.status.name}`
+      }</span
+    >
+  `;
+}
+
+function gatewayProblems({ store, configuration }) {
+  return [
+    store && !store.reachable
+      ? notice(
+          'warn',
+          html`
+            <strong>The database is unreachable since ${time(store.since)}.</strong> Traffic goes on with the last known
+            settings. Nothing can be changed.
+          `,
+        )
+      : nothing,
+    configuration?.reload_problem
+      ? notice(
+          'warn',
+          html`
+            <strong>The gateway's file was rejected.</strong> The one from ${time(configuration.loaded_at)} still
+            applies. ${configuration.reload_problem}
+          `,
+        )
+      : nothing,
+  ];
+}
+
+const failure = (home) => html`
+  <div class="head"><h1>${page.error.status === 404 ? 'Not found' : page.view.title}</h1></div>
+  <p class="empty" role="alert">${sentence(page.error.message)} <a href=${home}>Go to the overview</a></p>
+`;
+
+async function logOut() {
+  await send('DELETE', '/sessions/current');
+  sessionStorage.clear();
+  page.view = null;
+  location.assign('/login');
+}

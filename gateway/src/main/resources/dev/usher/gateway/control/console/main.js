@@ -1,0 +1,77 @@
+// Starts the console, and maps its URLs to views. gateway/CONSOLE.md explains how the parts fit together.
+import { can, readSession, session } from './api.js';
+import { frame } from './frame.js';
+import { listenForKeys } from './keys.js';
+import { render } from './lit.js';
+import { startLiveUpdates } from './live-updates.js';
+import { attach, page, showLocation } from './page.js';
+import { closeOverlays } from './ui/overlays.js';
+import clusterList from './views/cluster-list.js';
+import { loginPage } from './views/login.js';
+
+const lazy = (file) => async (name) => (await import(`./views/${file}.js`)).default(name);
+
+// Path, permission, view. An object that is called "new" is at "…/new/details".
+const ROUTES = [
+  ['/clusters', 'CLUSTER_READ', clusterList],
+  ['/clusters/new', 'CLUSTER_CREATE', lazy('cluster-wizard')],
+  ['/clusters/NAME(?:/details)?', 'CLUSTER_READ', lazy('cluster-details')],
+  ['/clusters/NAME/configuration', 'CLUSTER_READ', lazy('cluster-configuration')],
+  ['/clusters/NAME/access', 'CLUSTER_READ', lazy('cluster-access')],
+  ['/clusters/NAME/activity', 'CLUSTER_READ', lazy('activity')],
+  ['/directors', 'DIRECTOR_READ', lazy('director-list')],
+  ['/directors/new', 'DIRECTOR_CREATE', lazy('director-new')],
+  ['/directors/NAME(?:/details)?', 'DIRECTOR_READ', lazy('director-details')],
+  ['/devices', 'DEVICE_READ', lazy('device-list')],
+  ['/activity', null, lazy('activity')],
+];
+
+const failingView = (title, message) => ({ title, load: () => Promise.reject(new Error(message)) });
+
+async function createView(path) {
+  for (const [pattern, permission, create] of ROUTES) {
+    const match = path.match(`^${pattern.replace('NAME', '(\\w[\\w.-]*)')}/?$`);
+    if (!match) continue;
+    if (permission && !can(permission))
+      return failingView('No permission', `This page needs the permission ${permission}.`);
+    try {
+      return await create(match[1]);
+    } catch (error) {
+      console.warn(error);
+      return failingView('Not loaded', 'The gateway did not deliver this page. Reload it to try again.');
+    }
+  }
+  return failingView('Not found', 'There is no page at this address.');
+}
+
+let email;
+
+/** The login form stands in for any page. If the same user logs in again, the page still has what was typed. */
+async function onLogin() {
+  email ??= session.user.email;
+  if (['/', '/login'].includes(location.pathname)) {
+    const [home] = ROUTES.find(([, permission]) => !permission || (permission.endsWith('_READ') && can(permission)));
+    history.replaceState(null, '', home);
+  }
+  await showLocation();
+  startLiveUpdates();
+}
+
+function draw() {
+  if (email && session.user && session.user.email !== email) {
+    page.view = null;
+    sessionStorage.clear();
+    return location.reload();
+  }
+  if (session.user && !page.view) return;
+  document.title = `${session.user ? page.view.title : 'Log in'} – Usher`;
+  render(session.user ? frame() : loginPage(email, onLogin), document.body);
+  document.querySelector('dialog:not([open])')?.showModal();
+}
+
+const resumeSession = () => readSession().then(onLogin, draw);
+
+attach({ draw, createView, closeOverlays });
+listenForKeys();
+addEventListener('focus', () => email && !session.user && resumeSession());
+resumeSession();

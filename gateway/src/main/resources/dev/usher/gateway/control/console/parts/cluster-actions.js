@@ -1,0 +1,161 @@
+// The actions menu of a cluster, and its dialogs.
+import { can, get, send } from '../api.js';
+import { count, listing, number, objectUrl, sum } from '../format.js';
+import { html, nothing } from '../lit.js';
+import { navigate, page } from '../page.js';
+import { checkbox, field } from '../ui/form.js';
+import { listUrl } from '../ui/list.js';
+import { openDialog, toast } from '../ui/overlays.js';
+
+const DEVICES_NAMED_MAX = 10;
+
+export function clusterActions(cluster) {
+  const { name, enabled } = cluster;
+  const update = can('CLUSTER_UPDATE');
+  return [
+    update && enabled && { label: 'Update Directors…', run: () => askForVersion(name) },
+    update && enabled && { label: 'Rebalance streams…', run: () => askToRebalance(name) },
+    hasDownload(cluster) && { label: 'Download config', run: () => downloadConfig(name) },
+    update && enabled && { label: 'Disable cluster…', run: () => askToDisable(cluster) },
+    update && !enabled && { label: 'Enable cluster', run: () => enable(name) },
+    can('CLUSTER_DELETE') &&
+      cluster.source === 'api' && { label: 'Delete cluster…', run: () => askToDelete(cluster), apart: true },
+  ];
+}
+
+export const hasDownload = (cluster) => cluster.type === 'self_managed' && cluster.source === 'api';
+
+export const isValidToken = (token) => !token.revoked_at && !(Date.parse(token.expires_at) <= Date.now());
+
+/** The listeners of this gateway that have a route to the cluster. */
+export const listenersOf = (name) =>
+  (page.status?.listeners ?? []).filter((listener) => listener.clusters.includes(name));
+
+export async function downloadConfig(name) {
+  const href = URL.createObjectURL(new Blob([await get(`/clusters/${name}/config`)], { type: 'application/yaml' }));
+  Object.assign(document.createElement('a'), { href, download: `${name}.yaml` }).click();
+  URL.revokeObjectURL(href);
+  toast(`Install ${name}.yaml on each Director. Its first lines say how.`);
+}
+
+async function enable(name) {
+  await send('POST', `/clusters/${name}/enable`);
+  toast(`${name} is enabled`);
+}
+
+const askToDisable = ({ name, directors }) =>
+  openDialog({
+    title: `Disable ${name}?`,
+    body: () => html`
+      <p>
+        Its ${directors.length} Directors are disabled too, and Agents are told to try again later. Enabling it restores
+        the state of each Director.
+      </p>
+    `,
+    confirm: `Disable ${name}`,
+    async run() {
+      await send('POST', `/clusters/${name}/disable`);
+      toast(`${name} is disabled`, { label: 'Enable again', run: () => enable(name) });
+    },
+  });
+
+const askToRebalance = (name) =>
+  openDialog({
+    title: `Rebalance ${name}?`,
+    body: () => html`
+      <p>
+        Directors with more than their share of WebSockets and other long streams give some up, a few each second. Their
+        Agents connect again.
+      </p>
+    `,
+    confirm: 'Rebalance',
+    async run() {
+      await send('POST', `/clusters/${name}/rebalance`);
+      toast(`${name} is being rebalanced`);
+    },
+  });
+
+const askForVersion = (name) =>
+  openDialog({
+    title: `Update the Directors of ${name}`,
+    body: (form) => html`
+      <p>
+        One Director at a time is drained, updated and verified. One that fails goes back, and the update stops.
+        Automatic updates to another version rest until their settings change.
+      </p>
+      ${field(form, '/version', 'Version')} ${checkbox(form, '/canary', 'Pause after the first Director')}
+      ${checkbox(form, '/allow_version_skip', 'Allow skipping versions')}
+    `,
+    confirm: 'Start update',
+    async run(form) {
+      const body = {
+        version: form.text('/version') ?? '',
+        canary: form.get('/canary') ? 1 : undefined,
+        allow_version_skip: form.get('/allow_version_skip') || undefined,
+      };
+      await send('POST', `/clusters/${name}/rollout/start`, { body });
+      await navigate(objectUrl('clusters', name));
+    },
+  });
+
+async function askToDelete(cluster) {
+  const { name, revision, directors } = cluster;
+  const devices = can('DEVICE_READ') ? await get('/devices', { cluster: name, limit: DEVICES_NAMED_MAX }) : {};
+  if (devices.total) return askToMoveDevices(cluster, devices);
+
+  await send('DELETE', `/clusters/${name}`, { revision, query: { dry_run: true } });
+  const tokens = (await get(`/clusters/${name}/tokens`, { limit: 1000 })).items.filter(isValidToken);
+  const connections = sum(tokens.map((token) => token.connections));
+  const listeners = listenersOf(name).map((listener) => listener.name);
+  openDialog({
+    title: `Delete ${name}?`,
+    body: () => html`
+      <p>
+        Its ${directors.length} Directors become standalone.
+        ${tokens.length ? `${count(tokens.length, 'token')} will stop working, which closes ${count(connections, 'connection')}.` : nothing}
+        ${listeners.length ? `Requests for it on ${listing(listeners)} will be refused.` : nothing}
+      </p>
+    `,
+    confirm: `Delete ${name}`,
+    danger: true,
+    async run() {
+      await send('DELETE', `/clusters/${name}`, { revision });
+      page.view.unsaved = null;
+      await navigate(listUrl('/clusters'));
+      toast(`${name} is deleted`);
+    },
+  });
+}
+
+async function askToMoveDevices(cluster, { items, total }) {
+  const { name } = cluster;
+  const others = (await get('/clusters', { view: 'summary', limit: 1000 })).items.filter(
+    (other) => other.name !== name,
+  );
+  const options = { '': 'No cluster', ...Object.fromEntries(others.map((other) => [other.name, other.name])) };
+  const more = html`<li><a href="/devices?cluster=${name}">${number(total - items.length)} more</a></li>`;
+  openDialog({
+    title: `${name} cannot be deleted yet`,
+    body: (form) => html`
+      <p>These Devices are assigned to it:</p>
+      <ul class="row">
+        ${items.map((device) => html`<li><a href="/devices?search=${device.name}">${device.name}</a></li>`)}
+        ${total > items.length ? more : nothing}
+      </ul>
+      ${
+        can('DEVICE_UPDATE')
+          ? field(form, '/cluster', 'Move to', { options })
+          : html`<p class="muted">Moving them needs the permission DEVICE_UPDATE.</p>`
+      }
+    `,
+    confirm: can('DEVICE_UPDATE') && `Move ${count(total, 'Device')}`,
+    async run(form) {
+      const body = { cluster: form.text('/cluster') ?? null, director: null };
+      // Read again, so that a second attempt goes on where the first one failed.
+      for (const device of (await get('/devices', { cluster: name, limit: 1000 })).items) {
+        await send('PATCH', `/devices/${device.name}`, { body, revision: device.revision });
+      }
+      await askToDelete(cluster);
+    },
+  });
+}

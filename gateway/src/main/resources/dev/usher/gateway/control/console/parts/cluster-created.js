@@ -1,0 +1,113 @@
+// The end of the wizard: the first token, and what is left to do.
+import { send } from '../api.js';
+import { address, objectUrl } from '../format.js';
+import { html, nothing } from '../lit.js';
+import { redraw } from '../page.js';
+import { commandBlock, newTokenNotice } from '../ui/copy.js';
+import { button, notice } from '../ui/elements.js';
+import { Form, otherErrors } from '../ui/form.js';
+import { perform } from '../ui/overlays.js';
+import { downloadConfig, hasDownload, listenersOf } from './cluster-actions.js';
+
+export class ClusterCreated {
+  #token;
+
+  /** `tokenValues` are false if no token is wanted. */
+  constructor(cluster, tokenValues) {
+    this.cluster = cluster;
+    this.form = tokenValues && new Form(tokenValues);
+  }
+
+  /** A request of its own, which can fail although the cluster exists. */
+  async createToken() {
+    if (!this.form) return;
+    const body = { name: this.form.text('/name'), expires: this.form.get('/expires') };
+    await this.form.submit(
+      async () => (this.#token = await send('POST', `/clusters/${this.cluster.name}/tokens`, { body })),
+    );
+    document.querySelector('.notice button')?.focus();
+  }
+
+  unsaved() {
+    return this.#token && 'The new token cannot be shown again.';
+  }
+
+  render() {
+    const { name } = this.cluster;
+    return html`
+      <div class="head"><h1>${name} is created</h1></div>
+      <ol class="first">
+        ${
+          this.form
+            ? html`
+                <li>
+                  <h2>Save the token</h2>
+                  ${this.#tokenStep()}
+                </li>
+              `
+            : nothing
+        }
+        ${
+          hasDownload(this.cluster)
+            ? html`
+                <li>
+                  <h2>Install the configuration on each Director</h2>
+                  <p class="muted">One file serves all of them. Its first lines say how.</p>
+                  ${button('Download config', () => perform(() => downloadConfig(name)))}
+                </li>
+              `
+            : nothing
+        }
+        <li>
+          <h2>Send a first request</h2>
+          ${firstRequest(this.cluster)}
+        </li>
+      </ol>
+      <a class="button open ${this.#token ? '' : 'primary'}" href=${objectUrl('clusters', name)}>Open ${name}</a>
+    `;
+  }
+
+  #tokenStep() {
+    if (this.form.errors.length) {
+      const text = html`
+        <strong>The cluster requires a token, and you have none yet.</strong> Until then it refuses your Agents.
+      `;
+      return [
+        otherErrors(this.form),
+        notice('warn', text, html`<div>${button('Try again', () => this.createToken(), 'primary')}</div>`),
+      ];
+    }
+    const forget = () => {
+      this.#token = null;
+      redraw();
+      document.querySelector('a.open').focus();
+    };
+    return this.#token
+      ? newTokenNotice(this.#token, forget)
+      : html`<p class="muted">${this.form.busy ? 'Creating it…' : 'Done.'}</p>`;
+  }
+}
+
+function firstRequest({ name, access, health }) {
+  const listener = listenersOf(name).find(({ protocol }) => protocol === 'http');
+  if (!listener) {
+    return html`
+      <p class="muted">
+        No listener of this gateway sends to ${name} yet. Give one this target in the gateway's file; this page notices
+        it.
+      </p>
+      ${commandBlock(`target: {cluster: ${name}, service: ${health.service}}`, 'Copy line')}
+    `;
+  }
+  const host = /^[0.:[\]]*$/.test(listener.host) ? location.hostname : listener.host;
+  const url = `${listener.tls ? 'https' : 'http'}://${address({ address: host, port: listener.port })}/v1/logs`;
+  const token = access.tokens.enabled ? ' -H "Authorization: Bearer $USHER_TOKEN"' : '';
+  return html`
+    <p class="muted">
+      Agents connect to the listener ${listener.name}.
+      ${token ? html`Set <code>USHER_TOKEN</code> to the token.` : nothing}
+      ${listener.tls ? html`For a private certificate authority, add <code>--cacert</code>.` : nothing}
+    </p>
+    ${commandBlock(`curl -i${token} --json '{}' ${url}`)}
+  `;
+}

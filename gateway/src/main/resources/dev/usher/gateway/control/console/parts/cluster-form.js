@@ -1,0 +1,175 @@
+// Edits the settings of a cluster that somebody else may change at the same time.
+import { can, get, nullWithoutStore, send } from '../api.js';
+import { capitalised, count, time } from '../format.js';
+import { html, nothing } from '../lit.js';
+import { redraw, reload } from '../page.js';
+import { button, notice, table } from '../ui/elements.js';
+import { Form, isWithin, onSubmit, otherErrors, submitButton } from '../ui/form.js';
+import { toast } from '../ui/overlays.js';
+
+const same = (a, b) => String(a ?? '') === String(b ?? '');
+
+/**
+ * Without edits the form follows the cluster. With edits it stays at the revision that they are based on, and shows
+ * what others have changed since, until the user merges the two.
+ */
+export class ClusterForm extends Form {
+  #base;
+  #latest;
+
+  /** `read(cluster)` gives `{pointer: [label, value]}`; `write(form, cluster)` the body of the PATCH request. */
+  constructor(name, read, write) {
+    super();
+    Object.assign(this, { name, read, write });
+  }
+
+  async load() {
+    const [cluster, activity] = await Promise.all([
+      get(`/clusters/${this.name}`),
+      get('/activity', { object_type: 'Cluster', object: this.name, limit: 5 }).catch(nullWithoutStore),
+    ]);
+    return { cluster, activity: activity?.items ?? [] };
+  }
+
+  /** Whether the value at the pointer, or one below it, was edited. */
+  edited(parent) {
+    return this.#edits().some((pointer) => isWithin(pointer, parent));
+  }
+
+  unsaved() {
+    return this.#edits().length > 0 && 'Your changes are not saved.';
+  }
+
+  /** The form with the `fields()` in it, for what `load` has returned. */
+  render({ cluster, activity }, fields) {
+    // After a save, the page has the previous revision until it has loaded again.
+    const outdated =
+      cluster.created_at === this.#latest?.cluster.created_at &&
+      cluster.revision < this.#latest.cluster.revision &&
+      this.busy;
+    if (!outdated) this.#latest = this.#version(cluster, activity);
+    this.readOnly = !can('CLUSTER_UPDATE') || cluster.source === 'yaml';
+    if (!this.#edits().length && this.#base?.key !== this.#latest.key) this.#reset();
+    return html`
+      <form novalidate @submit=${onSubmit(this, () => this.#save())}>
+        ${cluster.source === 'yaml' ? notice('off', "This cluster is declared in the gateway's file. Change it there.") : nothing}
+        ${fields()} ${this.#edits().length ? this.#saveBar() : nothing}
+      </form>
+    `;
+  }
+
+  #version(cluster, activity) {
+    const settings = Object.entries(this.read(cluster));
+    const values = Object.fromEntries(settings.map(([pointer, [, value]]) => [pointer, value]));
+    const labels = Object.fromEntries(settings.map(([pointer, [label]]) => [pointer, label]));
+    return { cluster, activity, values, labels, key: JSON.stringify([cluster.created_at, cluster.revision, values]) };
+  }
+
+  #edits() {
+    return Object.keys(this.#base?.values ?? {}).filter(
+      (pointer) => !same(this.values[pointer], this.#base.values[pointer]),
+    );
+  }
+
+  #reset() {
+    this.#base = this.#latest;
+    this.values = { ...this.#latest.values };
+    this.errors = [];
+  }
+
+  /** Applies the edits to the latest revision. In a list, the additions and removals of both sides count. */
+  #merge() {
+    const merged = this.#edits().map((pointer) => {
+      const [before, theirs, mine] = [this.#base, this.#latest, this].map(({ values }) => values[pointer]);
+      if (!Array.isArray(mine)) return [pointer, mine];
+      const kept = (item) => !before.includes(item) || (mine.includes(item) && theirs.includes(item));
+      return [pointer, [...new Set([...theirs, ...mine])].filter(kept)];
+    });
+    this.#reset();
+    Object.assign(this.values, Object.fromEntries(merged));
+    redraw();
+    document.querySelector('.save .primary')?.focus();
+  }
+
+  async #save() {
+    if (!this.#edits().length || this.#base.key !== this.#latest.key) return;
+    const { cluster, activity } = this.#base;
+    const body = this.write(this, cluster);
+    const sent = { ...this.values };
+    try {
+      const saved = await send('PATCH', `/clusters/${this.name}`, { body, revision: cluster.revision });
+      const typedMeanwhile = Object.entries(this.values).filter(([pointer, value]) => !same(value, sent[pointer]));
+      this.#latest = this.#version(saved, activity);
+      this.#reset();
+      Object.assign(this.values, Object.fromEntries(typedMeanwhile));
+      toast([`${this.name} is saved`, ...(saved.warnings ?? []).map((warning) => warning.detail)].join('. '));
+    } catch (error) {
+      if (error.status !== 412) throw error;
+      return reload();
+    }
+    await reload();
+    this.#base.activity = this.#latest.activity;
+  }
+
+  #saveBar() {
+    const edits = this.#edits();
+    const discard = button(
+      'Discard',
+      () => {
+        this.#reset();
+        redraw();
+      },
+      'quiet',
+    );
+    if (this.#base.key !== this.#latest.key && !this.busy)
+      return html`<div class="save">${this.#conflict(discard)}</div>`;
+    const describe = (pointer) =>
+      `${this.#base.labels[pointer]}: ${change(this.#base.values[pointer], this.values[pointer], pointer)}`;
+    return html`
+      <div class="save">
+        ${otherErrors(this)} ${submitButton(this, `Save ${count(edits.length, 'change')}`)} ${discard}
+        <span class="muted">${edits.map(describe).join('; ')}</span>
+      </div>
+    `;
+  }
+
+  #conflict(discard) {
+    const { values: before, labels, activity: known } = this.#base;
+    const { values: theirs, activity } = this.#latest;
+    const rows = Object.keys(before)
+      .filter((id) => !same(before[id], theirs[id]) || !same(before[id], this.values[id]))
+      .map((id) => ({ id }));
+    const entries = activity.filter((entry) => entry.id > (known[0]?.id ?? 0));
+    return notice(
+      'bad',
+      html`
+        <strong>Not saved: ${this.name} was changed while you were editing.</strong> What you typed is still here. Where
+        both changed a setting, merging takes yours.
+      `,
+      html`
+        <ul>
+          ${entries.map((entry) => html`<li>${entry.user} at ${time(entry.created_at)}: ${capitalised(entry.description)}</li>`)}
+        </ul>
+        ${table('Changes', rows, [
+          ['Setting', ({ id }) => labels[id]],
+          ['Theirs', ({ id }) => change(before[id], theirs[id], id), 'grow labelled'],
+          ['Yours', ({ id }) => change(before[id], this.values[id], id), 'grow labelled'],
+        ])}
+        <div class="row">${button('Merge both', () => this.#merge(), 'primary')}${discard}</div>
+      `,
+    );
+  }
+}
+
+function change(before, after, pointer) {
+  if (same(before, after)) return 'unchanged';
+  if (typeof after === 'boolean') return after ? 'on' : 'off';
+  if (isWithin(pointer, '/tls')) return after ? 'replaced' : 'removed';
+  if (!Array.isArray(after)) return `${String(before ?? '') || 'none'} → ${String(after ?? '') || 'none'}`;
+  const only = (list, other, verb) => {
+    const known = new Set(other);
+    const items = list.filter((item) => item && !known.has(item));
+    return items.length > 3 ? [`${items.length} ${verb}`] : items.map((item) => `${item} ${verb}`);
+  };
+  return [...only(after, before, 'added'), ...only(before, after, 'removed')].join(', ') || 'edited';
+}

@@ -1,0 +1,116 @@
+// The actions menu of a Director, and its dialogs. A Director in a cluster can only be drained.
+import { can, get, send } from '../api.js';
+import { count } from '../format.js';
+import { html, nothing } from '../lit.js';
+import { navigate } from '../page.js';
+import { link, muted } from '../ui/elements.js';
+import { checkbox, field, integer } from '../ui/form.js';
+import { listUrl } from '../ui/list.js';
+import { openDialog, toast } from '../ui/overlays.js';
+
+export function directorActions(director) {
+  const { name, enabled, state } = director;
+  const update = can('DIRECTOR_UPDATE');
+  const post = (action, result) => async () => {
+    await send('POST', `/directors/${name}/${action}`);
+    toast(`${name} ${result}`);
+  };
+  if (director.cluster) {
+    const drained = state === 'draining' || state === 'drained';
+    return [
+      update && enabled && !drained && { label: 'Drain…', run: () => askToDrain(director) },
+      update && drained && { label: 'End drain', run: post('undrain', 'is no longer drained by an operator') },
+    ];
+  }
+  return [
+    update && { label: 'Edit…', run: () => askForChanges(director) },
+    update && enabled && { label: 'Disable Director', run: post('disable', 'is disabled') },
+    update && !enabled && { label: 'Enable Director', run: post('enable', 'is enabled') },
+    can('DIRECTOR_DELETE') && { label: 'Delete Director…', run: () => askToDelete(director), apart: true },
+  ];
+}
+
+export function clusterOf({ cluster }) {
+  if (!cluster) return muted('Standalone');
+  return can('CLUSTER_READ') ? link('clusters', cluster) : cluster;
+}
+
+export const servicesText = (services) =>
+  Object.entries(services)
+    .map((service) => service.join('='))
+    .join(', ');
+
+export const parseServices = (text) =>
+  Object.fromEntries(
+    text
+      .split(',')
+      .filter((item) => item.trim())
+      .map((item) => {
+        const [name, ...port] = item.split(/[=:]/);
+        return [name.trim(), integer(port.join('=')) ?? ''];
+      }),
+  );
+
+export const directorFields = (form) => html`
+  ${field(form, '/address', 'Address', { hint: 'Where gateways and other Directors reach its machine' })}
+  ${field(form, '/port', 'Port', { inputmode: 'numeric', hint: 'For coordination. The sidecar uses the next port too' })}
+  ${field(form, '/services', 'Services', { hint: "The collector's ports by name, such as http=4318, otlp_grpc=4317" })}
+`;
+
+export const directorBody = (form) => ({
+  address: form.text('/address'),
+  port: form.integer('/port'),
+  services: parseServices(form.get('/services')),
+});
+
+const askForChanges = ({ name, address, port, services, revision }) =>
+  openDialog({
+    title: `Edit ${name}`,
+    values: { '/address': address, '/port': port, '/services': servicesText(services) },
+    body: directorFields,
+    confirm: 'Save',
+    async run(form) {
+      await send('PATCH', `/directors/${name}`, { body: directorBody(form), revision });
+      toast(`${name} is saved`);
+    },
+  });
+
+const askToDrain = ({ name, cluster }) =>
+  openDialog({
+    title: `Drain ${name}?`,
+    values: { '/timeout': '60s' },
+    body: (form) => html`
+      <p>It gets no new requests until you end the drain. The other Directors of ${cluster} take over.</p>
+      ${field(form, '/timeout', 'Timeout', { hint: 'Requests still open by then are cut' })}
+      ${form.errors.length || form.get('/force') ? checkbox(form, '/force', 'Force', 'Even if less than a majority remains') : nothing}
+    `,
+    confirm: `Drain ${name}`,
+    async run(form) {
+      await send('POST', `/directors/${name}/drain`, {
+        body: { timeout: form.text('/timeout'), force: Boolean(form.get('/force')) },
+      });
+      toast(`${name} gets no new requests`);
+    },
+  });
+
+async function askToDelete({ name, revision }) {
+  const { total } = can('DEVICE_READ') ? await get('/devices', { director: name, limit: 1 }) : {};
+  if (total) {
+    return openDialog({
+      title: `${name} cannot be deleted yet`,
+      body: () =>
+        html`<p>First move or delete <a href="/devices?director=${name}">its ${count(total, 'Device')}</a>.</p>`,
+    });
+  }
+  openDialog({
+    title: `Delete ${name}?`,
+    body: () => html`<p>Its sidecar can no longer connect. The collector itself is not touched.</p>`,
+    confirm: `Delete ${name}`,
+    danger: true,
+    async run() {
+      await send('DELETE', `/directors/${name}`, { revision });
+      await navigate(listUrl('/directors'));
+      toast(`${name} is deleted`);
+    },
+  });
+}

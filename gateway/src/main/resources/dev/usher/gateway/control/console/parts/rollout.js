@@ -1,0 +1,212 @@
+// A rolling update: its progress, its ledger, and what an operator can do about it.
+import { can, send } from '../api.js';
+import { capitalised, count, duration, listing, number, sentence, time, words } from '../format.js';
+import { html, nothing } from '../lit.js';
+import { button, muted, notice, table } from '../ui/elements.js';
+import { openDialog, perform } from '../ui/overlays.js';
+
+const PHASES = ['draining', 'installing', 'soaking'];
+const HEADINGS = {
+  waiting: 'is waiting',
+  paused: 'is paused',
+  rolling_back: 'is being rolled back',
+  completed: 'is complete',
+  failed: 'has failed',
+  aborted: 'was aborted',
+  undone: 'was undone',
+};
+
+export const isRunning = (rollout) => rollout.id !== null && !rollout.ended_at;
+
+const lastStep = (rollout, name) => rollout.steps.findLast((step) => step.director === name);
+const openStep = (rollout) => rollout.steps.find((step) => !step.ended_at);
+const command = (rollout, name, body) => send('POST', `/clusters/${rollout.cluster}/rollout/${name}`, { body });
+
+/** The last steps of the Directors that this rollout has brought to the new version. */
+const doneSteps = (rollout) =>
+  rollout.directors
+    .map(({ name }) => lastStep(rollout, name))
+    .filter((step) => step?.state === 'done' && !step.rollback);
+
+export const updateSpans = ({ steps }) =>
+  steps.map((step) => ({ label: step.director, from: step.started_at, until: step.ended_at }));
+
+export function rolloutSection(rollout, cluster) {
+  const next = upcoming(rollout.next);
+  if (rollout.id === null) return next;
+  const { state, from, to, reason } = rollout;
+  const needsSomebody = ['paused', 'waiting'].includes(state) || cluster.condition.state === 'update_failed';
+  const output = rollout.steps.findLast((step) => step.problem && step.output);
+  const details = output
+    ? html`
+        <details>
+          <summary>Output on ${output.director}</summary>
+          <pre>${output.output}</pre>
+        </details>
+      `
+    : nothing;
+  return html`
+    <section aria-label="Update">
+      <div class="update">
+        <div>
+          <h2>Update ${from ? `from ${from} ` : ''}to ${to} ${HEADINGS[state]}</h2>
+          <p class="muted">${progress(rollout)} Started at ${time(rollout.started_at)} by ${rollout.started_by}.</p>
+          ${ledger(rollout.ledger)}
+        </div>
+        ${
+          can('CLUSTER_UPDATE')
+            ? html`
+                <ul class="choices">
+                  ${choices(rollout)}
+                </ul>
+              `
+            : nothing
+        }
+      </div>
+      ${reason ? notice(needsSomebody ? 'warn' : 'off', sentence(reason), details) : nothing} ${next}
+    </section>
+  `;
+}
+
+function upcoming(next) {
+  if (!next) return nothing;
+  const text = next.starts_at
+    ? `The update to ${next.version} starts at ${time(next.starts_at)}.`
+    : `${next.queued ? 'Next' : 'Configured'} version: ${next.version}. ${sentence(next.reason)}`;
+  return html`<p class="upcoming muted">${text}</p>`;
+}
+
+function progress(rollout) {
+  const took = (what) => Date.parse(what.ended_at) - Date.parse(what.started_at);
+  const done = doneSteps(rollout);
+  const share = `${done.length} of ${rollout.directors.length} Directors updated`;
+  if (rollout.ended_at) return `${share}; ended after ${duration(took(rollout))}.`;
+  const left = rollout.directors.filter((director) => director.scheduled_version).length;
+  return rollout.state === 'running' && done.length && left
+    ? `${share}, about ${duration(took(done.at(-1)) * left)} left.`
+    : `${share}.`;
+}
+
+function ledger(counts) {
+  const received = counts.requests_in + counts.streams_in;
+  if (!received && !counts.failed) return html`<p class="muted">No requests were counted meanwhile.</p>`;
+  return html`
+    <p class="result">
+      <strong class=${counts.failed ? 'failures' : ''}>${number(counts.failed)} failed</strong>
+      <span class="muted"
+        >${number(received)} received, ${number(counts.handed_over)} delivered, ${number(counts.retried)} retried,
+        ${number(counts.possibly_duplicated)} possibly duplicated.</span
+      >
+    </p>
+  `;
+}
+
+/** The buttons, each beside what it will do. */
+function choices(rollout) {
+  const { state, from, to } = rollout;
+  const current = openStep(rollout);
+  const done = doneSteps(rollout).map((step) => step.director);
+  const updated = done.length > 2 ? `${done.length} Directors` : listing(done);
+  const forward = isRunning(rollout) && state !== 'rolling_back';
+
+  const pause = !current
+    ? 'No other Director starts.'
+    : `${current.director} ${current.state === 'draining' ? 'gets requests again' : 'finishes'}; no other Director starts.`;
+  const abort =
+    [
+      current && `${current.director} ${current.state === 'draining' ? 'stays at' : 'goes back to'} ${current.from}`,
+      done.length && `${updated} ${done.length === 1 ? 'keeps' : 'keep'} ${to}`,
+    ]
+      .filter(Boolean)
+      .join('; ') || 'All Directors keep their version';
+  const undo = `Every updated Director goes back${from ? ` to ${from}` : ''}, one at a time.`;
+  const canUndo = state !== 'rolling_back' && (done.length || rollout.steps.at(-1)?.state === 'failed');
+
+  const atOnce = (name, effect) =>
+    html`<li><span>${effect}</span>${button(words(name), () => perform(() => command(rollout, name)))}</li>`;
+  const afterAsking = (name, effect) => {
+    const ask = () =>
+      openDialog({
+        title: `${words(name)} the update to ${to}?`,
+        body: () => html`<p>${effect}</p>`,
+        confirm: `${words(name)} update`,
+        run: () => command(rollout, name),
+      });
+    return html`<li><span>${effect}</span>${button(words(name), ask)}</li>`;
+  };
+  return [
+    state === 'paused'
+      ? atOnce('resume', 'The next Director starts.')
+      : isRunning(rollout)
+        ? atOnce('pause', pause)
+        : nothing,
+    forward ? afterAsking('abort', `${abort}.`) : nothing,
+    canUndo ? afterAsking('undo', undo) : nothing,
+  ];
+}
+
+export function skipAction(rollout, { name, scheduled_version: scheduled }) {
+  const run = () =>
+    openDialog({
+      title: `Leave ${name} out of the update?`,
+      body: () => html`<p>It keeps its version, and the update goes on with the other Directors.</p>`,
+      confirm: `Skip ${name}`,
+      run: () => command(rollout, 'skip', { director: name }),
+    });
+  return can('CLUSTER_UPDATE') && rollout && isRunning(rollout) && scheduled && { label: 'Skip in this update…', run };
+}
+
+export function stepCell(rollout, director) {
+  const step = lastStep(rollout, director.name);
+  const reached = step?.state === 'done' ? PHASES.length : PHASES.indexOf(step?.state);
+  const bars = PHASES.map(
+    (_, index) => html`<i class=${index < reached ? 'done' : index === reached ? 'now' : ''}></i>`,
+  );
+  return html`
+    <div class="step"><span class="track">${bars}</span><span>${stepText(rollout, director, step)}</span></div>
+  `;
+}
+
+function stepText(rollout, director, step) {
+  if (rollout.skipped.includes(director.name)) return 'Skipped';
+  switch (step?.state) {
+    case 'draining':
+      return `Draining, ${count(director.in_flight, 'request')} in flight`;
+    case 'installing':
+      return `Installing and verifying ${step.to}`;
+    case 'soaking':
+      return `Must stay healthy for ${rollout.settings.soak}`;
+    case 'cancelling':
+      return `Going back to ${step.from}`;
+    case 'done':
+      return `${step.rollback ? 'Went back' : 'Done'} at ${time(step.ended_at)}`;
+    case 'rolled_back':
+      return `Went back to ${step.from} at ${time(step.ended_at)}`;
+    case 'failed':
+      return capitalised(step.problem ?? 'Failed');
+  }
+  if (!isRunning(rollout) || !director.scheduled_version) return muted('Keeps its version');
+  if (rollout.state === 'paused') return 'Waits until the update is resumed';
+  return `Waits for ${openStep(rollout)?.director ?? 'its turn'}`;
+}
+
+export const rolloutHistory = (rollouts) =>
+  !rollouts.length
+    ? nothing
+    : html`
+        <section>
+          <div class="head"><h2>Earlier updates</h2></div>
+          ${table('Earlier updates', rollouts, [
+            ['Version', ({ from, to }) => (from ? `${from} → ${to}` : to)],
+            [
+              'Result',
+              ({ state, reason }) =>
+                html`${words(state)}${reason ? html`<p class="muted">${sentence(reason)}</p>` : nothing}`,
+              'grow',
+            ],
+            ['Started', (rollout) => time(rollout.started_at), 'muted'],
+            ['By', (rollout) => rollout.started_by, 'muted wide-only'],
+            ['Failed requests', (rollout) => number(rollout.ledger.failed), 'number wide-only'],
+          ])}
+        </section>
+      `;

@@ -1,0 +1,156 @@
+// Lists that the API filters and pages. Filters and the page are in the URL.
+import { get } from '../api.js';
+import { count, number } from '../format.js';
+import { html, live, nothing } from '../lit.js';
+import { query, redraw, reload, setQuery, urlWith } from '../page.js';
+import { button, icon, sparkline } from './elements.js';
+import { optionList } from './form.js';
+
+export const PAGE_ROWS = 50;
+export const STATUSES = { enabled: 'Enabled', disabled: 'Disabled' };
+
+const RATES_AGE_MAX_MS = 2000;
+
+/** The URL of a list with the filters that it last had in this tab. */
+export const listUrl = (path) => path + (sessionStorage.getItem(path) ?? '');
+
+export class PagedList {
+  #previousCursors = new Map();
+  #skipped = {};
+  #order = { search: null, names: [] };
+
+  /** `filters` names the parameters that pass from the URL to the API; `fixed` ones are always sent. */
+  constructor(path, noun, filters, fixed = {}) {
+    Object.assign(this, { path, noun, filters, fixed });
+  }
+
+  async load() {
+    const { href, search, pathname } = location;
+    const parameters = query();
+    if (pathname === this.path) sessionStorage.setItem(pathname, urlWith({ cursor: null }).slice(pathname.length));
+    const chosen = Object.fromEntries([...this.filters, 'cursor'].map((name) => [name, parameters[name]?.trim()]));
+    const read = (cursor) => get(this.path, { ...chosen, ...this.fixed, cursor, limit: PAGE_ROWS });
+    let result = await read(chosen.cursor);
+    // The activity log is searched piece by piece. Pieces without a match are passed over, and not read a second time.
+    if (this.#skipped.href !== href) this.#skipped = { href };
+    const skipped = this.#skipped;
+    for (let pages = 0; !result.items.length && result.next_cursor && location.href === href; pages++) {
+      if (pages || !skipped.until) skipped.until = result.next_cursor;
+      result = await read(skipped.until);
+    }
+    this.#previousCursors.set(result.next_cursor, parameters.cursor);
+    return { ...result, search, filtered: Object.values(chosen).some(Boolean) };
+  }
+
+  /** The rows in the order that they had when the list opened, so that none jumps while somebody reads. */
+  steadyRows({ items, search }) {
+    const byName = new Map(items.map((item) => [item.name, item]));
+    const known = search === this.#order.search ? this.#order.names.filter((name) => byName.has(name)) : [];
+    this.#order = { search, names: [...new Set([...known, ...byName.keys()])] };
+    return this.#order.names.map((name) => byName.get(name));
+  }
+
+  /** How many there are, and how many need somebody. */
+  summary(result) {
+    const { total, attention, items } = result;
+    const unsorted = this.steadyRows(result).some((row, index) => row !== items[index]);
+    const sort = () => {
+      this.#order.names = [];
+      reload();
+    };
+    const only = html`,
+      <a href=${urlWith({ attention: true, cursor: null })}
+        >${number(attention)} ${attention === 1 ? 'needs' : 'need'} attention</a
+      >`;
+    return html`
+      <span class="count">
+        ${unsorted ? button('Sort again', sort, 'quiet') : nothing}
+        <span role="status">${count(total, this.noun)}${attention ? only : nothing}</span>
+        ${result.filtered && items.length ? html`<a href=${location.pathname}>Clear filters</a>` : nothing}</span
+      >
+    `;
+  }
+
+  nothingFound() {
+    const text = query().search ?? query().text;
+    return html`
+      <p class="empty">
+        No ${this.noun} matches ${text ? `“${text}”` : 'these filters'}. <a href=${location.pathname}>Clear filters</a>
+      </p>
+    `;
+  }
+
+  pager({ next_cursor: next }, [back, forward] = ['Previous page', 'Next page']) {
+    const { cursor } = query();
+    if (!cursor && !next) return nothing;
+    const to = (label, target) => html`<a class="button" href=${urlWith({ cursor: target })}>${label}</a>`;
+    return html`
+      <nav class="actions" aria-label="Pages">
+        ${cursor ? to(this.#previousCursors.has(cursor) ? back : 'First page', this.#previousCursors.get(cursor)) : nothing}
+        ${next ? to(forward, next) : nothing}
+      </nav>
+    `;
+  }
+}
+
+/** The request rates of a list's rows. They are loaded after the rows, which do not wait for them. */
+export class RequestRates {
+  #items = [];
+  #names;
+  #requestedAt;
+
+  constructor(path) {
+    this.path = path;
+  }
+
+  async load(rows) {
+    const names = rows.map((row) => row.name).join();
+    if (!names || (names === this.#names && performance.now() - this.#requestedAt < RATES_AGE_MAX_MS)) return;
+    this.#names = names;
+    this.#requestedAt = performance.now();
+    const { items } = await get(this.path, { names }).catch(() => ({ items: [] }));
+    if (names !== this.#names) return;
+    this.#items = items;
+    redraw();
+  }
+
+  get column() {
+    const cell = ({ name }) => {
+      const rate = this.#items.find((item) => item.name === name);
+      return html`
+        ${rate?.trend.some(Boolean) ? sparkline(rate.trend) : nothing}<span>${number(rate?.requests_per_second)}</span>
+        ${rate?.failures ? html`<p class="failures">${number(rate.failures)} failed in 15 min</p>` : nothing}
+      `;
+    };
+    return ['Requests/s', cell, 'number rate'];
+  }
+}
+
+const setFilter =
+  (name) =>
+  ({ target }) =>
+    setQuery({ [name]: target.value, cursor: null });
+
+export const searchBox = (label, name = 'search') => html`
+  <label class="search"
+    >${icon('search')}
+    <input
+      type="search"
+      maxlength="64"
+      placeholder=${label}
+      aria-label=${label}
+      .value=${live(query()[name] ?? '')}
+      @input=${setFilter(name)}
+      @keydown=${(event) => event.key === 'Enter' && event.preventDefault()}
+    />
+    <kbd aria-hidden="true">/</kbd></label
+  >
+`;
+
+export const filterSelect = (label, name, options) => html`
+  <span class="select">
+    <select aria-label=${label} @change=${setFilter(name)}>
+      ${optionList({ '': `${label}: All`, ...options }, query()[name] ?? '')}</select
+    >${icon('down')}</span
+  >
+`;

@@ -1,0 +1,176 @@
+// Requests, failures, latency and connections of the last 15 minutes: four figures, and a chart of the chosen one.
+import { clock, duration, number, sum } from '../format.js';
+import { html, nothing, svg } from '../lit.js';
+import { query, redraw, setQuery } from '../page.js';
+import { linePath, sparkline } from './elements.js';
+
+/** A gateway that has just started shows a shorter time, but at least this many steps. */
+const STEPS_MIN = 24;
+const PLOT = { top: 24, height: 160 };
+
+// `values` picks from a series of the API; `figure` is what stands above the chart. Latencies do not add up to layers.
+const METRICS = {
+  requests: {
+    label: 'Requests/s',
+    values: (series, seconds) => series.requests.map((value) => value && value / seconds),
+  },
+  failures: { label: 'Failures', note: 'in 15 min', values: (series) => series.failures, figure: sum },
+  latency: { label: 'Latency', note: 'p99', values: (series) => series.latency_p99_ms, format: duration, lines: true },
+  connections: { label: 'Connections', note: 'to Directors', values: (series) => series.connections },
+};
+
+/** The step under the pointer, or chosen with the arrow keys. */
+let inspected = null;
+
+/** `spans` are `{label, from, until}`: times to mark above the chart; `until` is null while one lasts. */
+export function trafficSection(traffic, spans = []) {
+  const chosen = Object.hasOwn(METRICS, query().chart) ? query().chart : 'requests';
+  const { requests } = traffic.total;
+  const unmeasured = requests.findIndex((value) => value != null);
+  const steps = Math.max(STEPS_MIN, unmeasured < 0 ? 0 : requests.length - unmeasured);
+  const valuesOf = (metric, series) => metric.values(series, traffic.step_seconds).slice(-steps);
+
+  const figure = ([name, metric]) => {
+    const values = valuesOf(metric, traffic.total);
+    const value = metric.figure ? metric.figure(values) : values.at(-1);
+    return html`
+      <button aria-pressed=${name === chosen} @click=${() => setQuery({ chart: name })}>
+        <span class="hint">${metric.label} ${metric.note}</span>
+        <strong class=${name === 'failures' && value ? 'failures' : ''}>${(metric.format ?? number)(value)}</strong>
+        ${sparkline(values)}
+      </button>
+    `;
+  };
+  const metric = METRICS[chosen];
+  const end = Date.parse(traffic.end);
+  return html`
+    <section aria-label="Traffic">
+      <div class="head">
+        <h2>Traffic</h2>
+        <span class="muted">Through the gateway ${traffic.gateway}</span>
+      </div>
+      <div class="figures">${Object.entries(METRICS).map(figure)}</div>
+      ${chart({
+        format: number,
+        ...metric,
+        total: valuesOf(metric, traffic.total),
+        parts: (traffic.directors ?? []).map((series) => ({ name: series.name, values: valuesOf(metric, series) })),
+        start: end - (steps - 1) * traffic.step_seconds * 1000,
+        end,
+        spans,
+        empty: `No ${chosen === 'latency' ? 'requests' : chosen} in this time`,
+      })}
+    </section>
+  `;
+}
+
+function chart(plot) {
+  const { label, format, total, parts, start, end } = plot;
+  const last = total.length - 1;
+  const highest = Math.max(
+    ...total,
+    ...parts.flatMap((part) => part.values),
+    ...(plot.lines ? [] : total.map((_, index) => sum(parts.map((part) => part.values[index])))),
+  );
+  const maximum = roundUp(highest);
+  const x = (instant) => Math.min(100, Math.max(0, ((new Date(instant) - start) / (end - start)) * 100));
+  const y = (value) => PLOT.top + PLOT.height * (1 - value / maximum);
+  const layers = plot.lines ? [] : stack(parts);
+
+  const inspect = (index) => {
+    inspected = index === null ? null : Math.min(last, Math.max(0, index));
+    redraw();
+  };
+  const onPointer = ({ clientX, currentTarget }) => {
+    const box = currentTarget.getBoundingClientRect();
+    inspect(Math.round(((clientX - box.left) / box.width) * last));
+  };
+  const onKey = ({ key }) => {
+    const distance = { ArrowLeft: -1, ArrowRight: 1 }[key];
+    inspect(distance ? (inspected ?? last + 1) + distance : null);
+  };
+  const levels = [maximum, maximum / 2, 0];
+  return html`
+    <div class="chart">
+      <div class="axis" aria-hidden="true">${levels.map((level) => html`<span>${format(level)}</span>`)}</div>
+      <div
+        class="plot"
+        tabindex="0"
+        role="group"
+        @pointermove=${onPointer}
+        @keydown=${onKey}
+        @pointerleave=${() => inspect(null)}
+        @blur=${() => (inspected = null)}
+        aria-label="${label} since ${clock(start)}, at most ${format(highest)}. The arrow keys read single values."
+      >
+        <svg aria-hidden="true">
+          <g class="grid">${levels.map((level) => svg`<line x2="100%" y1=${y(level)} y2=${y(level)}/>`)}</g>
+          <svg class="layers" y=${PLOT.top} height=${PLOT.height} viewBox="0 0 100 100" preserveAspectRatio="none">
+            ${layers.map((layer) => svg`<path class="layer" d="${linePath(layer.tops, maximum)}V100H0Z"/>`)}
+            ${plot.lines ? parts.map((part) => svg`<path class="stroke" d=${linePath(part.values, maximum)}/>`) : nothing}
+            <path class="stroke total" d=${linePath(total, maximum)} />
+          </svg>
+          ${layers
+            .filter((layer) => y(0) - y(layer.values[last]) >= 14)
+            .map(
+              (layer) => svg`
+          <text class="name" x="100%" dx="-8" y=${y(layer.tops[last] - layer.values[last] / 2) + 4}>${layer.name}</text>`,
+            )}
+          ${highest ? nothing : svg`<text x="50%" y=${y(maximum * 0.72)} text-anchor="middle">${plot.empty}</text>`}
+          ${plot.spans.map((span) => spanMark(span, x(span.from), x(span.until ?? end)))}
+          ${ticks(start, end).map((tick) => svg`<text x="${x(tick)}%" y=${y(0) + 18} text-anchor="middle">${clock(tick)}</text>`)}
+        </svg>
+        <div aria-live="polite">${inspected === null || inspected > last ? nothing : readout(plot, inspected)}</div>
+      </div>
+    </div>
+  `;
+}
+
+/** Adds to each part its upper edge; the first part lies on top. */
+const stack = (parts) =>
+  parts.map((part, first) => ({
+    ...part,
+    tops: part.values.map((_, index) => sum(parts.slice(first).map(({ values }) => values[index]))),
+  }));
+
+function spanMark({ label, until }, left, right) {
+  if (right === 0) return nothing;
+  const hasRoom = ((right - left) / 100) * Math.min(innerWidth - 80, 1200) > label.length * 7;
+  return svg`<g class="span ${until ? '' : 'now'}">
+    <rect x="${left}%" width="${Math.max(0.2, right - left - 0.2)}%" y="14" height="3"><title>${label}</title></rect>
+    ${hasRoom ? svg`<text x="${left}%" y="8">${label}</text>` : nothing}</g>`;
+}
+
+function readout({ total, parts, format, start, end }, index) {
+  const share = index / (total.length - 1);
+  return html`
+    <div class="cursor ${share > 0.5 ? 'left' : ''}" .style=${`left: ${share * 100}%`}>
+      <dl>
+        <dt><b>${clock(start + share * (end - start), true)}</b></dt>
+        <dd><b>${format(total[index])}</b></dd>
+        ${parts.map(
+          (part) => html`
+            <dt>${part.name}</dt>
+            <dd>${format(part.values[index])}</dd>
+          `,
+        )}
+      </dl>
+    </div>
+  `;
+}
+
+/** A round number above the value, whose half is round too. */
+function roundUp(value) {
+  const least = Math.max(value * 1.05, 2);
+  const magnitude = 10 ** Math.floor(Math.log10(least));
+  return magnitude * [1.2, 1.6, 2, 3, 4, 6, 8, 10].find((factor) => factor * magnitude >= least);
+}
+
+/** Up to five whole minutes. */
+function ticks(start, end) {
+  const gap = Math.ceil((end - start) / 5 / 60_000) * 60_000;
+  const instants = [];
+  for (let instant = Math.ceil(start / gap) * gap; instant < end - (end - start) / 30; instant += gap)
+    instants.push(instant);
+  return instants;
+}

@@ -1,0 +1,78 @@
+// The activity log: of everything, or as the fourth tab of a cluster.
+import { get } from '../api.js';
+import { capitalised, clock, date, isToday } from '../format.js';
+import { html, nothing } from '../lit.js';
+import { urlWith } from '../page.js';
+import { clusterPage } from '../parts/cluster-header.js';
+import { muted, table } from '../ui/elements.js';
+import { filterSelect, PagedList, searchBox } from '../ui/list.js';
+
+const CLUSTER_ACTIONS = [
+  'CreatedCluster',
+  'UpdatedCluster',
+  'EnabledCluster',
+  'DisabledCluster',
+  'DeletedCluster',
+  'RebalancedCluster',
+  'StartedRollout',
+  'QueuedRollout',
+  'PausedRollout',
+  'ResumedRollout',
+  'AbortedRollout',
+  'UndidRollout',
+  'SkippedDirector',
+  'EndedRolloutStep',
+  'EndedRollout',
+];
+
+const options = (names) => Object.fromEntries(names.map((name) => [name, name]));
+
+/** `name` is that of the cluster, if any. */
+export default function activity(name) {
+  const filters = ['text', 'action', 'user', 'object_type', 'object'];
+  const list = new PagedList('/activity', 'entry', filters, name ? { object_type: 'Cluster', object: name } : {});
+  const empty = (result) =>
+    result.filtered ? list.nothingFound() : html`<p class="empty">Nothing has been changed yet.</p>`;
+  const log = (result) => html`
+    <div class="filters" role="search">
+      ${searchBox('Search activity', 'text')}
+      ${name ? filterSelect('Action', 'action', options(CLUSTER_ACTIONS)) : filterSelect('Object type', 'object_type', options(['Cluster', 'Director', 'Device']))}
+      ${result.filtered && result.items.length ? html`<a class="count" href=${location.pathname}>Clear filters</a>` : nothing}
+    </div>
+    ${result.items.length ? entryTable(result.items, name) : empty(result)}
+    ${list.pager(result, ['Show newer', 'Show older'])}
+  `;
+  return {
+    title: name ? `Activity of ${name}` : 'Activity',
+    group: name,
+    load: () => Promise.all([list.load(), name && get(`/clusters/${name}`)]),
+    render: ([result, cluster]) =>
+      cluster
+        ? clusterPage(cluster, 'activity', log(result))
+        : html`
+            <div class="head"><h1>Activity</h1></div>
+            ${log(result)}
+          `,
+  };
+}
+
+function entryTable(entries, cluster) {
+  const filterLink = (key) => (entry) =>
+    html`<a href=${urlWith({ [key]: entry[key], cursor: null })} title="Show only these">${entry[key]}</a>`;
+  const createdAt = ({ created_at: at }) =>
+    html`<time datetime=${at} title=${at}>${muted(isToday(at) ? 'Today' : date(at))} ${clock(at, true)}</time>`;
+  return table(
+    'Activity',
+    entries,
+    [
+      ['Created at', createdAt],
+      ['Description', (entry) => capitalised(entry.description), 'grow'],
+      ['Action', filterLink('action'), 'muted line'],
+      ['User', filterLink('user'), 'line who'],
+      ['User IP', (entry) => entry.user_ip, 'muted wide-only'],
+      ['Object type', (entry) => entry.object_type, 'muted widest-only'],
+      ['Object', filterLink('object'), cluster ? 'muted wide-only' : 'line'],
+    ],
+    'log',
+  );
+}

@@ -1,0 +1,156 @@
+// The third tab of a cluster: who may connect.
+import { can, nullWithoutStore, send } from '../api.js';
+import { count, date, listing, number, time } from '../format.js';
+import { html, nothing } from '../lit.js';
+import { redraw } from '../page.js';
+import { isValidToken } from '../parts/cluster-actions.js';
+import { accessBody, EXPIRIES, restrictionSection, SOURCES, tokensSection } from '../parts/cluster-fields.js';
+import { ClusterForm } from '../parts/cluster-form.js';
+import { clusterPage } from '../parts/cluster-header.js';
+import { newTokenNotice } from '../ui/copy.js';
+import { button, muted, status, table } from '../ui/elements.js';
+import { field } from '../ui/form.js';
+import { PagedList, searchBox } from '../ui/list.js';
+import { openDialog, toast } from '../ui/overlays.js';
+
+const EXPIRY_WARNING_DAYS = 14;
+
+const read = ({ access }) => ({
+  '/access/restriction/enabled': ['Access restriction', access.restriction.enabled],
+  [SOURCES]: ['Sources', access.restriction.sources],
+  '/access/tokens/enabled': ['Access tokens', access.tokens.enabled],
+});
+
+export default function clusterAccess(name) {
+  const path = `/clusters/${name}/tokens`;
+  const form = new ClusterForm(name, read, () => ({ access: accessBody(form) }));
+  const list = new PagedList(path, 'token', ['search']);
+  const created = new Set();
+
+  const forget = (token) => {
+    created.delete(token);
+    redraw();
+  };
+  const tokenList = (tokens) => html`
+    ${[...created].map((token) => newTokenNotice(token, () => forget(token)))}
+    ${
+      !tokens
+        ? html`<p class="muted">Tokens cannot be listed without the database.</p> `
+        : html`
+            <div class="row">
+              ${tokens.items.length > 10 || tokens.filtered ? searchBox('Search tokens') : nothing}
+              ${form.readOnly ? nothing : button('Create token', () => askForToken(path, created))}
+            </div>
+            ${tokens.items.length ? tokenTable(path, tokens.items) : tokens.filtered ? list.nothingFound() : muted('There is no token yet.')}
+            ${list.pager(tokens)}
+          `
+    }
+  `;
+  return {
+    title: `Access to ${name}`,
+    group: name,
+    async load() {
+      const [settings, tokens] = await Promise.all([form.load(), list.load().catch(nullWithoutStore)]);
+      return { ...settings, tokens };
+    },
+    unsaved: () => (created.size ? 'The new token cannot be shown again.' : form.unsaved()),
+    render: (data) =>
+      clusterPage(
+        data.cluster,
+        'access',
+        form.render(data, () => [restrictionSection(form), tokensSection(form, tokenList(data.tokens))]),
+      ),
+  };
+}
+
+function tokenTable(path, tokens) {
+  const revoke = (token) =>
+    !isValidToken(token)
+      ? nothing
+      : html`
+          <button
+            type="button"
+            class="button quiet"
+            aria-label="Revoke ${token.name}"
+            @click=${() => askToRevoke(path, token)}
+          >
+            Revoke
+          </button>
+        `;
+  return table(
+    'Tokens',
+    tokens.toSorted((a, b) => isValidToken(b) - isValidToken(a)),
+    [
+      ['Name', (token) => (isValidToken(token) ? token.name : muted(token.name))],
+      ['Expires', expiry, 'line'],
+      ['Last used', (token) => (token.last_used_at ? time(token.last_used_at) : muted('Never')), 'wide-only'],
+      ['Connections', (token) => number(token.connections), 'number labelled'],
+      ['Valid for', ({ listeners, sources }) => [...listeners, ...sources].join(', ') || muted('Everywhere'), 'grow'],
+      can('CLUSTER_UPDATE') && ['Actions', revoke, 'menu'],
+    ],
+  );
+}
+
+function expiry(token) {
+  if (token.revoked_at) return muted(`Revoked on ${date(token.revoked_at)}`);
+  if (!token.expires_at) return 'Does not expire';
+  if (!isValidToken(token)) return muted(`Expired on ${date(token.expires_at)}`);
+  const days = Math.ceil((Date.parse(token.expires_at) - Date.now()) / 86_400_000);
+  return days > EXPIRY_WARNING_DAYS
+    ? date(token.expires_at)
+    : status('warning', `${date(token.expires_at)}, within ${count(days, 'day')}`);
+}
+
+const askForToken = (path, created) =>
+  openDialog({
+    title: 'Create token',
+    values: { '/expires': '3_months' },
+    body: (form) => html`
+      ${field(form, '/name', 'Token name', { hint: 'Shown in the access log, such as branch-offices' })}
+      ${field(form, '/expires', 'Expiration', { options: EXPIRIES })}
+      ${field(form, '/sources', 'Only from these sources', { hint: 'Optional. Addresses, ranges or CIDR blocks, with commas' })}
+      ${field(form, '/listeners', 'Only on these listeners', { hint: 'Optional. Names, with commas' })}
+    `,
+    confirm: 'Create token',
+    async run(form) {
+      const items = (pointer) =>
+        form
+          .text(pointer)
+          ?.split(/[\s,]+/)
+          .filter(Boolean);
+      const body = {
+        name: form.text('/name'),
+        expires: form.get('/expires'),
+        sources: items('/sources'),
+        listeners: items('/listeners'),
+      };
+      created.add(await send('POST', path, { body }));
+    },
+  });
+
+const askToRevoke = (path, { id, name, connections }) =>
+  openDialog({
+    title: `Revoke ${name}?`,
+    body: () => html`
+      <p>
+        Whoever sends this token is refused from now on.
+        ${connections ? `That closes ${count(connections, 'connection')}.` : nothing} This cannot be undone.
+      </p>
+    `,
+    confirm: `Revoke ${name}`,
+    danger: true,
+    async run() {
+      const { connections_closed: closed, gateways_unreachable: silent } = await send(
+        'DELETE',
+        `${path}/${encodeURIComponent(id)}`,
+      );
+      toast(`${name} is revoked, ${count(closed, 'connection')} closed`);
+      if (!silent.length) return;
+      openDialog({
+        title: 'Not confirmed by every gateway',
+        body: () => html`
+          <p>${listing(silent)} did not answer, and may accept ${name} until the database is reachable from there.</p>
+        `,
+      });
+    },
+  });

@@ -1,0 +1,147 @@
+// The second tab of a cluster: TLS, updates, health checks, balancing, and the addresses of its Directors.
+import { html, nothing } from '../lit.js';
+import { healthBody, healthSection, tlsBody, tlsSection } from '../parts/cluster-fields.js';
+import { ClusterForm } from '../parts/cluster-form.js';
+import { clusterPage } from '../parts/cluster-header.js';
+import { parseServices, servicesText } from '../parts/director-actions.js';
+import { setting, table } from '../ui/elements.js';
+import { field } from '../ui/form.js';
+
+// By key of `update`: label and hint.
+const SCHEDULE = {
+  cron: ['Schedule', 'Cron: 0 2 * * 0 is Sundays at 02:00'],
+  time_zone: ['Time zone', 'Such as UTC or Europe/Berlin'],
+};
+const PACE = {
+  drain_timeout: ['Drain timeout', 'Requests still open by then are cut'],
+  health_timeout: ['Health timeout', 'A Director that is not healthy by then goes back'],
+  soak: ['Soak', 'Healthy this long before the next one starts'],
+  canary: ['Canaries', 'Pauses after this many Directors; 0 for no pause'],
+};
+const METHODS = { '': 'Only by hand', immediate: 'Immediately', schedule: 'By schedule' };
+const POLICIES = { least_requests: 'Least requests', round_robin: 'Round robin' };
+
+export default function clusterConfiguration(name) {
+  const form = new ClusterForm(name, read, write);
+  return {
+    title: `Configuration of ${name}`,
+    group: name,
+    load: () => form.load(),
+    unsaved: () => form.unsaved(),
+    render: (data) =>
+      clusterPage(
+        data.cluster,
+        'configuration',
+        form.render(data, () => sections(form, data.cluster)),
+      ),
+  };
+}
+
+function read({ tls, plaintext, update, health, balancing, directors }) {
+  return {
+    '/tls/enabled': ['TLS', tls.enabled],
+    '/tls/certificate': ['Certificate', tls.certificate],
+    '/tls/private_key': ['Private key', ''],
+    '/tls/ca': ['Certificate authority', tls.ca],
+    '/tls/also_trusted': ['Also trusted', tls.also_trusted],
+    '/plaintext': ['Plain text', Boolean(plaintext)],
+    '/update/method': ['Start', update?.method],
+    '/update/version': ['Version', update?.version],
+    ...Object.fromEntries(
+      Object.entries({ ...SCHEDULE, ...PACE }).map(([key, [label]]) => [`/update/${key}`, [label, update?.[key]]]),
+    ),
+    '/health/check': ['Check', health.check],
+    '/health/service': ['Service', health.service],
+    '/health/path': ['Path', health.path],
+    '/health/interval': ['Check interval', health.interval],
+    '/health/timeout': ['Check timeout', health.timeout],
+    '/balancing/policy': ['Balancing', balancing.policy],
+    ...Object.fromEntries(
+      directors.flatMap(({ name, address, port, services }, index) => [
+        [`/directors/${index}/address`, [`Address of ${name}`, address]],
+        [`/directors/${index}/port`, [`Port of ${name}`, port]],
+        [`/directors/${index}/services`, [`Services of ${name}`, servicesText(services)]],
+      ]),
+    ),
+  };
+}
+
+/** Only edited sections. The API replaces a section as a whole, so each keeps the keys that have no field here. */
+function write(form, cluster) {
+  const body = form.edited('/tls') || form.edited('/plaintext') ? tlsBody(form, cluster.type) : {};
+  const texts = (section, keys) => Object.fromEntries(keys.map((key) => [key, form.text(`/${section}/${key}`)]));
+  if (form.edited('/update')) {
+    const method = form.get('/update/method');
+    body.update = !method
+      ? null
+      : {
+          ...cluster.update,
+          ...texts('update', ['method', 'version', 'time_zone', ...Object.keys(PACE)]),
+          mode: 'auto',
+          cron: method === 'schedule' ? form.text('/update/cron') : undefined,
+          canary: form.integer('/update/canary'),
+        };
+  }
+  if (form.edited('/health'))
+    body.health = { ...cluster.health, ...healthBody(form), ...texts('health', ['interval', 'timeout']) };
+  if (form.edited('/balancing')) body.balancing = { ...cluster.balancing, ...texts('balancing', ['policy']) };
+  if (form.edited('/directors')) {
+    body.directors = cluster.directors.map(({ name, weight }, index) => ({
+      name,
+      weight,
+      address: form.text(`/directors/${index}/address`) ?? '',
+      port: form.integer(`/directors/${index}/port`) ?? '',
+      services: parseServices(form.get(`/directors/${index}/services`)),
+    }));
+  }
+  return body;
+}
+
+function sections(form, cluster) {
+  const method = form.get('/update/method');
+  const updateFields = (keys) =>
+    Object.entries(keys).map(([key, [label, hint]]) =>
+      field(form, `/update/${key}`, label, { hint, placeholder: key === 'cron' ? '' : 'Default' }),
+    );
+  const column = (label, key, look) => [
+    label,
+    (director) =>
+      field(form, `/directors/${cluster.directors.indexOf(director)}/${key}`, `${label} of ${director.name}`, {
+        hideLabel: true,
+      }),
+    look,
+  ];
+  return html`
+    ${tlsSection(form, cluster)}
+    ${setting(
+      'Updates',
+      'One Director at a time, while a majority stays healthy.',
+      html`
+        <div class="fields">
+          ${field(form, '/update/method', 'Start', { options: METHODS })}
+          ${method ? field(form, '/update/version', 'Version', { hint: method === 'immediate' ? 'Saving starts the update to this version' : '' }) : nothing}
+          ${method === 'schedule' ? updateFields(SCHEDULE) : nothing} ${method ? updateFields(PACE) : nothing}
+        </div>
+      `,
+    )}
+    ${healthSection(form, [field(form, '/health/interval', 'Check interval'), field(form, '/health/timeout', 'Check timeout')])}
+    ${setting(
+      'Directors',
+      'Where the gateways reach them. To add or remove one, create a new cluster.',
+      html`
+        ${table(
+          'Addresses',
+          cluster.directors,
+          [
+            ['Name', (director) => director.name],
+            column('Address', 'address', 'line'),
+            column('Port', 'port', 'line port'),
+            column('Services', 'services', 'line'),
+          ],
+          'inputs',
+        )}
+        <div class="fields">${field(form, '/balancing/policy', 'Balancing', { options: POLICIES })}</div>
+      `,
+    )}
+  `;
+}

@@ -1,0 +1,77 @@
+// The first tab of a cluster: its update, its traffic and its Directors.
+import { can, get, nullWithoutStore } from '../api.js';
+import { address, duration, number, sum } from '../format.js';
+import { html, nothing } from '../lit.js';
+import { clusterPage } from '../parts/cluster-header.js';
+import { directorActions } from '../parts/director-actions.js';
+import { isRunning, rolloutHistory, rolloutSection, skipAction, stepCell, updateSpans } from '../parts/rollout.js';
+import { conditionCell, conditionStatus, link, muted, needsAttention, table } from '../ui/elements.js';
+import { actionsMenu } from '../ui/overlays.js';
+import { trafficSection } from '../ui/traffic-chart.js';
+
+export default (name) => ({
+  title: name,
+  group: name,
+  async load() {
+    const [cluster, traffic, rollout, history] = await Promise.all([
+      get(`/clusters/${name}`),
+      get(`/clusters/${name}/traffic`),
+      get(`/clusters/${name}/rollout`).catch(nullWithoutStore),
+      get(`/clusters/${name}/rollouts`, { limit: 5 }).catch(nullWithoutStore),
+    ]);
+    return { cluster, traffic, rollout, history: history?.items ?? [] };
+  },
+  render: ({ cluster, traffic, rollout, history }) =>
+    clusterPage(
+      cluster,
+      'details',
+      html`
+        ${rollout ? rolloutSection(rollout, cluster) : nothing} ${trafficSection(traffic, history.flatMap(updateSpans))}
+        <section>
+          <div class="head"><h2>Directors</h2></div>
+          ${directorTable(cluster, traffic, rollout)}
+        </section>
+        ${rolloutHistory(history.filter((earlier) => earlier.id !== rollout?.id))}
+      `,
+    ),
+});
+
+function directorTable(cluster, traffic, rollout) {
+  const updating = rollout && (isRunning(rollout) || cluster.condition.state === 'update_failed');
+  const series = ({ name }) => traffic.directors.find((director) => director.name === name);
+  const rate = (director) => {
+    const requests = series(director)?.requests.at(-1);
+    return html`<span>${number(requests && requests / traffic.step_seconds)}</span>`;
+  };
+  const health = ({ condition }) =>
+    updating && (!needsAttention(condition) || condition.state === 'rolled_back')
+      ? conditionStatus(condition)
+      : conditionCell(condition);
+  const revision = ({ drift, config_revision: running }) =>
+    drift ? `Outdated${running ? `: revision ${running}` : ''}` : muted(drift === null ? '–' : 'Current');
+  const actions = (director) => [
+    ...directorActions({ ...director, cluster: cluster.name }),
+    skipAction(rollout, director),
+  ];
+  return table('Directors', cluster.directors, [
+    ['Name', ({ name }) => (can('DIRECTOR_READ') ? link('directors', name) : name)],
+    ['Health', health, 'grow'],
+    [
+      'Connection',
+      ({ connection }) => (connection === 'connected' ? muted('Connected') : 'Not connected'),
+      'wide-only',
+    ],
+    ['Address', address, 'wide-only'],
+    [
+      'Version',
+      ({ version, scheduled_version: next }) => `${version ?? '–'}${next && next !== version ? ` → ${next}` : ''}`,
+    ],
+    cluster.drift && ['Configuration', revision, 'line labelled'],
+    updating && ['Update: drain, install, soak', (director) => stepCell(rollout, director), 'grow'],
+    ['Requests/s', rate, 'number rate'],
+    !updating && ['Failures', (director) => number(sum(series(director)?.failures ?? [])), 'number widest-only'],
+    !updating && ['Latency p99', (director) => duration(series(director)?.latency_p99_ms.at(-1)), 'number widest-only'],
+    ['In flight', (director) => number(director.in_flight), 'number widest-only'],
+    ['Actions', (director) => actionsMenu(actions(director), director.name), 'menu'],
+  ]);
+}

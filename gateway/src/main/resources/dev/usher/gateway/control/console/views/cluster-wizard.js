@@ -1,0 +1,273 @@
+// Creates a cluster in three steps. Each step is checked by a dry run of the API.
+import { ApiError, can, get, send } from '../api.js';
+import { capitalised, number, TYPES } from '../format.js';
+import { html, live, nothing } from '../lit.js';
+import { navigate, query, reload } from '../page.js';
+import { ClusterCreated } from '../parts/cluster-created.js';
+import {
+  accessBody,
+  EXPIRIES,
+  healthBody,
+  healthSection,
+  restrictionSection,
+  SOURCES,
+  tlsBody,
+  tlsSection,
+  tokensSection,
+} from '../parts/cluster-fields.js';
+import { button, muted, notice, table } from '../ui/elements.js';
+import { errorText, field, Form, integer, onSubmit, otherErrors, submitButton, typeChoice } from '../ui/form.js';
+import { listUrl, searchBox } from '../ui/list.js';
+
+const STEPS = ['Details', 'Configuration', 'Access'];
+const STEP_OF_SECTION = { tls: 2, plaintext: 2, health: 2, access: 3, token: 3 };
+const CANDIDATES_SHOWN = 40;
+const DRAFT_KEY = 'cluster-draft';
+
+const DEFAULTS = {
+  '/port': '8081',
+  '/type': 'managed',
+  '/directors': [],
+  '/tls/enabled': true,
+  '/health/check': 'http',
+  '/health/service': 'http',
+  '/health/path': '/health',
+  '/access/restriction/enabled': false,
+  [SOURCES]: [],
+  '/access/tokens/enabled': true,
+  '/token/name': 'agents',
+  '/token/expires': '3_months',
+};
+
+const currentStep = () => (['2', '3'].includes(query().step) ? Number(query().step) : 1);
+const stepOf = (error) => STEP_OF_SECTION[error.pointer.split('/')[1]] ?? 1;
+
+export default function clusterWizard() {
+  const form = new Form({ ...DEFAULTS, ...JSON.parse(sessionStorage.getItem(DRAFT_KEY)) });
+  form.onChange = () => sessionStorage.setItem(DRAFT_KEY, JSON.stringify(form.values, withoutSecrets));
+  let created;
+
+  async function next() {
+    const step = currentStep();
+    const errors = (await check(form)).filter((error) => stepOf(error) <= step);
+    if (errors.length) {
+      const first = Math.min(...errors.map(stepOf));
+      if (first !== step) await goTo(first);
+      throw new ApiError(422, { errors: errors.filter((error) => stepOf(error) === first) });
+    }
+    if (step < STEPS.length) return goTo(step + 1);
+    const cluster = await send('POST', '/clusters', { body: requestBody(form) });
+    sessionStorage.removeItem(DRAFT_KEY);
+    created = new ClusterCreated(cluster, firstToken(form));
+    await created.createToken();
+  }
+
+  return {
+    title: 'Create cluster',
+    load: () =>
+      get('/director-candidates', {
+        type: form.get('/type'),
+        search: query().search,
+        sort: 'selectable',
+        limit: CANDIDATES_SHOWN,
+      }),
+    unsaved: () => created?.unsaved(),
+    render: (candidates) => created?.render() ?? wizard(form, candidates, next),
+  };
+}
+
+/** A key may also have been pasted into the wrong field, or together with its certificate. */
+const withoutSecrets = (key, value) =>
+  key === '/tls/private_key' || (typeof value === 'string' && value.includes('PRIVATE KEY')) ? undefined : value;
+
+async function goTo(step) {
+  await navigate(`/clusters/new?step=${step}`);
+  document.querySelector('form input')?.focus();
+}
+
+const requestBody = (form) => ({
+  name: form.text('/name'),
+  port: form.integer('/port'),
+  type: form.get('/type'),
+  directors: form
+    .get('/directors')
+    .map(({ name, address, port }) => ({ name, address: address?.trim() || undefined, port: integer(port) })),
+  ...tlsBody(form, form.get('/type')),
+  health: healthBody(form),
+  access: accessBody(form),
+});
+
+const firstToken = (form) =>
+  form.get('/access/tokens/enabled') &&
+  can('CLUSTER_UPDATE') && { '/name': form.get('/token/name'), '/expires': form.get('/token/expires') };
+
+/** All errors of the form. The API can check a token only for a cluster that exists, so its name is checked here. */
+async function check(form) {
+  const errors = [];
+  if (firstToken(form) && !/^[A-Za-z0-9][\w.-]{0,63}$/.test(form.get('/token/name').trim())) {
+    errors.push({
+      pointer: '/token/name',
+      detail: "Write 1 to 64 letters, digits, '-', '_' or '.', the first one a letter or digit",
+    });
+  }
+  await send('POST', '/clusters', { body: requestBody(form), query: { dry_run: true } }).catch((error) => {
+    if (!error.errors.length) throw error;
+    errors.push(...error.errors);
+  });
+  const wording = {
+    director_count: `Choose an odd number of Directors, 3 to 15. You have chosen ${form.get('/directors').length}.`,
+    plaintext_not_accepted: 'These Directors are on other machines. Enable TLS, or accept plain text.',
+  };
+  return errors.map((error) => ({ ...error, detail: wording[error.code] ?? error.detail }));
+}
+
+function wizard(form, candidates, next) {
+  const step = currentStep();
+  const back = () => {
+    form.errors = [];
+    goTo(step - 1);
+  };
+  const cancel = () => {
+    sessionStorage.removeItem(DRAFT_KEY);
+    navigate(listUrl('/clusters'));
+  };
+  const chosen = form
+    .get('/directors')
+    .map((director) => director.name)
+    .join(', ');
+  return html`
+    <div class="head">
+      <h1><a href=${listUrl('/clusters')}>Clusters /</a> Create cluster</h1>
+    </div>
+    <ol class="tabs steps" aria-label="Steps">
+      ${STEPS.map((label, index) => html`<li aria-current=${index + 1 === step ? 'step' : nothing}>${index + 1}. ${label}</li>`)}
+    </ol>
+    <form novalidate @submit=${onSubmit(form, next)}>
+      ${[detailsStep, configurationStep, accessStep][step - 1](form, candidates)}
+      <div class="save">
+        ${otherErrors(form)} ${submitButton(form, step < STEPS.length ? 'Next' : 'Create cluster')}
+        ${step > 1 ? button('Back', back) : nothing} ${button('Cancel', cancel, 'quiet')}
+        <span class="muted wide-only"
+          >${[form.text('/name'), TYPES[form.get('/type')], chosen].filter(Boolean).join(' · ')}</span
+        >
+      </div>
+    </form>
+  `;
+}
+
+function detailsStep(form, { items, total }) {
+  const chosen = form.get('/directors');
+  const rows = [...chosen.filter(({ name }) => !items.some((item) => item.name === name)), ...items];
+  const tolerance =
+    chosen.length >= 3
+      ? `${chosen.length} chosen: quorum holds with ${Math.floor((chosen.length - 1) / 2)} down.`
+      : 'An odd number, 3 to 15.';
+  const changeType = () => {
+    form.set('/directors', []);
+    reload();
+  };
+  const tooFew = !query().search && items.filter((item) => item.selectable).length < 3;
+  const add = can('DIRECTOR_CREATE')
+    ? html`<a href="/directors/new">Add a Director</a>; this form keeps what you typed.`
+    : nothing;
+  return html`
+    <section class="fields basics" aria-label="Basics">
+      ${field(form, '/name', 'Cluster name', { autofocus: true })}
+      ${field(form, '/port', 'Port', { inputmode: 'numeric', hint: 'For coordination' })}
+      ${typeChoice(form, changeType)}
+    </section>
+    <section>
+      <div class="head">
+        <h2>Directors</h2>
+        ${muted(tolerance)}
+        <div class="end">${searchBox('Search Directors')}</div>
+      </div>
+      ${errorText(form.claimErrors('/directors', false))}
+      ${tooFew ? notice('off', html`Fewer than three Directors of this type are available. ${add}`) : nothing}
+      ${rows.length ? candidateTable(form, rows) : nothing}
+      ${
+        query().search && !items.length
+          ? html`
+              <p class="empty">No Director matches “${query().search}”. <a href="/clusters/new">Clear filters</a></p>
+            `
+          : nothing
+      }
+      ${total > items.length ? html`<p class="empty muted">Search to find the other ${number(total - items.length)}.</p>` : nothing}
+    </section>
+  `;
+}
+
+function candidateTable(form, rows) {
+  const chosen = form.get('/directors');
+  const position = (row) => chosen.findIndex(({ name }) => name === row.name);
+  const toggle = (row) =>
+    form.set('/directors', position(row) < 0 ? [...chosen, row] : chosen.toSpliced(position(row), 1));
+  const select = (row) => html`
+    <label class="choice">
+      <input
+        type="checkbox"
+        .checked=${live(position(row) >= 0)}
+        ?disabled=${!row.selectable && position(row) < 0}
+        aria-describedby="availability-${row.name}"
+        @change=${() => toggle(row)}
+      />${row.name}</label
+    >
+  `;
+  const editable = (key, label) => (row) => {
+    const index = position(row);
+    if (index < 0) return html`<span class="muted wide-only">${row[key] ?? '–'}</span>`;
+    const onInput = (value) => form.set('/directors', chosen.with(index, { ...chosen[index], [key]: value }));
+    return field(form, `/directors/${index}/${key}`, `${label} of ${row.name}`, {
+      value: chosen[index][key] ?? '',
+      onInput,
+      hideLabel: true,
+    });
+  };
+  const availability = (row) => {
+    const error = form.claimErrors(`/directors/${position(row)}/name`);
+    return html`
+      <div id="availability-${row.name}">${error ? errorText(error) : obstacles(row) || muted('Available')}</div>
+    `;
+  };
+  return table(
+    'Directors',
+    rows,
+    [
+      ['Name', select],
+      ['IP address', editable('address', 'Address'), 'line host'],
+      ['Port', editable('port', 'Port'), 'line port'],
+      ['Version', (row) => row.version ?? '–', 'wide-only'],
+      ['Availability', availability, 'grow'],
+    ],
+    'inputs candidates',
+  );
+}
+
+const obstacles = ({ name, type, reasons }) =>
+  reasons
+    .map(({ code, detail }) =>
+      code === 'director_type'
+        ? `${TYPES[type]}, unlike this cluster`
+        : capitalised(detail.replace(`${name} is `, '').replace(/ \(expected: .*/, '')),
+    )
+    .join('. ');
+
+const configurationStep = (form) => [
+  tlsSection(form, { type: form.get('/type'), name: form.get('/name') }),
+  healthSection(form),
+];
+
+const accessStep = (form) => [
+  restrictionSection(form),
+  tokensSection(
+    form,
+    !firstToken(form)
+      ? nothing
+      : html`
+          <div class="fields">
+            ${field(form, '/token/name', 'Token name', { hint: 'Its value is shown once, on the next page' })}
+            ${field(form, '/token/expires', 'Expiration', { options: EXPIRIES })}
+          </div>
+        `,
+  ),
+];
