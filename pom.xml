@@ -41,6 +41,8 @@
     <postgresql.version>42.7.13</postgresql.version>
     <flyway.version>11.8.2</flyway.version>
     <ipaddress.version>5.6.2</ipaddress.version>
+    <!-- Also in ConsoleFileLoader. -->
+    <lit-html.version>3.3.2</lit-html.version>
     <picocli.version>4.7.7</picocli.version>
     <protobuf.version>4.31.1</protobuf.version>
     <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
@@ -172,6 +174,18 @@
         <groupId>org.flywaydb</groupId>
         <artifactId>flyway-database-postgresql</artifactId>
         <version>${flyway.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>lit-html</artifactId>
+        <version>${lit-html.version}</version>
+        <!-- Type declarations for TypeScript. -->
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

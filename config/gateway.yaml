@@ -36,7 +36,7 @@ gateway:
 admin:
   # An address other than loopback needs tls. Default: 127.0.0.1:8480.
   address: 127.0.0.1:8480
-  # Default: none.
+  # With it, HTTP/2 is offered beside HTTP/1.1. Default: none.
   tls:
     # PEM certificate chain, the server's certificate first. Required.
     cert_file: certs/gateway.crt

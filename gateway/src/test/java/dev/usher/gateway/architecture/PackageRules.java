@@ -120,7 +120,7 @@ record PackageRules(String root) {
                             "membership.mesh",
                             "membership.configreader",
                             "membership.time")),
-            Map.entry("gateway.control.console", List.of("gateway.core", "gateway.control.api")),
+            Map.entry("gateway.control.console", List.of()),
             Map.entry("gateway.app", List.of("gateway", "membership")),
             Map.entry("membership.address", List.of()),
             Map.entry("membership.log", List.of("membership.time")),

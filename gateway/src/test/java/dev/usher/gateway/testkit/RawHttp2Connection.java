@@ -76,7 +76,12 @@ public final class RawHttp2Connection implements AutoCloseable {
 
     /// Connects and sends the preface with empty settings.
     public static RawHttp2Connection connect(int port) throws IOException {
-        var client = new RawHttp2Connection(new Socket(InetAddress.getLoopbackAddress(), port));
+        return connect(new Socket(InetAddress.getLoopbackAddress(), port));
+    }
+
+    /// Sends the preface with empty settings on a socket, which may have TLS.
+    public static RawHttp2Connection connect(Socket socket) throws IOException {
+        var client = new RawHttp2Connection(socket);
         client.out.writeBytes(PREFACE);
         return client.frame(Http2FrameTypes.SETTINGS, 0, 0, new byte[0]);
     }
@@ -257,9 +262,12 @@ public final class RawHttp2Connection implements AutoCloseable {
 
     /// Decodes a HEADERS frame.
     public Map<String, String> decode(Frame frame) {
+        int priorityBytes = (frame.flags & Http2Flags.PRIORITY) == 0 ? 0 : 5;
         try {
             var fields = new LinkedHashMap<String, String>();
-            decoder.decodeHeaders(frame.streamId, Unpooled.wrappedBuffer(frame.payload))
+            decoder.decodeHeaders(
+                            frame.streamId,
+                            Unpooled.wrappedBuffer(frame.payload).skipBytes(priorityBytes))
                     .forEach(field -> fields.put(
                             field.getKey().toString(), field.getValue().toString()));
             return fields;

@@ -18,14 +18,20 @@ import java.util.stream.IntStream;
 /// @param ipv6Enabled whether the gateway also listens on `::1`
 /// @param apiToken for the management API
 record QuickstartConfigRenderer(
-        QuickstartDirectory directory, QuickstartPorts ports, boolean ipv6Enabled, TokenValue apiToken) {
+        QuickstartDirectory directory,
+        QuickstartPorts ports,
+        boolean ipv6Enabled,
+        TokenValue apiToken,
+        QuickstartUser user) {
 
     static final String CLUSTER_NAME = "quickstart";
 
     /// The gateway's configuration file. It declares no cluster, as that is created through the API.
     String gatewayYaml() {
+        var permissions =
+                Arrays.stream(Permission.values()).map(Permission::name).collect(Collectors.joining(", "));
         return """
-                # Written by `usher quickstart`, for one run. The tokens themselves are in quickstart.env.
+                # Written by `usher quickstart`, for one run. The tokens and the password are in quickstart.env.
                 version: 1
                 gateway:
                   name: quickstart
@@ -39,6 +45,10 @@ record QuickstartConfigRenderer(
                       email: quickstart@localhost
                       digest: "%s"
                       permissions: [%s]
+                  users:
+                    - email: %s
+                      password_hash: "%s"
+                      permissions: [%s]
                 control:
                   address: 127.0.0.1:%d
                   tls: {cert_file: %s, key_file: %s}
@@ -51,7 +61,10 @@ record QuickstartConfigRenderer(
                         quoted("sqlite:" + directory.databaseFile()),
                         ports.admin(),
                         apiToken.digest(),
-                        Arrays.stream(Permission.values()).map(Permission::name).collect(Collectors.joining(", ")),
+                        permissions,
+                        QuickstartUser.EMAIL,
+                        user.hash().reveal(),
+                        permissions,
                         ports.control(),
                         quoted(directory.certificateFile()),
                         quoted(directory.keyFile()),
@@ -129,6 +142,8 @@ record QuickstartConfigRenderer(
                 Usher is ready after %1$.1f s. Its gateway passes requests from agents on to three sample Directors,
                 the servers that receive the data.
 
+                  Console             http://127.0.0.1:%5$d/login?email=%12$s
+                  Console password    %13$s
                   Address for agents  https://127.0.0.1:%2$d  (without TLS: http://127.0.0.1:%3$d)
                   Access token        %4$s
                   Management API      http://127.0.0.1:%5$d  (API token: %6$s)
@@ -187,7 +202,9 @@ record QuickstartConfigRenderer(
                 directory.root(),
                 ShellQuoting.quote(directory.authorityCertificateFile().toString()),
                 ShellQuoting.quote(directory.environmentFile().toString()),
-                ShellQuoting.quote(System.getProperty("usher.launcher", "usher")));
+                ShellQuoting.quote(System.getProperty("usher.launcher", "usher")),
+                QuickstartUser.EMAIL,
+                user.password());
     }
 
     /// Renders `quickstart.env`: addresses, tokens and PIDs as shell variables. Scripts use their names.
@@ -200,13 +217,17 @@ record QuickstartConfigRenderer(
                 USHER_ADMIN_URL=http://127.0.0.1:%d
                 USHER_API_TOKEN=%s
                 USHER_ACCESS_LOG=%s
+                USHER_CONSOLE_EMAIL=%s
+                USHER_CONSOLE_PASSWORD=%s
                 """.formatted(
                         ports.https(),
                         token,
                         ShellQuoting.quote(directory.authorityCertificateFile().toString()),
                         ports.admin(),
                         apiToken.reveal(),
-                        ShellQuoting.quote(directory.accessLogFile().toString())));
+                        ShellQuoting.quote(directory.accessLogFile().toString()),
+                        QuickstartUser.EMAIL,
+                        user.password()));
         processes.forEach((definition, process) -> text.append(definition.variables(process.pid(), directory)));
         var names = text.toString()
                 .lines()

@@ -60,7 +60,8 @@ final class QuickstartProvisioner {
                 directory,
                 ports,
                 QuickstartPorts.isFree(ipv6, ports.https()) && QuickstartPorts.isFree(ipv6, ports.http()),
-                TokenValue.generate(random));
+                TokenValue.generate(random),
+                QuickstartUser.generate(random));
         var certificates = QuickstartCertificates.generate(
                 Instant.ofEpochMilli(Ticker.system().epochMillis()), random);
         directory.resetState();

@@ -1,8 +1,11 @@
 package dev.usher.gateway.control.api;
 
+import io.netty.channel.Channel;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.net.SocketAddress;
+import io.vertx.core.net.impl.ConnectionBase;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -16,8 +19,11 @@ final class AdminConnectionLimiter {
 
     static final int MAX = 256;
 
+    /// A browser opens so many HTTP/1.1 connections to load the console, before anybody can log in.
+    private static final int BROWSER_CONNECTIONS = 6;
+
     /// Ordered by last use; the longest idle is first.
-    private final Map<HttpConnection, ConnectionState> connections = new LinkedHashMap<>(MAX, 0.75f, true);
+    private final Map<Channel, ConnectionState> connections = new LinkedHashMap<>(MAX, 0.75f, true);
 
     private static final class ConnectionState {
         final String address;
@@ -30,23 +36,26 @@ final class AdminConnectionLimiter {
     }
 
     /// Accepts a connection. Closes it only if every other one is authenticated and waits for a response.
-    void add(HttpConnection connection) {
+    void add(Channel connection) {
+        if (!connection.isOpen() || connections.containsKey(connection)) {
+            return;
+        }
         var evicted = connections.size() < MAX ? null : evictable();
         if (connections.size() >= MAX && evicted == null) {
-            connection.close();
+            close(connection);
             return;
         }
         connections.put(connection, new ConnectionState(host(connection.remoteAddress())));
-        connection.closeHandler(_ -> connections.remove(connection));
+        connection.closeFuture().addListener(_ -> connections.remove(connection));
         if (evicted != null) {
             connections.remove(evicted);
-            evicted.close();
+            close(evicted);
         }
     }
 
     /// Counts a request until it is answered; meanwhile its connection is not idle, if it is authenticated.
     void onRequest(HttpServerRequest request) {
-        var state = connections.get(request.connection());
+        var state = connections.get(channel(request.connection()));
         if (state != null) {
             state.pendingRequests++;
             request.response().endHandler(_ -> state.pendingRequests--);
@@ -55,29 +64,42 @@ final class AdminConnectionLimiter {
 
     /// Marks the connection as authenticated, once it has sent a valid token or session cookie.
     void onAuthenticated(HttpServerRequest request) {
-        var state = connections.get(request.connection());
+        var state = connections.get(channel(request.connection()));
         if (state != null) {
             state.authenticated = true;
         }
     }
 
-    /// The connection to close for a new one; null when all are authenticated and wait for a response.
-    private @Nullable HttpConnection evictable() {
-        var busiest = busiestAddress();
-        for (var each : connections.entrySet()) {
-            var state = each.getValue();
-            if (busiest == null ? state.pendingRequests == 0 : !state.authenticated && state.address.equals(busiest)) {
-                return each.getKey();
-            }
-        }
-        return null;
+    static Channel channel(HttpConnection connection) {
+        return ((ConnectionBase) connection).channel();
     }
 
-    /// The address with most unauthenticated connections; null when there are none.
+    /// Not through the pipeline, where a close waits for open streams and queued writes.
+    private static void close(Channel connection) {
+        connection.unsafe().close(connection.newPromise());
+    }
+
+    /// The connection to close for a new one; null when all are authenticated and wait for a response.
+    private @Nullable Channel evictable() {
+        var busiest = busiestAddress();
+        Channel idle = null;
+        for (var each : connections.entrySet()) {
+            var state = each.getValue();
+            if (!state.authenticated && (busiest == null || state.address.equals(busiest))) {
+                return each.getKey();
+            }
+            if (idle == null && state.pendingRequests == 0) {
+                idle = each.getKey();
+            }
+        }
+        return idle;
+    }
+
+    /// The address with most unauthenticated connections; null when none has more than a browser.
     private @Nullable String busiestAddress() {
         var unauthenticatedByAddress = new HashMap<String, Integer>();
         String busiest = null;
-        int highestCount = 0;
+        int highestCount = BROWSER_CONNECTIONS;
         for (var state : connections.values()) {
             int count = state.authenticated ? 0 : unauthenticatedByAddress.merge(state.address, 1, Integer::sum);
             if (count > highestCount) {
@@ -89,6 +111,8 @@ final class AdminConnectionLimiter {
     }
 
     private static String host(@Nullable SocketAddress address) {
-        return address == null ? "" : String.valueOf(address.hostAddress());
+        return address instanceof InetSocketAddress internet
+                ? internet.getAddress().getHostAddress()
+                : "";
     }
 }

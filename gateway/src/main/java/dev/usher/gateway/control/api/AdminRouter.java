@@ -1,14 +1,18 @@
 package dev.usher.gateway.control.api;
 
 import dev.usher.gateway.control.api.ApiResponse.Problem;
+import dev.usher.gateway.control.console.ConsoleFileHandler;
 import dev.usher.gateway.control.store.StoreUnavailableException;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.lang.System.Logger.Level;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -17,11 +21,16 @@ import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Maps the paths of the management API, health endpoints and metrics to their handlers.
+/// Maps the paths of the management API, console, health endpoints and metrics to their handlers.
 final class AdminRouter {
 
     static final String API_PREFIX = "/api/v1";
 
+    /// Metrics pages of one connection that are being rendered or wait to be read. They are large and need no
+    /// authentication, so not every stream of an HTTP/2 connection may hold one.
+    static final int UNSENT_METRICS_MAX = 2;
+
+    private static final String METRICS_TYPE = "text/plain; version=0.0.4; charset=utf-8";
     private static final System.Logger LOG = System.getLogger(AdminRouter.class.getName());
 
     private static final Pattern ENCODED_DOT = Pattern.compile("%2e", Pattern.CASE_INSENSITIVE);
@@ -30,6 +39,7 @@ final class AdminRouter {
     private final Vertx vertx;
     private final AdminApiDependencies dependencies;
     private final Router router;
+    private final Map<HttpConnection, Integer> unsentMetrics = new HashMap<>();
 
     private AdminRouter(Vertx vertx, AdminApiDependencies dependencies) {
         this.vertx = vertx;
@@ -37,7 +47,7 @@ final class AdminRouter {
         this.router = Router.router(vertx);
     }
 
-    /// Routes of the admin server: management API, health endpoints and metrics.
+    /// Routes of the admin server: management API, console, health endpoints and metrics.
     static Router adminRouter(Vertx vertx, AdminApiDependencies dependencies, AdminConnectionLimiter connections) {
         var routes = new AdminRouter(vertx, dependencies);
         routes.router.route().handler(AdminRouter::rejectDotSegments);
@@ -45,6 +55,7 @@ final class AdminRouter {
         routes.addApi(
                 ApiOperationTable.all(vertx, dependencies),
                 new ApiCallerAuthenticator(dependencies.authentication(), connections));
+        routes.router.routeWithRegex(ConsoleFileHandler.PATHS).handler(onlyGet(new ConsoleFileHandler()));
         return routes.withFallbacks();
     }
 
@@ -70,7 +81,7 @@ final class AdminRouter {
     }
 
     private void addHealthAndMetrics() {
-        get("/livez", context -> ApiResponseWriter.sendText(context.response(), 200, "ok\n"));
+        get("/livez", context -> ApiResponseWriter.sendText(context.request(), 200, "ok\n"));
         get("/readyz", this::readyz);
         get("/metrics", this::metrics);
     }
@@ -94,7 +105,11 @@ final class AdminRouter {
     }
 
     private void get(String path, Handler<RoutingContext> handler) {
-        router.route(path).handler(context -> {
+        router.route(path).handler(onlyGet(handler));
+    }
+
+    private static Handler<RoutingContext> onlyGet(Handler<RoutingContext> handler) {
+        return context -> {
             var method = context.request().method();
             if (method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD)) {
                 ApiResponseWriter.addSecurityHeaders(context.response());
@@ -102,24 +117,34 @@ final class AdminRouter {
             } else {
                 send(context, methodNotAllowed(context, "GET, HEAD"));
             }
-        });
+        };
     }
 
     private void readyz(RoutingContext context) {
         var readiness = new ReadinessReport(dependencies.readinessChecks());
         boolean ready = readiness.ready();
         var verbose = context.request().params().contains("verbose") ? readiness.details() : "";
-        ApiResponseWriter.sendText(
-                context.response(), ready ? 200 : 503, verbose + (ready ? "ready\n" : "not ready\n"));
+        ApiResponseWriter.sendText(context.request(), ready ? 200 : 503, verbose + (ready ? "ready\n" : "not ready\n"));
     }
 
     /// Rendered on a worker thread, as it takes milliseconds.
     private void metrics(RoutingContext context) {
-        vertx.executeBlocking(dependencies.metrics()::get, false)
-                .onSuccess(page -> context.response()
-                        .putHeader("Content-Type", "text/plain; version=0.0.4; charset=utf-8")
-                        .end(page))
-                .onFailure(context::fail);
+        var connection = context.request().connection();
+        if (unsentMetrics.getOrDefault(connection, 0) >= UNSENT_METRICS_MAX) {
+            var detail = "Too many scrapes on this connection (expected: at most " + UNSENT_METRICS_MAX + " at once).";
+            send(context, new Problem(429, "too_many_scrapes", detail, List.of(), RETRY_AFTER));
+            return;
+        }
+        unsentMetrics.merge(connection, 1, Integer::sum);
+        vertx.executeBlocking(() -> Buffer.buffer(dependencies.metrics().get()), false)
+                .onFailure(context::fail)
+                .compose(page -> ApiResponseWriter.sendBody(context.request(), METRICS_TYPE, page))
+                .onComplete(_ -> onMetricsSent(connection));
+    }
+
+    private void onMetricsSent(HttpConnection connection) {
+        unsentMetrics.merge(connection, -1, Integer::sum);
+        unsentMetrics.remove(connection, 0);
     }
 
     static Problem methodNotAllowed(RoutingContext context, String allowed) {
@@ -137,7 +162,7 @@ final class AdminRouter {
 
     private static void onFailure(RoutingContext context) {
         int status = context.statusCode();
-        if (context.response().closed()) {
+        if (isClientGone(context)) {
             LOG.log(Level.DEBUG, "the client disconnected before the response", context.failure());
         } else if (context.failure() instanceof SizeLimitedBodyReader.BodyTooLarge tooLarge) {
             var limit = "The body is too large (expected: at most " + tooLarge.bytesMax() + " bytes).";
@@ -156,6 +181,11 @@ final class AdminRouter {
             LOG.log(Level.ERROR, "a management API request failed", context.failure());
             send(context, new Problem(500, "internal", "Internal error of the gateway; its log has the details."));
         }
+    }
+
+    /// With HTTP/2, reading a body fails before the response counts as closed.
+    private static boolean isClientGone(RoutingContext context) {
+        return context.response().closed() || context.failure() instanceof SizeLimitedBodyReader.BodyIncomplete;
     }
 
     /// Text for API clients; the location of the store and the error of the database are only logged.
@@ -186,7 +216,7 @@ final class AdminRouter {
         var response = context.response();
         if (!response.headWritten() && !response.closed()) {
             ApiResponseWriter.addSecurityHeaders(response);
-            ApiResponseWriter.send(response, encoded);
+            ApiResponseWriter.send(context.request(), encoded);
         }
     }
 
@@ -202,7 +232,7 @@ final class AdminRouter {
         }
         var problem = opener.open(request);
         if (problem != null) {
-            ApiResponseWriter.send(request.response(), ApiResponseWriter.encode(problem));
+            ApiResponseWriter.send(request, ApiResponseWriter.encode(problem));
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.usher.gateway.control.api;
 import dev.usher.gateway.control.api.ApiResponse.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.Http2Settings;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
@@ -16,10 +17,19 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// HTTP server of the management API, the health endpoints and the metrics. Serves the metrics on a second
-/// address too, for a scraper that must not reach the rest. *Thread-safe.*
+/// HTTP server of the management API, the console, the health endpoints and the metrics; with TLS it offers HTTP/2.
+/// Serves the metrics on a second address too, for a scraper that must not reach the rest. *Thread-safe.*
 public final class AdminServer {
 
+    /// Concurrent requests of an HTTP/2 connection.
+    static final int STREAMS_MAX = 32;
+
+    /// Streams that an HTTP/2 client may reset within [#RESET_WINDOW]; one more ends its connection.
+    static final int RESETS_MAX = 400;
+
+    static final int HEADER_BYTES_MAX = 8192;
+
+    private static final Duration RESET_WINDOW = Duration.ofSeconds(30);
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(60);
 
     private static final Duration RELOAD_TIMEOUT = Duration.ofSeconds(10);
@@ -86,8 +96,9 @@ public final class AdminServer {
             Vertx vertx, AdminServerBinding binding, Function<AdminConnectionLimiter, Router> routerFactory) {
         var connections = new AdminConnectionLimiter();
         var router = routerFactory.apply(connections);
-        return vertx.createHttpServer(options(binding))
-                .connectionHandler(connections::add)
+        var options = options(binding).setSslEngineOptions(new HandshakeReportingTlsEngine(connections::add));
+        return vertx.createHttpServer(options)
+                .connectionHandler(connection -> connections.add(AdminConnectionLimiter.channel(connection)))
                 .requestHandler(request -> {
                     connections.onRequest(request);
                     route(request, router);
@@ -102,16 +113,17 @@ public final class AdminServer {
                         failure)));
     }
 
-    /// Rejects targets that cannot be decoded: Vert.x would log a stack trace for each.
+    /// Rejects targets that cannot be decoded: Vert.x would log a stack trace for each. HTTP/2's CONNECT has none.
     private static void route(HttpServerRequest request, Router router) {
-        if (request.uri().startsWith("/")
+        if (request.uri() != null
+                && request.uri().startsWith("/")
                 && !INVALID_PERCENT.matcher(request.uri()).find()) {
             router.handle(request);
             return;
         }
         ApiResponseWriter.addSecurityHeaders(request.response());
         ApiResponseWriter.send(
-                request.response(),
+                request,
                 ApiResponseWriter.encode(new Problem(
                         400,
                         "bad_request",
@@ -124,9 +136,16 @@ public final class AdminServer {
         options.setHost(binding.host()).setPort(binding.port());
         options.setIdleTimeout((int) IDLE_TIMEOUT.toSeconds()).setIdleTimeoutUnit(TimeUnit.SECONDS);
         options.setHttp2ClearTextEnabled(false);
+        options.setMaxHeaderSize(HEADER_BYTES_MAX);
+        options.setInitialSettings(
+                new Http2Settings().setMaxConcurrentStreams(STREAMS_MAX).setMaxHeaderListSize(HEADER_BYTES_MAX));
+        options.setHttp2RstFloodMaxRstFramePerWindow(RESETS_MAX)
+                .setHttp2RstFloodWindowDuration((int) RESET_WINDOW.toSeconds())
+                .setHttp2RstFloodWindowDurationTimeUnit(TimeUnit.SECONDS);
         var tls = binding.tls();
         if (tls != null) {
             options.setSsl(true)
+                    .setUseAlpn(true)
                     .setKeyCertOptions(new PemKeyCertOptions()
                             .setCertPath(tls.certificate().toString())
                             .setKeyPath(tls.key().toString()));

@@ -78,13 +78,13 @@ final class ApiCallerAuthenticator {
     }
 
     private ApiCaller caller(HttpServerRequest request, ApiUser user, @Nullable LoginSession session) {
-        return new ApiCaller(user, origins.sourceAddress(request), request.isSSL(), session);
+        return new ApiCaller(user, origins.sourceAddress(request), RequestOriginResolver.isEncrypted(request), session);
     }
 
     private Future<Identity> identify(RoutingContext context) {
         var request = context.request();
         var authorization = request.getHeader("Authorization");
-        var cookie = request.getCookie(LoginApiHandlers.cookieName(request.isSSL()));
+        var cookie = request.getCookie(LoginApiHandlers.cookieName(RequestOriginResolver.isEncrypted(request)));
         if (authorization == null && cookie != null) {
             var lookup = "true".equals(request.getHeader("X-Usher-Idle"))
                     ? authentication.logins().findWithoutRenewal(cookie.getValue())

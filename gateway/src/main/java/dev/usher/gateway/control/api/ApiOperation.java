@@ -106,6 +106,12 @@ record ApiOperation(
         return method.equals(HttpMethod.GET);
     }
 
+    /// Whether its responses have no secret, which their compressed length could reveal (BREACH). Tokens and keys are
+    /// shown only by the change that creates them, and the CSRF token only with its session.
+    boolean isCompressible() {
+        return isReadOnly() && !path.startsWith("/sessions");
+    }
+
     private ApiOperation withLimits(RequestLimits newLimits) {
         return new ApiOperation(method, path, requiredPermissions, newLimits, handler);
     }

@@ -2,6 +2,7 @@ package dev.usher.gateway.control.api;
 
 import dev.usher.gateway.control.api.ApiResponse.Problem;
 import dev.usher.gateway.control.api.ApiResponse.StreamResponse;
+import dev.usher.gateway.control.console.GzipEncoding;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.MultiMap;
@@ -66,18 +67,21 @@ final class ApiPathHandler implements Handler<RoutingContext> {
         }
         SizeLimitedBodyReader.read(context.request(), operation.limits().bodyBytesMax())
                 .compose(body -> operation.handler().handle(apiRequest(context, operation, caller, body)))
-                .compose(response -> respond(context, response))
+                .compose(response -> respond(context, operation, response))
                 .onFailure(context::fail);
     }
 
-    private Future<Void> respond(RoutingContext context, ApiResponse response) {
+    private Future<Void> respond(RoutingContext context, ApiOperation operation, ApiResponse response) {
         if (response instanceof StreamResponse(var opener)) {
             AdminRouter.startStream(context, opener);
             return Future.succeededFuture();
         }
+        boolean gzip = operation.isCompressible() && GzipEncoding.isAcceptedBy(context.request());
         var encoded = response instanceof Problem
                 ? Future.succeededFuture(ApiResponseWriter.encode(response))
-                : vertx.executeBlocking(() -> ApiResponseWriter.encode(response), false);
+                : vertx.executeBlocking(
+                        () -> gzip ? ApiResponseWriter.encodeWithGzip(response) : ApiResponseWriter.encode(response),
+                        false);
         return encoded.map(sendable -> {
             AdminRouter.send(context, sendable);
             return null;

@@ -5,16 +5,21 @@ import dev.usher.gateway.control.api.ApiResponse.JsonResponse;
 import dev.usher.gateway.control.api.ApiResponse.Problem;
 import dev.usher.gateway.control.api.ApiResponse.StreamResponse;
 import dev.usher.gateway.control.api.ApiResponse.TextResponse;
+import dev.usher.gateway.control.console.GzipEncoding;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Encodes API responses and writes them. For HEAD requests the HTTP server leaves the body out.
+/// Encodes API responses and writes them.
 final class ApiResponseWriter {
 
     private static final String JSON = "application/json";
@@ -24,6 +29,9 @@ final class ApiResponseWriter {
     private static final String TYPE_PREFIX = "urn:usher:problem:";
 
     private static final String TEXT = "text/plain; charset=utf-8";
+
+    /// Smaller bodies fit into one packet as they are.
+    private static final int GZIP_BYTES_MIN = 1024;
 
     private ApiResponseWriter() {}
 
@@ -59,21 +67,39 @@ final class ApiResponseWriter {
         };
     }
 
-    static void send(HttpServerResponse response, EncodedResponse encoded) {
-        response.setStatusCode(encoded.status);
+    /// Like [#encode], but a large body is compressed.
+    static EncodedResponse encodeWithGzip(ApiResponse response) {
+        var plain = encode(response);
+        if (plain.body == null || plain.body.length() < GZIP_BYTES_MIN) {
+            return plain;
+        }
+        var headers = new HashMap<>(plain.headers);
+        headers.put("Content-Encoding", "gzip");
+        headers.put("Vary", "Accept-Encoding");
+        return new EncodedResponse(plain.status, plain.type, GzipEncoding.compress(plain.body), headers);
+    }
+
+    static void send(HttpServerRequest request, EncodedResponse encoded) {
+        var response = request.response().setStatusCode(encoded.status);
         encoded.headers.forEach(response::putHeader);
         var body = encoded.body;
         if (body == null) {
             response.end();
             return;
         }
-        response.putHeader("Content-Type", encoded.type)
-                .putHeader("Content-Length", Integer.toString(body.length()))
-                .end(body);
+        sendBody(request, encoded.type, body);
     }
 
-    static void sendText(HttpServerResponse response, int status, String text) {
-        response.setStatusCode(status).putHeader("Content-Type", TEXT).end(text);
+    /// Leaves the body out for HEAD, which Vert.x does only with HTTP/1.1.
+    static Future<Void> sendBody(HttpServerRequest request, String type, Buffer body) {
+        return request.response()
+                .putHeader("Content-Type", type)
+                .putHeader("Content-Length", Integer.toString(body.length()))
+                .end(request.method().equals(HttpMethod.HEAD) ? Buffer.buffer() : body);
+    }
+
+    static void sendText(HttpServerRequest request, int status, String text) {
+        send(request, new EncodedResponse(status, TEXT, Buffer.buffer(text), Map.of()));
     }
 
     static JsonObject json(Problem problem) {

@@ -22,6 +22,11 @@ record RequestOriginResolver(IpAllowList trustedProxies) {
         return sourceAddress(peer == null ? "" : peer, request.headers().getAll("X-Forwarded-For"));
     }
 
+    /// Not `isSSL` of a routed request: with HTTP/2 that follows the `:scheme` which the client sends.
+    static boolean isEncrypted(HttpServerRequest request) {
+        return request.connection().isSsl();
+    }
+
     /// Whether `Origin` is the address that the request was sent to, or is missing. Behind a trusted proxy
     /// `https` matches too, as the proxy may end the TLS connection.
     boolean isSameOrigin(HttpServerRequest request) {
@@ -32,7 +37,7 @@ record RequestOriginResolver(IpAllowList trustedProxies) {
         }
         var peer = parse(String.valueOf(request.remoteAddress().hostAddress()));
         boolean behindProxy = peer != null && trustedProxies.contains(peer);
-        return isSameOrigin(origin, authority.toString(), request.isSSL(), behindProxy);
+        return isSameOrigin(origin, authority.toString(), isEncrypted(request), behindProxy);
     }
 
     static boolean isSameOrigin(String origin, String authority, boolean encrypted, boolean behindProxy) {

@@ -5,6 +5,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -37,6 +38,15 @@ final class SizeLimitedBodyReader {
         }
     }
 
+    /// The request's HTTP/2 stream was reset, or its connection ended.
+    static final class BodyIncomplete extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        BodyIncomplete(Throwable cause) {
+            super("a body is incomplete", cause, false, false);
+        }
+    }
+
     /// Reads the body of a paused request. With `bytesMax` 0 it is discarded, and the result is empty.
     static Future<Buffer> read(HttpServerRequest request, int bytesMax) {
         if (bytesMax == 0) {
@@ -48,7 +58,8 @@ final class SizeLimitedBodyReader {
         }
         var read = Promise.<Buffer>promise();
         var body = Buffer.buffer();
-        request.exceptionHandler(read::tryFail);
+        request.exceptionHandler(failure ->
+                read.tryFail(request.version() == HttpVersion.HTTP_2 ? new BodyIncomplete(failure) : failure));
         request.endHandler(_ -> read.tryComplete(body));
         request.handler(chunk -> {
             if (chunk.length() > bytesMax - body.length()) {

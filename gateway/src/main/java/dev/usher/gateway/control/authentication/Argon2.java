@@ -21,7 +21,7 @@ public final class Argon2 {
         return hash(password, Cost.DEFAULT, random);
     }
 
-    static PasswordHash hash(String password, Cost cost, RandomGenerator random) {
+    public static PasswordHash hash(String password, Cost cost, RandomGenerator random) {
         var salt = new byte[SALT_BYTES];
         random.nextBytes(salt);
         return PasswordHash.of(cost, salt, digest(password, cost, salt, HASH_BYTES));

@@ -17,6 +17,8 @@ info:
 
     While the store is unreachable, reads return the last known data with its age in seconds, as `Age` and `age_seconds`;
     changes get 503.
+
+    With `Accept-Encoding: gzip`, responses to `GET` of 1 KiB or more are compressed, except sessions and events.
   license: {name: Apache-2.0, identifier: Apache-2.0}
 servers:
   - url: /api/v1

@@ -12,12 +12,14 @@ import dev.usher.membership.config.SidecarSettings;
 import dev.usher.membership.configreader.ConfigReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class QuickstartConfigRendererTest {
 
+    private static final QuickstartUser USER = QuickstartUser.generate(new SecureRandom());
     private static final TokenValue API_TOKEN = TokenValue.generate(new Random(7));
 
     @TempDir
@@ -28,7 +30,8 @@ class QuickstartConfigRendererTest {
         var directory = newDirectory();
         Files.writeString(
                 directory.gatewayConfigFile(),
-                new QuickstartConfigRenderer(directory, new QuickstartPorts(1000), true, API_TOKEN).gatewayYaml());
+                new QuickstartConfigRenderer(directory, new QuickstartPorts(1000), true, API_TOKEN, USER)
+                        .gatewayYaml());
 
         var loaded = GatewayConfiguration.load(directory.gatewayConfigFile());
 
@@ -49,7 +52,7 @@ class QuickstartConfigRendererTest {
     void theSidecarConfigurationsAreValid() throws Exception {
         var directory = newDirectory();
         for (var number = 1; number <= QuickstartPorts.DIRECTOR_COUNT; number++) {
-            var file = new QuickstartConfigRenderer(directory, new QuickstartPorts(0), false, API_TOKEN)
+            var file = new QuickstartConfigRenderer(directory, new QuickstartPorts(0), false, API_TOKEN, USER)
                     .sidecarYaml(number, "usher_enrol_x");
             Files.writeString(directory.sidecarConfigFile(number), file);
 
@@ -63,7 +66,7 @@ class QuickstartConfigRendererTest {
 
     @Test
     void theApiRequestBodiesAreValid() throws Exception {
-        var renderer = new QuickstartConfigRenderer(newDirectory(), new QuickstartPorts(1000), true, API_TOKEN);
+        var renderer = new QuickstartConfigRenderer(newDirectory(), new QuickstartPorts(1000), true, API_TOKEN, USER);
 
         var cluster = ConfigReader.parseJson(renderer.clusterJson().encode(), ClusterRequestBody::create);
         var director = ConfigReader.parseJson(renderer.directorJson(2).encode(), DirectorRequestBody::create);

@@ -49,6 +49,11 @@ final class TestAdminServer {
 
     /// @param estate null for a gateway without a store
     TestAdminServer(@Nullable StoredTestEstate estate) throws Exception {
+        this(estate, null);
+    }
+
+    /// @param tls null for plain HTTP, which the requests of this class use
+    TestAdminServer(@Nullable StoredTestEstate estate, AdminServerBinding.@Nullable Tls tls) throws Exception {
         var timeouts = new LoginSessionSettings(Duration.ofMinutes(30), Duration.ofHours(12));
         logins = new LoginAuthenticator(TestOperators.accounts(), new InMemoryLoginSessions(timeouts, time));
         var trustedProxies = IpAllowList.of(List.of(IpRange.parse("127.0.0.1")));
@@ -60,15 +65,19 @@ final class TestAdminServer {
                 new AuthenticationDependencies(new ApiTokenAuthenticator(apiTokens()), logins, trustedProxies),
                 estate == null ? null : estate.storeDependencies(),
                 () -> estate == null ? ClusterFixtures.declared(3) : estate.declarations(),
-                () -> "",
+                () -> "usher_build_info 1\n",
                 List.of(),
                 time);
-        server = AdminServer.start(vertx, AdminServerBinding.plainHttp("127.0.0.1", 0), null, dependencies)
+        server = AdminServer.start(vertx, new AdminServerBinding("127.0.0.1", 0, tls), null, dependencies)
                 .await(60, TimeUnit.SECONDS);
     }
 
     List<ApiOperation> operations() {
         return ApiOperationTable.all(vertx, dependencies);
+    }
+
+    AdminServer adminServer() {
+        return server;
     }
 
     int port() {

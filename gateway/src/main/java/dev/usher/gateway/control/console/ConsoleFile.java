@@ -1,0 +1,47 @@
+package dev.usher.gateway.control.console;
+
+import static java.util.Objects.requireNonNull;
+
+import io.vertx.core.buffer.Buffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.Map;
+
+/// One file of the console, ready to send. *Immutable:* nobody writes to its buffers.
+///
+/// @param type media type
+/// @param tag the quoted part of its ETag, a digest of the content
+record ConsoleFile(String type, Buffer plain, Buffer gzipped, String tag) {
+
+    private static final int TAG_BYTES = 12;
+    private static final Map<String, String> TYPES = Map.of(
+            "html", "text/html; charset=utf-8",
+            "css", "text/css; charset=utf-8",
+            "js", "text/javascript; charset=utf-8",
+            "svg", "image/svg+xml");
+
+    /// False for other files in the console's folder, such as the classes of this package.
+    static boolean isServed(String name) {
+        return TYPES.containsKey(extension(name));
+    }
+
+    static ConsoleFile of(String name, String text) {
+        var plain = Buffer.buffer(text);
+        return new ConsoleFile(
+                requireNonNull(TYPES.get(extension(name))), plain, GzipEncoding.compress(plain), tagOf(plain));
+    }
+
+    private static String extension(String name) {
+        return name.substring(name.lastIndexOf('.') + 1);
+    }
+
+    private static String tagOf(Buffer content) {
+        try {
+            var digest = MessageDigest.getInstance("SHA-256").digest(content.getBytes());
+            return '"' + HexFormat.of().formatHex(digest, 0, TAG_BYTES) + '"';
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}
