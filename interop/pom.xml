@@ -9,7 +9,7 @@
 
   <artifactId>usher-interop</artifactId>
   <name>Usher interoperability tests</name>
-  <description>Runs the packaged gateway between clients and servers of gRPC and OpenTelemetry.</description>
+  <description>Runs the packaged gateway between clients and servers of gRPC and OpenTelemetry, and its console in a browser.</description>
 
   <properties>
     <grpc.version>1.76.0</grpc.version>
@@ -17,6 +17,8 @@
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <!-- Newer ones need a newer protobuf-java than the gateway has. -->
     <opentelemetry-proto.version>1.7.0-alpha</opentelemetry-proto.version>
+    <playwright.version>1.64.0</playwright.version>
+    <axe.version>4.11.3</axe.version>
   </properties>
 
   <dependencies>
@@ -56,6 +58,35 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+
+    <!-- The console's tests: browser, accessibility, JSON, certificates, seeding a store. Playwright is first, so that its Gson wins. -->
+    <dependency>
+      <groupId>com.microsoft.playwright</groupId>
+      <artifactId>playwright</artifactId>
+      <version>${playwright.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.deque.html.axe-core</groupId>
+      <artifactId>playwright</artifactId>
+      <version>${axe.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.xerial</groupId>
+      <artifactId>sqlite-jdbc</artifactId>
+      <scope>test</scope>
     </dependency>
 
     <!-- gRPC's own test cases. Of their dependencies only those below are needed; the others bring a Netty that is banned here. -->

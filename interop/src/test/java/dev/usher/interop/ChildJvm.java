@@ -1,5 +1,7 @@
 package dev.usher.interop;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -9,13 +11,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /// A Java process that a test started. Its output is appended to a file. [#close] kills it if it still runs.
-final class ChildJvm implements AutoCloseable {
+public final class ChildJvm implements AutoCloseable {
 
     private final Process process;
     private final Path log;
 
     /// @param arguments options of the JVM, main class and its arguments
-    ChildJvm(Path log, List<String> arguments) {
+    public ChildJvm(Path log, List<String> arguments) {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("@" + projectFile("gateway", "bin", "jvm.options"));
@@ -34,7 +36,7 @@ final class ChildJvm implements AutoCloseable {
     }
 
     /// Failsafe runs tests in the folder of their module, which is in the project's folder.
-    static Path projectFile(String first, String... more) {
+    public static Path projectFile(String first, String... more) {
         var file = Path.of("").toAbsolutePath().resolveSibling(Path.of(first, more));
         if (!Files.exists(file)) {
             throw new IllegalStateException(file + ": does not exist (expected: the gateway was packaged before)");
@@ -42,12 +44,33 @@ final class ChildJvm implements AutoCloseable {
         return file;
     }
 
-    boolean alive() {
+    public boolean alive() {
         return process.isAlive();
     }
 
+    /// Writes a line to the standard input of the process.
+    public void writeLine(String line) {
+        try {
+            process.outputWriter(UTF_8).append(line).append('\n').flush();
+        } catch (IOException e) {
+            throw new UncheckedIOException(output(), e);
+        }
+    }
+
+    /// @param name as in `STOP`
+    public void signal(String name) {
+        try {
+            new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid())
+                    .start()
+                    .onExit()
+                    .join();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /// Sends SIGKILL and waits for the end of the process.
-    void kill() {
+    public void kill() {
         process.destroyForcibly().onExit().join();
     }
 
@@ -60,7 +83,7 @@ final class ChildJvm implements AutoCloseable {
     }
 
     /// The whole output file, including that of earlier processes with the same file.
-    String output() {
+    public String output() {
         try {
             return Files.readString(log);
         } catch (IOException e) {

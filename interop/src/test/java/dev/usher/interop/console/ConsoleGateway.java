@@ -1,0 +1,192 @@
+package dev.usher.interop.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.gateway.control.authentication.Argon2;
+import dev.usher.gateway.core.model.PasswordHash;
+import dev.usher.gateway.core.model.TokenValue;
+import dev.usher.interop.ChildJvm;
+import dev.usher.membership.mesh.TestMeshAuthority;
+import dev.usher.membership.time.Eventually;
+import dev.usher.membership.time.FreePorts;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
+/// The packaged gateway as a process, with a SQLite store, a control channel, every [ConsoleUser] and a plain
+/// listener `agents`. *Confined to one thread at a time.*
+
+final class ConsoleGateway implements AutoCloseable {
+
+    /// The lowest cost, as every test logs in.
+    private static final String PASSWORD_HASH = Argon2.hash(
+                    ConsoleUser.PASSWORD, new PasswordHash.Cost(8, 1, 1), new SecureRandom())
+            .reveal();
+
+    private final ScratchFolder folder = new ScratchFolder();
+    private final TokenValue apiToken = TokenValue.generate(new SecureRandom());
+    private final int adminPort = FreePorts.reserveConsecutive(1);
+    private final int controlPort = FreePorts.reserveConsecutive(1);
+    private final int agentPort = FreePorts.reserveConsecutive(1);
+    private final ConsoleApi api = new ConsoleApi("http://127.0.0.1:" + adminPort, apiToken.reveal());
+    private String routedCluster = "none";
+    private String declarations = "";
+    private ChildJvm process;
+
+    /// Starts the gateway and waits until it is ready.
+    ConsoleGateway() throws IOException {
+        var authority = new TestMeshAuthority();
+        var server = authority.server(Instant.EPOCH, Instant.parse("2090-01-01T00:00:00Z"), "localhost");
+        folder.write("ca.crt", TestMeshAuthority.pem(authority.certificate()));
+        folder.write(
+                "gateway.crt",
+                TestMeshAuthority.pem(server.chain().getFirst()) + TestMeshAuthority.pem(authority.certificate()));
+        folder.write("gateway.key", TestMeshAuthority.pem(new JcaPKCS8Generator(server.key(), null)));
+        writeConfiguration();
+        process = launch();
+        awaitReady();
+    }
+
+    ConsoleApi api() {
+        return api;
+    }
+
+    Path database() {
+        return folder.resolve("usher.db");
+    }
+
+    /// This gateway as an item of `gateways` in a sidecar's file.
+    String sidecarEntry() {
+        return "{address: \"localhost:%d\", ca_file: \"%s\"}".formatted(controlPort, folder.resolve("ca.crt"));
+    }
+
+    /// Makes `cluster` the target of the listener.
+    void route(String cluster) {
+        reconfigure(cluster, declarations);
+    }
+
+    /// Puts `yaml`, such as a `clusters` section, at the end of the configuration file.
+    void declare(String yaml) {
+        reconfigure(routedCluster, yaml);
+    }
+
+    /// Sends a request to the listener, as an Agent does, and returns its status.
+    ///
+    /// @param token empty for none
+    int send(String path, String token) {
+        var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + agentPort + path));
+        return ConsoleApi.send(token.isEmpty() ? request : request.header("Authorization", "Bearer " + token))
+                .statusCode();
+    }
+
+    /// Kills the gateway, and starts it again after `action`.
+    void whileStopped(Runnable action) {
+        process.kill();
+        try {
+            action.run();
+        } finally {
+            process = launch();
+            awaitReady();
+        }
+    }
+
+    /// During `action` the gateway's connections stay open and silent.
+    void whileFrozen(Runnable action) {
+        process.signal("STOP");
+        try {
+            action.run();
+        } finally {
+            process.signal("CONT");
+        }
+    }
+
+    /// Deletes all Devices, clusters and Directors. The activity log stays.
+    void clear() {
+        reconfigure("none", "");
+        for (var list : List.of("/devices", "/clusters", "/directors")) {
+            api.items(list + "?limit=1000").forEach(item -> api.delete(list + "/" + item.getString("name")));
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (folder) {
+            process.close();
+            assertThat(process.output()).doesNotContain("ERROR", "SEVERE");
+        }
+    }
+
+    private void reconfigure(String cluster, String yaml) {
+        if (cluster.equals(routedCluster) && yaml.equals(declarations)) {
+            return;
+        }
+        routedCluster = cluster;
+        declarations = yaml;
+        var before = api.get("/status").getJsonObject("configuration");
+        writeConfiguration();
+        api.await("/status", status -> !status.getJsonObject("configuration").equals(before));
+        assertThat(api.get("/status").getJsonObject("configuration").getValue("reload_problem"))
+                .isNull();
+    }
+
+    private void writeConfiguration() {
+        var users = Stream.of(ConsoleUser.values())
+                .map(user -> JsonObject.of(
+                        "email", user.email(), "password_hash", PASSWORD_HASH, "permissions", user.permissions()))
+                .toList();
+        folder.write("gateway.yaml", """
+                version: 1
+                gateway: {name: edge-1}
+                store: {url: "sqlite:%s"}
+                admin:
+                  address: 127.0.0.1:%d
+                  api_tokens: [{name: script, email: script@example.com, digest: "%s", permissions: %s}]
+                  users: %s
+                control: {address: "127.0.0.1:%d", advertise: localhost, tls: {cert_file: gateway.crt, key_file: gateway.key}}
+                log: {access: {file: access.log}}
+                listeners: [{name: agents, address: "127.0.0.1:%d", target: {cluster: "%s", service: http}}]
+                %s""".formatted(
+                        database(),
+                        adminPort,
+                        apiToken.digest(),
+                        ConsoleUser.ADMIN.permissions(),
+                        users,
+                        controlPort,
+                        agentPort,
+                        routedCluster,
+                        declarations));
+    }
+
+    private ChildJvm launch() {
+        var jar = ChildJvm.projectFile("gateway", "target", "usher.jar").toString();
+        var file = folder.resolve("gateway.yaml").toString();
+        return new ChildJvm(folder.resolve("gateway.log"), List.of("-Xmx512m", "-jar", jar, "gateway", file));
+    }
+
+    private void awaitReady() {
+        try {
+            Eventually.holds("the gateway is ready", ConsoleApi.TIMEOUT, this::isReady);
+        } catch (AssertionError failure) {
+            process.close();
+            throw new AssertionError(process.output(), failure);
+        }
+    }
+
+    private boolean isReady() {
+        assertThat(process.alive()).isTrue();
+        try {
+            return ConsoleApi.send(HttpRequest.newBuilder(URI.create(api.url() + "/readyz")))
+                            .statusCode()
+                    == 200;
+        } catch (UncheckedIOException notListening) {
+            return false;
+        }
+    }
+}
