@@ -176,6 +176,7 @@ final class Gateway {
         adminServer.registerCertificates(certificateReloader);
         var events = new EventBroadcaster(new EventStreamDependencies(
                 clusterStates,
+                this::declarations,
                 snapshots,
                 healthMonitor,
                 storeComponents == null

@@ -94,6 +94,9 @@ record PackageRules(String root) {
                             "membership.mesh",
                             "membership.time")),
             Map.entry(
+                    "gateway.control.condition",
+                    List.of("gateway.core", "gateway.control.cluster", "gateway.control.store")),
+            Map.entry(
                     "gateway.control.rollout",
                     List.of(
                             "gateway.core",

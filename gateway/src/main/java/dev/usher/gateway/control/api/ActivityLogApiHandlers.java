@@ -31,6 +31,7 @@ final class ActivityLogApiHandlers {
     private static final String OBJECT_TYPE = "object_type";
     private static final String OBJECT = "object";
     private static final String TEXT = "text";
+    private static final String USER = "user";
     private static final String FROM = "from";
     private static final String UNTIL = "until";
 
@@ -57,6 +58,7 @@ final class ActivityLogApiHandlers {
                         OBJECT_TYPE,
                         OBJECT,
                         TEXT,
+                        USER,
                         FROM,
                         UNTIL,
                         CursorPagination.CURSOR,
@@ -75,6 +77,7 @@ final class ActivityLogApiHandlers {
                 searchText(request, OBJECT),
                 searchText(request, ACTION),
                 searchText(request, TEXT),
+                searchText(request, USER),
                 epochMillis(request, FROM, 0),
                 epochMillis(request, UNTIL, Long.MAX_VALUE),
                 beforeId(pagination.afterKey()),

@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.api;
 
+import dev.usher.gateway.core.model.ManagementMode;
 import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,9 @@ record ApiListFilter(
     static final String SEARCH = "search";
     static final String STATUS = "status";
     static final String CONNECTION = "connection";
+    static final String TYPE = "type";
+    static final String SORT = "sort";
+    static final String CLUSTER = "cluster";
 
     private static final int SEARCH_MAX = 64;
 
@@ -37,7 +41,19 @@ record ApiListFilter(
                 && (connected == null || connected == isConnected);
     }
 
-    private static @Nullable Boolean choice(ApiRequest request, String parameter, String yes, String no) {
+    /// The parameter `type`; null for both.
+    static @Nullable ManagementMode type(ApiRequest request) {
+        var managed = choice(request, TYPE, "managed", "self_managed");
+        return managed == null ? null : managed ? ManagementMode.MANAGED : ManagementMode.SELF_MANAGED;
+    }
+
+    /// Whether a parameter with two values has the one that is not its default.
+    static boolean isChosen(ApiRequest request, String parameter, String value, String defaultValue) {
+        return Objects.requireNonNullElse(choice(request, parameter, value, defaultValue), false);
+    }
+
+    /// Null when the parameter is missing.
+    static @Nullable Boolean choice(ApiRequest request, String parameter, String yes, String no) {
         var value = request.query(parameter);
         if (value == null) {
             return null;

@@ -49,7 +49,8 @@ final class ApiOperationTable {
                 delete("/sessions/current", OperationAccessRule.ANY_USER, loginHandlers::logout),
                 get("/status", OperationAccessRule.ANY_USER, drainHandlers::status),
                 get("/openapi.yaml", OperationAccessRule.ANY_USER, immediate(_ -> OpenApiYaml.RESPONSE)),
-                get("/events", OperationAccessRule.ANY_USER, immediate(eventStream::subscribe)),
+                get("/events", OperationAccessRule.ANY_USER, immediate(eventStream::subscribe))
+                        .withQuery(EventStreamApiHandler.TICKS),
                 post(
                                 "/clusters/{name}/rebalance",
                                 OperationAccessRule.of(CLUSTER_UPDATE),

@@ -31,6 +31,7 @@ final class ClusterApiHandlers {
     private static final String CLUSTERS = "/clusters";
     private static final String CLUSTER = CLUSTERS + "/{name}";
     private static final String RESTRICTION = CLUSTER + "/access-restriction";
+    private static final String VIEW = "view";
 
     private final InventoryReader inventoryReader;
     private final StoreApiHandlerFactory storeHandlers;
@@ -55,6 +56,11 @@ final class ClusterApiHandlers {
                         .withQuery(
                                 ApiListFilter.SEARCH,
                                 ApiListFilter.STATUS,
+                                ApiListFilter.TYPE,
+                                ApiListFilter.SORT,
+                                ConditionListQuery.STATE,
+                                ConditionListQuery.ATTENTION,
+                                VIEW,
                                 CursorPagination.CURSOR,
                                 CursorPagination.LIMIT),
                 post(CLUSTERS, OperationAccessRule.of(CLUSTER_CREATE), create()).withDryRun(),
@@ -99,11 +105,16 @@ final class ClusterApiHandlers {
 
     private static ApiResponse list(ApiRequest request, InventoryView view) {
         var filter = ApiListFilter.of(request);
-        var clusters = view.inventory().clusters().stream()
-                .filter(cluster ->
-                        filter.matches(name(cluster), cluster.view().settings().enabled(), true))
-                .toList();
-        return CursorPagination.of(request).page(clusters, ClusterApiHandlers::name, view.json()::cluster);
+        var type = ApiListFilter.type(request);
+        boolean summary = ApiListFilter.isChosen(request, VIEW, "summary", "full");
+        var query = new ConditionListQuery<InventoryCluster>(
+                ClusterApiHandlers::name,
+                cluster -> view.conditions().of(cluster.row().name()),
+                summary ? view.json()::clusterSummary : view.json()::cluster);
+        return query.page(request, view.inventory().clusters(), cluster -> {
+            var settings = cluster.view().settings();
+            return filter.matches(name(cluster), settings.enabled(), true) && (type == null || settings.type() == type);
+        });
     }
 
     private static ApiResponse show(ApiRequest request, InventoryView view) {

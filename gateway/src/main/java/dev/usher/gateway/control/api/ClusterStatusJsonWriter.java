@@ -5,6 +5,8 @@ import dev.usher.gateway.control.cluster.DirectorInventory.InventoryCluster;
 import dev.usher.gateway.control.cluster.DirectorInventory.InventoryDirector;
 import dev.usher.gateway.control.cluster.DirectorWithCurrentState;
 import dev.usher.gateway.control.cluster.rules.ValidationContext;
+import dev.usher.gateway.control.condition.Condition;
+import dev.usher.gateway.control.condition.InventoryConditions;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.core.status.DirectorRosterEntry;
@@ -22,10 +24,12 @@ import org.jspecify.annotations.Nullable;
 final class ClusterStatusJsonWriter {
 
     private final DirectorStatusLookup statuses;
+    private final InventoryConditions conditions;
     private final long nowNanos;
 
     /// @param nowNanos by the monotonic clock
-    ClusterStatusJsonWriter(DirectorStatusLookup statuses, long nowNanos) {
+    ClusterStatusJsonWriter(DirectorStatusLookup statuses, InventoryConditions conditions, long nowNanos) {
+        this.conditions = conditions;
         this.statuses = statuses;
         this.nowNanos = nowNanos;
     }
@@ -35,7 +39,7 @@ final class ClusterStatusJsonWriter {
         var spec = view.settings();
         var directors = new JsonArray();
         view.directors().forEach(director -> directors.add(directorOfCluster(director, view)));
-        long up = view.directors().stream().filter(this::isUp).count();
+        long up = view.directors().stream().filter(statuses::isUp).count();
         var json = new JsonObject()
                 .put("name", spec.name().value())
                 .put("type", spec.type().label())
@@ -43,6 +47,7 @@ final class ClusterStatusJsonWriter {
                 .put("enabled", spec.enabled())
                 .put("source", cluster.declared() ? "yaml" : "api")
                 .put("revision", cluster.row().revision())
+                .put("condition", condition(conditions.of(spec.name())))
                 .put("config_revision", view.targetRevision())
                 .put("drift", view.hasDrift())
                 .put("directors", directors)
@@ -54,16 +59,42 @@ final class ClusterStatusJsonWriter {
         return json.put("cluster_update_status", view.updateStatus().state().label());
     }
 
+    /// Only what a row of a list shows.
+    JsonObject clusterSummary(InventoryCluster cluster) {
+        var view = cluster.view();
+        var spec = view.settings();
+        var directors = new JsonArray();
+        for (var director : view.directors()) {
+            var name = director.settings().name();
+            directors.add(new JsonObject()
+                    .put("name", name.value())
+                    .put("state", statuses.state(director))
+                    .put("version", director.version())
+                    .put(
+                            "scheduled_version",
+                            view.updateStatus().scheduledVersions().get(name)));
+        }
+        long up = view.directors().stream().filter(statuses::isUp).count();
+        return new JsonObject()
+                .put("name", spec.name().value())
+                .put("type", spec.type().label())
+                .put("enabled", spec.enabled())
+                .put("source", cluster.declared() ? "yaml" : "api")
+                .put("revision", cluster.row().revision())
+                .put("condition", condition(conditions.of(spec.name())))
+                .put("directors_up", up)
+                .put("directors_down", directors.size() - up)
+                .put("cluster_update_status", view.updateStatus().state().label())
+                .put("directors", directors);
+    }
+
     /// Renders a Director with the cluster that it is in, if any.
     JsonObject director(InventoryDirector director, ValidationContext context) {
         var view = director.view();
         var row = director.row();
         var cluster = director.cluster();
         var json = view == null || cluster == null ? standalone(director) : directorOfCluster(view, cluster.view());
-        var type = row != null
-                ? row.type().label()
-                : cluster == null ? null : cluster.view().settings().type().label();
-        return json.put("type", type)
+        return json.put("type", director.type().label())
                 .put("installation_type", cluster == null ? "standalone" : "cluster")
                 .put(
                         "cluster",
@@ -92,6 +123,7 @@ final class ClusterStatusJsonWriter {
                 .put("services", services(row.services()))
                 .put("connection", director.connected() ? "connected" : "not_connected")
                 .put("state", state(director))
+                .put("condition", condition(conditions.of(row.name())))
                 .put("enabled", row.enabled())
                 .put("version", report == null || report.version().isEmpty() ? null : report.version())
                 .putNull("scheduled_version")
@@ -111,29 +143,13 @@ final class ClusterStatusJsonWriter {
         return report == null ? "unknown" : report.state().label();
     }
 
-    /// The state of a Director in one word. What operators want comes first, then what its sidecar reports,
-    /// then what the health checks of this gateway found.
-    String state(DirectorWithCurrentState view) {
-        var status = statuses.status(view.settings().name());
-        return switch (view.eligibility()) {
-            case DISABLED -> "disabled";
-            case DRAINING -> inFlight(view) == 0 ? "drained" : "draining";
-            case WITHDRAWN_BY_SIDECAR -> "withdrawn";
-            case ELIGIBLE -> status == null ? "unknown" : status.health();
-        };
-    }
-
-    int inFlight(DirectorWithCurrentState view) {
-        var status = statuses.status(view.settings().name());
-        return status == null ? 0 : status.inFlight();
-    }
-
-    boolean isUp(DirectorWithCurrentState view) {
-        var status = statuses.status(view.settings().name());
-        var standing = view.eligibility();
-        return status != null
-                && status.healthy()
-                && (standing == Eligibility.ELIGIBLE || standing == Eligibility.DRAINING);
+    private static JsonObject condition(Condition condition) {
+        var since = condition.sinceEpochMillis();
+        return new JsonObject()
+                .put("state", condition.state().label())
+                .put("severity", condition.severity().label())
+                .put("reason", condition.reason())
+                .put("since", since == null ? null : isoTime(since));
     }
 
     private JsonObject directorOfCluster(DirectorWithCurrentState view, ClusterWithCurrentState cluster) {
@@ -147,7 +163,8 @@ final class ClusterStatusJsonWriter {
                 .put("weight", spec.weight())
                 .put("services", services(spec.services()))
                 .put("connection", view.connected() ? "connected" : "not_connected")
-                .put("state", state(view))
+                .put("state", statuses.state(view))
+                .put("condition", condition(conditions.of(spec.name())))
                 .put("enabled", view.eligibility() != Eligibility.DISABLED)
                 .put("version", view.version())
                 .put(
@@ -155,7 +172,7 @@ final class ClusterStatusJsonWriter {
                         cluster.updateStatus().scheduledVersions().get(spec.name()))
                 .put("config_revision", view.configRevision())
                 .put("drift", cluster.hasDrift(view))
-                .put("in_flight", inFlight(view))
+                .put("in_flight", statuses.inFlight(view))
                 .put("deadline", drain == null ? null : isoTime(drain.untilEpochMillis()))
                 .put("health", health(statuses.status(spec.name())))
                 .put("sidecar", sidecar(view, rosterEntry));

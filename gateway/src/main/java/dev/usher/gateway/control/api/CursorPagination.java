@@ -8,6 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +67,16 @@ record CursorPagination(String afterKey, int limit) {
             lastKey = itemKey;
         }
         return page(page, hasMore ? lastKey : null);
+    }
+
+    /// Sorts `items` by key, and returns one page of them with their `total`.
+    <T> JsonObject sortedPage(List<T> items, Function<T, String> key, Function<T, JsonObject> toJson) {
+        var sorted = items.stream()
+                .map(item -> Map.entry(key.apply(item), item))
+                .sorted(Map.Entry.comparingByKey())
+                .toList();
+        var page = page(sorted, Map.Entry::getKey, entry -> toJson.apply(entry.getValue()));
+        return Objects.requireNonNull(page.body()).put("total", items.size());
     }
 
     /// @param next key of the last item; null on the last page

@@ -18,12 +18,14 @@ import dev.usher.gateway.control.store.DeviceRow;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /// API handlers that list, show, create, change and delete Devices. *Thread-safe.*
 final class DeviceApiHandlers {
 
     private static final String DEVICES = "/devices";
     private static final String DEVICE = DEVICES + "/{name}";
+    private static final String DIRECTOR = "director";
 
     private final InventoryReader inventoryReader;
     private final StoreApiHandlerFactory storeHandlers;
@@ -42,7 +44,12 @@ final class DeviceApiHandlers {
         var read = OperationAccessRule.of(DEVICE_READ);
         return List.of(
                 get(DEVICES, read, inventoryReader.readHandler(DeviceApiHandlers::list))
-                        .withQuery(ApiListFilter.SEARCH, CursorPagination.CURSOR, CursorPagination.LIMIT),
+                        .withQuery(
+                                ApiListFilter.SEARCH,
+                                ApiListFilter.CLUSTER,
+                                DIRECTOR,
+                                CursorPagination.CURSOR,
+                                CursorPagination.LIMIT),
                 post(
                                 DEVICES,
                                 OperationAccessRule.of(DEVICE_CREATE),
@@ -69,10 +76,24 @@ final class DeviceApiHandlers {
 
     private static ApiResponse list(ApiRequest request, InventoryView view) {
         var filter = ApiListFilter.of(request);
-        var devices = view.copy().devices().stream()
+        var director = request.query(DIRECTOR);
+        var devices = devicesOf(request.query(ApiListFilter.CLUSTER), view).stream()
+                .filter(device -> director == null
+                        || (device.director() != null
+                                && device.director().value().equals(director)))
                 .filter(device -> filter.matches(device.name(), true, true))
                 .toList();
-        return CursorPagination.of(request).page(devices, DeviceRow::name, DeviceApiHandlers::json);
+        return JsonResponse.ok(
+                CursorPagination.of(request).sortedPage(devices, DeviceRow::name, DeviceApiHandlers::json));
+    }
+
+    /// Those that block the deletion of a cluster; all without a name.
+    private static List<DeviceRow> devicesOf(@Nullable String clusterName, InventoryView view) {
+        if (clusterName == null) {
+            return view.copy().devices();
+        }
+        var cluster = view.inventory().cluster(clusterName);
+        return cluster == null ? List.of() : view.context().assignedDevices(cluster.row());
     }
 
     private static ApiResponse show(ApiRequest request, InventoryView view) {

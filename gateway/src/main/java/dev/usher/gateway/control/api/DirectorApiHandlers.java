@@ -20,15 +20,15 @@ import dev.usher.gateway.control.cluster.rules.NewClusterDirectorCandidates;
 import dev.usher.gateway.control.cluster.rules.NewClusterDirectorCandidates.Candidate;
 import dev.usher.gateway.control.store.DirectorRow;
 import dev.usher.gateway.core.model.DirectorName;
-import dev.usher.gateway.core.model.ManagementMode;
 import dev.usher.membership.address.NameSyntax;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// API handlers that list, show, create, change and delete Directors, renew their enrolment keys, and list
@@ -37,7 +37,7 @@ final class DirectorApiHandlers {
 
     private static final String DIRECTORS = "/directors";
     private static final String DIRECTOR = DIRECTORS + "/{name}";
-    private static final String TYPE = "type";
+    private static final String INSTALLATION_TYPE = "installation_type";
     private static final String SHOWN_ONCE =
             "The key is shown only now, is valid for one enrolment, and replaces the previous key.";
 
@@ -69,6 +69,12 @@ final class DirectorApiHandlers {
                                 ApiListFilter.SEARCH,
                                 ApiListFilter.STATUS,
                                 ApiListFilter.CONNECTION,
+                                ApiListFilter.TYPE,
+                                ApiListFilter.SORT,
+                                ConditionListQuery.STATE,
+                                ConditionListQuery.ATTENTION,
+                                ApiListFilter.CLUSTER,
+                                INSTALLATION_TYPE,
                                 CursorPagination.CURSOR,
                                 CursorPagination.LIMIT),
                 post(DIRECTORS, OperationAccessRule.of(DIRECTOR_CREATE), create())
@@ -95,7 +101,12 @@ final class DirectorApiHandlers {
                                 "/director-candidates",
                                 OperationAccessRule.of(DIRECTOR_READ, CLUSTER_CREATE),
                                 inventoryReader.readHandler(DirectorApiHandlers::candidates))
-                        .withQuery(TYPE, CursorPagination.CURSOR, CursorPagination.LIMIT));
+                        .withQuery(
+                                ApiListFilter.TYPE,
+                                ApiListFilter.SEARCH,
+                                ApiListFilter.SORT,
+                                CursorPagination.CURSOR,
+                                CursorPagination.LIMIT));
     }
 
     static Problem notFound(ApiRequest request) {
@@ -104,14 +115,21 @@ final class DirectorApiHandlers {
 
     private static ApiResponse list(ApiRequest request, InventoryView view) {
         var filter = ApiListFilter.of(request);
-        var directors = view.inventory().directors().stream()
-                .filter(director -> filter.matches(director.name().value(), director.enabled(), director.connected()))
-                .toList();
-        return CursorPagination.of(request)
-                .page(
-                        directors,
-                        director -> director.name().value(),
-                        director -> view.json().director(director, view.context()));
+        var type = ApiListFilter.type(request);
+        var clusterName = request.query(ApiListFilter.CLUSTER);
+        var standalone = ApiListFilter.choice(request, INSTALLATION_TYPE, "standalone", "cluster");
+        var query = new ConditionListQuery<InventoryDirector>(
+                director -> director.name().value(),
+                director -> view.conditions().of(director.name()),
+                director -> view.json().director(director, view.context()));
+        return query.page(request, view.inventory().directors(), director -> {
+            var cluster = director.cluster();
+            return filter.matches(director.name().value(), director.enabled(), director.connected())
+                    && (type == null || director.type() == type)
+                    && (standalone == null || standalone == (cluster == null))
+                    && (clusterName == null
+                            || (cluster != null && cluster.row().name().value().equals(clusterName)));
+        });
     }
 
     private static ApiResponse show(ApiRequest request, InventoryView view) {
@@ -127,24 +145,22 @@ final class DirectorApiHandlers {
     }
 
     private static ApiResponse candidates(ApiRequest request, InventoryView view) {
-        var candidates = NewClusterDirectorCandidates.candidates(view.context(), managementMode(request.query(TYPE)));
-        return CursorPagination.of(request)
-                .page(candidates, candidate -> candidate.director().name().value(), candidate -> json(candidate, view));
-    }
-
-    private static @Nullable ManagementMode managementMode(@Nullable String text) {
-        if (text == null) {
-            return null;
-        }
-        return Arrays.stream(ManagementMode.values())
-                .filter(type -> type.label().equals(text))
-                .findFirst()
-                .orElseThrow(() -> new CursorPagination.InvalidQueryParameter(
-                        "type: " + text + " (expected: managed or self_managed)"));
+        var filter = ApiListFilter.of(request);
+        boolean selectableFirst = ApiListFilter.isChosen(request, ApiListFilter.SORT, "selectable", "name");
+        var candidates = NewClusterDirectorCandidates.candidates(view.context(), ApiListFilter.type(request)).stream()
+                .filter(candidate -> filter.matches(candidate.director().name().value(), true, true))
+                .toList();
+        Function<Candidate, String> key =
+                candidate -> (selectableFirst && candidate.reasons().isEmpty() ? "0 " : "1 ")
+                        + candidate.director().name();
+        return JsonResponse.ok(
+                CursorPagination.of(request).sortedPage(candidates, key, candidate -> json(candidate, view)));
     }
 
     private static JsonObject json(Candidate candidate, InventoryView view) {
         var row = candidate.director();
+        var report = Objects.requireNonNull(view.inventory().director(row.name().value()))
+                .sidecarReport();
         var reasons = candidate.reasons().stream()
                 .map(reason ->
                         new JsonObject().put("code", reason.code().label()).put("detail", reason.detail()))
@@ -155,6 +171,7 @@ final class DirectorApiHandlers {
                 .put("connection", view.context().connected().test(row.name()) ? "connected" : "not_connected")
                 .put("address", row.address().isEmpty() ? null : row.address())
                 .put("port", row.port() == 0 ? null : row.port())
+                .put("version", report == null || report.version().isEmpty() ? null : report.version())
                 .put("selectable", reasons.isEmpty())
                 .put("reasons", new JsonArray(reasons));
     }

@@ -1,8 +1,11 @@
 package dev.usher.gateway.control.api;
 
+import dev.usher.gateway.control.cluster.DirectorWithCurrentState;
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.core.status.DataPlaneDirectorStatuses;
 import dev.usher.gateway.core.status.DirectorStatus;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -13,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 record DirectorStatusLookup(Map<DirectorName, DirectorStatus> statuses) {
 
     DirectorStatusLookup {
-        statuses = Map.copyOf(statuses);
+        // Not Map.copyOf, whose lookups are slow for names that differ only in a number.
+        statuses = Collections.unmodifiableMap(new HashMap<>(statuses));
     }
 
     static DirectorStatusLookup capture(DataPlaneDirectorStatuses statusProvider) {
@@ -32,5 +36,30 @@ record DirectorStatusLookup(Map<DirectorName, DirectorStatus> statuses) {
                 .filter(status -> !status.healthy())
                 .map(DirectorStatus::director)
                 .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /// The state of a Director in one word. What operators want comes first, then what its sidecar reports,
+    /// then what the health checks of this gateway found.
+    String state(DirectorWithCurrentState view) {
+        var status = status(view.settings().name());
+        return switch (view.eligibility()) {
+            case DISABLED -> "disabled";
+            case DRAINING -> inFlight(view) == 0 ? "drained" : "draining";
+            case WITHDRAWN_BY_SIDECAR -> "withdrawn";
+            case ELIGIBLE -> status == null ? "unknown" : status.health();
+        };
+    }
+
+    int inFlight(DirectorWithCurrentState view) {
+        var status = status(view.settings().name());
+        return status == null ? 0 : status.inFlight();
+    }
+
+    boolean isUp(DirectorWithCurrentState view) {
+        var status = status(view.settings().name());
+        var standing = view.eligibility();
+        return status != null
+                && status.healthy()
+                && (standing == Eligibility.ELIGIBLE || standing == Eligibility.DRAINING);
     }
 }

@@ -2,12 +2,17 @@ package dev.usher.gateway.control.api;
 
 import dev.usher.gateway.control.api.ApiResponse.JsonResponse;
 import dev.usher.gateway.control.api.ApiResponse.Problem;
+import dev.usher.gateway.control.authentication.ApiUser;
 import dev.usher.gateway.control.cluster.DirectorHolds;
 import dev.usher.gateway.control.cluster.DrainDeadline;
 import dev.usher.gateway.control.cluster.DrainResult;
 import dev.usher.gateway.control.cluster.HoldReason;
+import dev.usher.gateway.control.condition.Condition;
 import dev.usher.gateway.control.store.StoreUnavailableException.Reason;
+import dev.usher.gateway.core.config.ListenerSettings;
+import dev.usher.gateway.core.config.RoutingRule;
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.model.Permission;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.membership.address.NameSyntax;
 import io.vertx.core.Future;
@@ -17,6 +22,7 @@ import io.vertx.core.json.JsonObject;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -56,17 +62,17 @@ final class DrainApiHandlers {
     }
 
     Future<ApiResponse> status(ApiRequest request) {
-        return onWorker(this::status);
+        return onWorker(() -> status(request.user()));
     }
 
-    private ApiResponse status() {
+    private ApiResponse status(ApiUser user) {
         var gatewayInfo = dependencies.gatewayInfo();
         var snapshot = dependencies.snapshots().current();
-        var statusJson = statusJson();
+        var statuses = directorStatuses();
         var directors = dependencies.clusterStates().clusters().stream()
                 .flatMap(cluster -> cluster.directors().stream())
                 .toList();
-        long up = directors.stream().filter(statusJson::isUp).count();
+        long up = directors.stream().filter(statuses::isUp).count();
         long uptimeMillis = dependencies.ticker().epochMillis() - gatewayInfo.startedEpochMillis();
         var checks = new JsonObject();
         dependencies
@@ -85,11 +91,46 @@ final class DrainApiHandlers {
                                 gatewayInfo.configuration().get()))
                 .put("store", storeJson())
                 .put("snapshot_version", snapshot.version())
-                .put("listeners", snapshot.listeners().size())
+                .put(
+                        "listeners",
+                        dependencies.declarations().get().listenerSettings().stream()
+                                .map(listener -> listener(listener, user))
+                                .toList())
+                .put("attention", attention(user))
                 .put("clusters", snapshot.clusters().size())
                 .put("routes_to_unknown_clusters", routesToUnknownClusters(snapshot))
                 .put("directors_up", up)
                 .put("directors_down", directors.size() - up));
+    }
+
+    private JsonObject attention(ApiUser user) {
+        var conditions =
+                new InventoryReader(vertx, dependencies).readAvailable().conditions();
+        long clusters = conditions.clusters().values().stream()
+                .filter(Condition::needsAttention)
+                .count();
+        long directors = conditions.directors().values().stream()
+                .filter(Condition::needsAttention)
+                .count();
+        return new JsonObject()
+                .put("clusters", user.hasPermission(Permission.CLUSTER_READ) ? clusters : null)
+                .put("directors", user.hasPermission(Permission.DIRECTOR_READ) ? directors : null);
+    }
+
+    private static JsonObject listener(ListenerSettings listener, ApiUser user) {
+        var routes = user.hasPermission(Permission.CLUSTER_READ) ? listener.routes() : List.<RoutingRule>of();
+        return new JsonObject()
+                .put("name", listener.name().value())
+                .put("protocol", listener.protocol().name().toLowerCase(Locale.ROOT))
+                .put("host", listener.address().host())
+                .put("port", listener.address().port())
+                .put("tls", listener.tls() != null)
+                .put(
+                        "clusters",
+                        routes.stream()
+                                .map(route -> route.cluster().value())
+                                .distinct()
+                                .toList());
     }
 
     private static JsonArray routesToUnknownClusters(ConfigurationSnapshot snapshot) {
@@ -219,12 +260,12 @@ final class DrainApiHandlers {
                 .flatMap(cluster -> cluster.director(director).stream())
                 .findFirst()
                 .orElseThrow();
-        var statusJson = statusJson();
+        var statuses = directorStatuses();
         return new JsonObject()
                 .put("director", director.value())
                 .put("cluster", view.cluster().value())
-                .put("state", statusJson.state(view))
-                .put("in_flight", statusJson.inFlight(view));
+                .put("state", statuses.state(view))
+                .put("in_flight", statuses.inFlight(view));
     }
 
     private static Problem majorityProblem(DrainResult.TooFewRemaining tooFew) {
@@ -249,11 +290,6 @@ final class DrainApiHandlers {
 
     private Future<ApiResponse> onWorker(Callable<ApiResponse> work) {
         return vertx.executeBlocking(work, false).map(Objects::requireNonNull);
-    }
-
-    private ClusterStatusJsonWriter statusJson() {
-        return new ClusterStatusJsonWriter(
-                directorStatuses(), dependencies.ticker().nanos());
     }
 
     private DirectorStatusLookup directorStatuses() {

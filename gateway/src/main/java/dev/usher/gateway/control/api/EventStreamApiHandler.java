@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// API handler that opens a stream of server-sent events. *Thread-safe.*
 final class EventStreamApiHandler {
 
+    static final String TICKS = "ticks";
     private static final Map<String, String> RETRY_AFTER = Map.of("Retry-After", "5");
 
     private final Vertx vertx;
@@ -33,9 +34,15 @@ final class EventStreamApiHandler {
     }
 
     ApiResponse subscribe(ApiRequest request) {
+        boolean ticks;
+        try {
+            ticks = ApiListFilter.isChosen(request, TICKS, "true", "false");
+        } catch (CursorPagination.InvalidQueryParameter invalid) {
+            return invalid.problem();
+        }
         var lastId = request.headers().get("Last-Event-ID");
         var subscriber = new EventBroadcaster.Subscriber(
-                request.user(), lastId == null ? "" : lastId, reauthentication(request));
+                request.user(), lastId == null ? "" : lastId, ticks, reauthentication(request));
         return new ApiResponse.StreamResponse(httpRequest -> open(httpRequest, subscriber));
     }
 

@@ -3,10 +3,10 @@ package dev.usher.gateway.control.api;
 import dev.usher.gateway.control.api.ApiResponse.JsonResponse;
 import dev.usher.gateway.control.cluster.DirectorInventory;
 import dev.usher.gateway.control.cluster.rules.ValidationContext;
+import dev.usher.gateway.control.condition.InventoryConditions;
 import dev.usher.gateway.control.store.ClusterOverrideRow;
 import dev.usher.gateway.control.store.ClusterRow;
 import dev.usher.gateway.control.store.DirectorRow;
-import dev.usher.gateway.control.store.StoreChangeCounters;
 import dev.usher.gateway.control.store.StoreCopy;
 import dev.usher.gateway.control.store.StoreCopyCache;
 import dev.usher.gateway.control.store.StoreUnavailableException;
@@ -15,7 +15,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -26,9 +25,6 @@ import org.jspecify.annotations.Nullable;
 /// Reads clusters, Directors and Devices from the store for API requests. While the store is unreachable it
 /// uses the last copy, and adds its age to the response. *Thread-safe.*
 final class InventoryReader {
-
-    private static final StoreCopy EMPTY =
-            new StoreCopy(List.of(), List.of(), List.of(), List.of(), List.of(), StoreChangeCounters.NONE, 0);
 
     /// How long the store may take to answer, and how old its copy may be to count as current.
     private static final Duration STORE_TIMEOUT = Duration.ofSeconds(2);
@@ -44,6 +40,7 @@ final class InventoryReader {
             StoreCopy copy,
             ValidationContext context,
             DirectorInventory inventory,
+            InventoryConditions conditions,
             ClusterStatusJsonWriter json,
             @Nullable Duration age) {}
 
@@ -94,7 +91,7 @@ final class InventoryReader {
     InventoryView read() {
         var storeDependencies = dependencies.storeDependencies();
         if (storeDependencies == null) {
-            return viewOf(EMPTY, null);
+            return viewOf(StoreCopy.EMPTY, null);
         }
         var copyCache = storeDependencies.copyCache();
         var confirmed = copyCache.currentIfUpToDate();
@@ -106,6 +103,20 @@ final class InventoryReader {
             return viewOf(awaitStore(storeDependencies.store().read(copyCache::readAllRows)), null);
         } catch (StoreUnavailableException unavailable) {
             return lastCopyView(unavailable);
+        }
+    }
+
+    /// Like [#read], but neither asks an unreachable store nor fails without a copy.
+    InventoryView readAvailable() {
+        var stored = dependencies.storeDependencies();
+        if (stored != null && !stored.store().availability().reachable()) {
+            var confirmed = stored.copyCache().current();
+            return confirmed == null ? viewOf(StoreCopy.EMPTY, null) : viewOf(confirmed.copy(), age(confirmed));
+        }
+        try {
+            return read();
+        } catch (StoreUnavailableException _) {
+            return viewOf(StoreCopy.EMPTY, null);
         }
     }
 
@@ -173,16 +184,15 @@ final class InventoryReader {
     }
 
     private InventoryView viewOf(StoreCopy copy, @Nullable Duration age) {
-        var clusterStates = dependencies.clusterStates();
-        var context = new ValidationContext(
-                copy.directors(),
-                copy.clusters(),
-                copy.devices(),
-                dependencies.declarations().get(),
-                director -> clusterStates.sidecarReport(director).isPresent());
         var statuses = DirectorStatusLookup.capture(dependencies.directorStatusProvider());
-        var json = new ClusterStatusJsonWriter(statuses, dependencies.ticker().nanos());
-        return new InventoryView(
-                copy, context, DirectorInventory.of(context, copy.overrides(), clusterStates), json, age);
+        var conditions = new InventoryConditions(
+                copy,
+                dependencies.declarations().get(),
+                dependencies.clusterStates(),
+                statuses.statuses().values(),
+                dependencies.ticker().epochMillis());
+        var json = new ClusterStatusJsonWriter(
+                statuses, conditions, dependencies.ticker().nanos());
+        return new InventoryView(copy, conditions.context(), conditions.inventory(), conditions, json, age);
     }
 }

@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
 public final class ClusterStateTracker {
 
     private final Ticker ticker;
+    private final ClusterTransitionTimes times;
     private final CopyOnWriteArrayList<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final LatestSidecarReports sidecars = new LatestSidecarReports();
     private volatile ClusterStates state;
@@ -33,6 +34,16 @@ public final class ClusterStateTracker {
     public ClusterStateTracker(List<ClusterSettings> clusters, Ticker ticker) {
         this.ticker = ticker;
         this.state = ClusterStates.of(clusters);
+        this.times = new ClusterTransitionTimes(ticker);
+        times.onClusters(clusters);
+    }
+
+    public ClusterTransitionTimes transitionTimes() {
+        return times;
+    }
+
+    public boolean isChannelOpen() {
+        return sidecars.isChannelOpen();
     }
 
     /// Calls `listener` after each change from now on; it must return quickly.
@@ -42,6 +53,7 @@ public final class ClusterStateTracker {
 
     /// Replaces the configured clusters. Drains and rosters of Directors and clusters that remain are kept.
     public void updateClusters(List<ClusterSettings> clusters) {
+        times.onClusters(clusters);
         change(before -> before.withClusters(clusters));
         sidecars.retainClusters(clusters.stream().map(ClusterSettings::name).collect(Collectors.toUnmodifiableSet()));
     }
@@ -144,11 +156,13 @@ public final class ClusterStateTracker {
 
     /// Removes a sidecar's status report, as its control stream has closed.
     public void removeSidecarReport(DirectorName director) {
+        times.onDisconnected(director);
         sidecars.removeReport(director);
     }
 
     /// Sets the configuration revision that the sidecars of a managed cluster should run.
     public void setTargetRevision(ClusterName cluster, long revision) {
+        times.onTargetRevision(cluster, revision);
         sidecars.setTargetRevision(cluster, revision);
     }
 
@@ -162,6 +176,11 @@ public final class ClusterStateTracker {
     }
 
     public void updateRoster(LastReadClusterRoster roster) {
+        for (var cluster : state.clusters()) {
+            if (cluster.name().equals(roster.cluster())) {
+                times.onQuorum(cluster.name(), RosterBasedDirectorExclusion.hasQuorum(cluster, roster));
+            }
+        }
         change(before -> before.withRoster(roster));
     }
 

@@ -187,7 +187,12 @@ record ClusterStates(
     }
 
     private static boolean isDisabled(ClusterSettings cluster, DirectorName name) {
-        return cluster.directors().stream().anyMatch(director -> director.name().equals(name) && !director.enabled());
+        for (var director : cluster.directors()) {
+            if (!director.enabled() && director.name().equals(name)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     List<ClusterWithCurrentState> view(LatestSidecarReports sidecars, long now) {

@@ -6,6 +6,7 @@ import dev.usher.gateway.control.store.ClusterRow;
 import dev.usher.gateway.control.store.DirectorRow;
 import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.model.ManagementMode;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,6 +45,12 @@ public final class DirectorInventory {
 
         public boolean connected() {
             return view == null ? sidecarReport != null : view.connected();
+        }
+
+        public ManagementMode type() {
+            return row == null
+                    ? Objects.requireNonNull(cluster).view().settings().type()
+                    : row.type();
         }
 
         public boolean enabled() {

@@ -35,6 +35,7 @@ public record ActivityLogEntry(
     /// @param object name of the object; empty for all
     /// @param action empty for all
     /// @param text part of description, object or user, ignoring case; empty for all
+    /// @param user the whole e-mail address, ignoring case; empty for all
     /// @param fromEpochMillis earliest time, inclusive
     /// @param untilEpochMillis latest time, exclusive
     /// @param beforeId only entries older than the one with this id; Long.MAX_VALUE for the first page
@@ -44,12 +45,26 @@ public record ActivityLogEntry(
             String object,
             String action,
             String text,
+            String user,
             long fromEpochMillis,
             long untilEpochMillis,
             long beforeId,
             int limit) {
         public Query {
             objectTypes = Set.copyOf(objectTypes);
+        }
+
+        /// For all users.
+        public Query(
+                Set<String> objectTypes,
+                String object,
+                String action,
+                String text,
+                long fromEpochMillis,
+                long untilEpochMillis,
+                long beforeId,
+                int limit) {
+            this(objectTypes, object, action, text, "", fromEpochMillis, untilEpochMillis, beforeId, limit);
         }
     }
 }

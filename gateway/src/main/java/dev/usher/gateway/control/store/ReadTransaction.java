@@ -70,6 +70,9 @@ public interface ReadTransaction {
 
     Optional<CertificateAuthorityAndEnrolmentRows.EnrolmentRow> enrolment(DirectorName director);
 
+    /// Directors whose sidecar has enrolled, with when their newest key was used; 0 if that one was not.
+    Map<DirectorName, Long> enrolledDirectors();
+
     /// The enrolment of the Director whose newest enrolment key has this digest.
     Optional<CertificateAuthorityAndEnrolmentRows.EnrolmentRow> enrolmentByKeyDigest(String digest);
 

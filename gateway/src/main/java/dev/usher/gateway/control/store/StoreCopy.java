@@ -1,7 +1,11 @@
 package dev.usher.gateway.control.store;
 
 import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.DirectorName;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /// All rows that a gateway serves or shows, read in one transaction. The gateway continues with them while
 /// the store is unavailable. *Immutable.*
@@ -13,6 +17,7 @@ import java.util.List;
 /// @param devices sorted by name
 /// @param drains sorted by Director
 /// @param assignments sorted by Director
+/// @param enrolled see [ReadTransaction#enrolledDirectors]
 /// @param changeCounters read in the same transaction
 /// @param readEpochMillis when the rows were read
 public record StoreCopy(
@@ -23,8 +28,12 @@ public record StoreCopy(
         List<DeviceRow> devices,
         List<DrainRow> drains,
         List<SidecarAssignmentRow> assignments,
+        Map<DirectorName, Long> enrolled,
         StoreChangeCounters changeCounters,
         long readEpochMillis) {
+
+    public static final StoreCopy EMPTY =
+            new StoreCopy(List.of(), List.of(), List.of(), List.of(), List.of(), StoreChangeCounters.NONE, 0);
 
     public StoreCopy {
         directors = List.copyOf(directors);
@@ -34,6 +43,8 @@ public record StoreCopy(
         devices = List.copyOf(devices);
         drains = List.copyOf(drains);
         assignments = List.copyOf(assignments);
+        // Not Map.copyOf, whose lookups are slow for names that differ only in a number.
+        enrolled = Collections.unmodifiableMap(new HashMap<>(enrolled));
     }
 
     /// A copy without drains and sidecar assignments.
@@ -45,13 +56,32 @@ public record StoreCopy(
             List<DeviceRow> devices,
             StoreChangeCounters changeCounters,
             long readEpochMillis) {
-        this(directors, clusters, overrides, tokens, devices, List.of(), List.of(), changeCounters, readEpochMillis);
+        this(
+                directors,
+                clusters,
+                overrides,
+                tokens,
+                devices,
+                List.of(),
+                List.of(),
+                Map.of(),
+                changeCounters,
+                readEpochMillis);
     }
 
     /// Returns this copy with other Directors, clusters and overrides.
     public StoreCopy with(List<DirectorRow> directors, List<ClusterRow> clusters, List<ClusterOverrideRow> overrides) {
         return new StoreCopy(
-                directors, clusters, overrides, tokens, devices, drains, assignments, changeCounters, readEpochMillis);
+                directors,
+                clusters,
+                overrides,
+                tokens,
+                devices,
+                drains,
+                assignments,
+                enrolled,
+                changeCounters,
+                readEpochMillis);
     }
 
     /// Returns only the rows that can restrict the configuration file's clusters, such as revoked tokens
@@ -68,6 +98,7 @@ public record StoreCopy(
                 List.of(),
                 drains,
                 assignments,
+                enrolled,
                 changeCounters,
                 readEpochMillis);
     }

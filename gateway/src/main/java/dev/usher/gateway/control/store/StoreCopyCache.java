@@ -57,6 +57,7 @@ public final class StoreCopyCache {
                         : records.devices(),
                 records.drains(),
                 records.assignments(),
+                records.enrolledDirectors(),
                 counters,
                 now);
     }

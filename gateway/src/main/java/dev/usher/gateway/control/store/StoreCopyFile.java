@@ -1,6 +1,7 @@
 package dev.usher.gateway.control.store;
 
 import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.membership.files.DurableFile;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
@@ -12,6 +13,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Reads and writes the file with a gateway's [StoreCopy], for a start while the store is unavailable.
@@ -88,6 +90,9 @@ public final class StoreCopyFile {
         put(json, RowFormat.DEVICE, copy.devices());
         put(json, RowFormat.DRAIN, copy.drains());
         put(json, RowFormat.ASSIGNMENT, copy.assignments());
+        var enrolled = new JsonObject();
+        copy.enrolled().forEach((director, time) -> enrolled.put(director.value(), time));
+        json.put("enrolled", enrolled);
         var folder = file.path().getParent();
         if (folder != null) {
             Files.createDirectories(folder);
@@ -153,6 +158,7 @@ public final class StoreCopyFile {
 
     private static StoreCopy copy(JsonObject json) {
         var counters = json.getJsonArray("versions");
+        var enrolled = json.getJsonObject("enrolled", new JsonObject());
         return new StoreCopy(
                 rows(json, RowFormat.DIRECTOR),
                 RowFormat.withMembers(rows(json, RowFormat.CLUSTER), rows(json, RowFormat.MEMBER)),
@@ -161,6 +167,7 @@ public final class StoreCopyFile {
                 rows(json, RowFormat.DEVICE),
                 rows(json, RowFormat.DRAIN),
                 rows(json, RowFormat.ASSIGNMENT),
+                enrolled.fieldNames().stream().collect(Collectors.toMap(DirectorName::new, enrolled::getLong)),
                 new StoreChangeCounters(
                         counters.getLong(0),
                         counters.getLong(1),

@@ -3,14 +3,21 @@ package dev.usher.gateway.core.status;
 import dev.usher.gateway.core.model.DirectorName;
 import java.util.Locale;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// How far a cluster is with updating its Directors. *Immutable.*
 ///
 /// @param step number of the running rollout's latest step; 0 without one
 /// @param scheduledVersions the version that each Director is going to get, if any
 /// @param recordHash changes with the rollout's record, so that each change gives an event
-public record ClusterUpdateStatus(State state, int step, Map<DirectorName, String> scheduledVersions, int recordHash) {
-    public static final ClusterUpdateStatus IDLE = new ClusterUpdateStatus(State.IDLE, 0, Map.of(), 0);
+/// @param progress null unless a rollout runs, or has failed and was not superseded
+public record ClusterUpdateStatus(
+        State state,
+        int step,
+        Map<DirectorName, String> scheduledVersions,
+        int recordHash,
+        @Nullable RolloutProgress progress) {
+    public static final ClusterUpdateStatus IDLE = new ClusterUpdateStatus(State.IDLE, 0, Map.of(), 0, null);
 
     /// From `RUNNING` on, these are the states of the latest rollout.
     public enum State {

@@ -68,6 +68,8 @@ paths:
       description: Each event has an id, a type such as `cluster.changed`, and JSON data. `Last-Event-ID` resumes after that event; if it is too old, the first event is `reset`. Contains only events about objects that the caller may read.
       tags: [Gateway]
       x-permissions: []
+      parameters:
+        - {$ref: "#/components/parameters/Ticks"}
       responses:
         "200":
           description: Server-sent events; the stream does not end
@@ -134,6 +136,7 @@ paths:
       tags: [Gateway]
       x-permissions: [CLUSTER_READ, DEVICE_READ, DIRECTOR_READ]
       parameters:
+        - {$ref: "#/components/parameters/User"}
         - {$ref: "#/components/parameters/Action"}
         - {$ref: "#/components/parameters/ObjectType"}
         - {$ref: "#/components/parameters/Object"}
@@ -160,6 +163,12 @@ paths:
       tags: [Directors]
       x-permissions: [DIRECTOR_READ]
       parameters:
+        - {$ref: "#/components/parameters/ListType"}
+        - {$ref: "#/components/parameters/ListSort"}
+        - {$ref: "#/components/parameters/ConditionState"}
+        - {$ref: "#/components/parameters/Attention"}
+        - {$ref: "#/components/parameters/DirectorCluster"}
+        - {$ref: "#/components/parameters/InstallationType"}
         - {$ref: "#/components/parameters/Search"}
         - {$ref: "#/components/parameters/Enabled"}
         - {$ref: "#/components/parameters/Connection"}
@@ -167,7 +176,7 @@ paths:
         - {$ref: "#/components/parameters/Limit"}
       responses:
         "200":
-          description: Sorted by name
+          description: Sorted by name unless sort says otherwise
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Directors"}
@@ -432,12 +441,14 @@ paths:
       tags: [Directors]
       x-permissions: [CLUSTER_CREATE, DIRECTOR_READ]
       parameters:
+        - {$ref: "#/components/parameters/Search"}
+        - {$ref: "#/components/parameters/CandidateSort"}
         - {$ref: "#/components/parameters/OwnershipType"}
         - {$ref: "#/components/parameters/Cursor"}
         - {$ref: "#/components/parameters/Limit"}
       responses:
         "200":
-          description: Sorted by name, each with every reason why it cannot be selected
+          description: Sorted by name unless sort says otherwise, each with every reason why it cannot be selected
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Candidates"}
@@ -451,13 +462,18 @@ paths:
       tags: [Clusters]
       x-permissions: [CLUSTER_READ]
       parameters:
+        - {$ref: "#/components/parameters/ListType"}
+        - {$ref: "#/components/parameters/ListSort"}
+        - {$ref: "#/components/parameters/ConditionState"}
+        - {$ref: "#/components/parameters/Attention"}
+        - {$ref: "#/components/parameters/ClusterView"}
         - {$ref: "#/components/parameters/Search"}
         - {$ref: "#/components/parameters/Enabled"}
         - {$ref: "#/components/parameters/Cursor"}
         - {$ref: "#/components/parameters/Limit"}
       responses:
         "200":
-          description: Sorted by name
+          description: Sorted by name unless sort says otherwise
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Clusters"}
@@ -1147,6 +1163,8 @@ paths:
       tags: [Devices]
       x-permissions: [DEVICE_READ]
       parameters:
+        - {$ref: "#/components/parameters/DeviceCluster"}
+        - {$ref: "#/components/parameters/DeviceDirector"}
         - {$ref: "#/components/parameters/Search"}
         - {$ref: "#/components/parameters/Cursor"}
         - {$ref: "#/components/parameters/Limit"}
@@ -1297,6 +1315,18 @@ components:
     Search: {name: search, in: query, schema: {type: string, maxLength: 64}, description: "Part of the name, in any case"}
     Enabled: {name: status, in: query, schema: {enum: [enabled, disabled]}}
     Connection: {name: connection, in: query, schema: {enum: [connected, not_connected]}}
+    Ticks: {name: ticks, in: query, schema: {type: boolean, default: false}, description: "Also send the event tick, without an id, at once and every second"}
+    User: {name: user, in: query, schema: {type: string}, description: "The whole e-mail address, in any case. A page may then have fewer entries than limit although more follow"}
+    DirectorCluster: {name: cluster, in: query, schema: {type: string}, description: "Only the Directors of this cluster"}
+    InstallationType: {name: installation_type, in: query, schema: {enum: [standalone, cluster]}, description: "Only those outside or inside clusters"}
+    CandidateSort: {name: sort, in: query, schema: {enum: [name, selectable], default: name}, description: "With selectable, those come first"}
+    ClusterView: {name: view, in: query, schema: {enum: [full, summary], default: full}, description: "With summary, each item is a ClusterSummary"}
+    DeviceCluster: {name: cluster, in: query, schema: {type: string}, description: "Those assigned to this cluster or its Directors, which block its deletion"}
+    DeviceDirector: {name: director, in: query, schema: {type: string}, description: "Those assigned to this Director"}
+    ListType: {name: type, in: query, schema: {$ref: "#/components/schemas/Type"}}
+    ListSort: {name: sort, in: query, schema: {enum: [name, attention], default: name}, description: "With attention by severity, then by name; an item whose severity changes between two pages may be missed or repeated"}
+    ConditionState: {name: state, in: query, schema: {$ref: "#/components/schemas/ConditionState"}}
+    Attention: {name: attention, in: query, schema: {type: boolean, default: false}, description: "Only those with the severity error or warning"}
     OwnershipType: {name: type, in: query, schema: {$ref: "#/components/schemas/Type"}, description: Type of the new cluster}
     Action: {name: action, in: query, schema: {type: string}, example: UpdatedCluster}
     ObjectType: {name: object_type, in: query, schema: {enum: [Cluster, Director, Device]}}
@@ -1367,6 +1397,23 @@ components:
         uptime_seconds: {type: integer}
         ready: {type: boolean}
         checks: {type: object, additionalProperties: {type: boolean}}
+        attention:
+          description: How many have the severity error or warning; null without the permission to read them
+          type: object
+          required: [clusters, directors]
+          properties: {clusters: {type: [integer, "null"]}, directors: {type: [integer, "null"]}}
+        listeners:
+          type: array
+          items:
+            type: object
+            required: [name, protocol, host, port, tls, clusters]
+            properties:
+              name: {$ref: "#/components/schemas/Name"}
+              protocol: {enum: [http]}
+              host: {type: string, description: "As configured, so it may be a wildcard address"}
+              port: {type: integer}
+              tls: {type: boolean}
+              clusters: {type: array, items: {type: string}, description: Those that its routes name; empty without CLUSTER_READ}
         configuration:
           description: When the active configuration was loaded, and why a later reload failed
           type: object
@@ -1404,11 +1451,33 @@ components:
         permissions: {type: array, items: {type: string}}
         csrf: {type: string, description: Send it with each change as X-CSRF-Token}
         expires_at: {$ref: "#/components/schemas/Time"}
+    ConditionState:
+      anyOf:
+        - {description: Of a Director, enum: [healthy, starting, down, not_connected, never_connected, draining, drained, updating, rolled_back, outdated_configuration, disabled]}
+        - {description: Of a cluster, enum: [healthy, forming, degraded, no_quorum, down, updating, update_paused, update_waiting, update_failed, outdated_configuration, certificate_expiring, token_expiring, no_valid_token, disabled]}
+    Condition:
+      type: object
+      description: Whether it needs an operator, as this gateway sees it
+      required: [state, severity, reason, since]
+      properties:
+        state: {$ref: "#/components/schemas/ConditionState"}
+        severity: {enum: [error, warning, active, ok, inactive], description: The first two need an operator}
+        reason: {type: [string, "null"], description: For people; null if ok}
+        since: {$ref: "#/components/schemas/OptionalTime", description: Null if this gateway does not know}
+    ClusterSummary:
+      type: object
+      description: These fields of a Cluster and no others
+      required: [name, type, enabled, source, revision, condition, directors_up, directors_down, cluster_update_status, directors]
+      maxProperties: 10
+      properties:
+        condition: {$ref: "#/components/schemas/Condition"}
+        directors: {type: array, items: {type: object, required: [name, state, version, scheduled_version]}}
     Item:
       type: object
       description: A Director as part of a cluster
-      required: [name, connection, state, enabled]
+      required: [name, connection, state, condition, enabled]
       properties:
+        condition: {$ref: "#/components/schemas/Condition"}
         name: {$ref: "#/components/schemas/Name"}
         address: {type: [string, "null"]}
         port: {type: [integer, "null"]}
@@ -1493,6 +1562,7 @@ components:
         connection: {enum: [connected, not_connected]}
         address: {type: [string, "null"]}
         port: {type: [integer, "null"]}
+        version: {type: [string, "null"]}
         selectable: {type: boolean}
         reasons:
           type: array
@@ -1549,8 +1619,9 @@ components:
               server_name: {type: [string, "null"], description: "The name that each Director's certificate must have. Default: the Director's address"}
     Cluster:
       type: object
-      required: [name, type, port, enabled, source, revision, drift, directors, directors_up, directors_down, quorum, tls, access, services, update]
+      required: [name, type, port, enabled, source, revision, drift, directors, directors_up, directors_down, quorum, tls, access, services, update, condition]
       properties:
+        condition: {$ref: "#/components/schemas/Condition"}
         name: {$ref: "#/components/schemas/Name"}
         type: {$ref: "#/components/schemas/Type"}
         port: {$ref: "#/components/schemas/Port"}
@@ -1825,6 +1896,9 @@ components:
       properties:
         items: {type: array}
         next_cursor: {type: [string, "null"]}
+        total: {type: integer, description: "Clusters, Directors, candidates and Devices: how many match the filters, on all pages"}
+        attention: {type: integer, description: "Clusters and Directors: how many of total have the severity error or warning"}
+        total_unfiltered: {type: integer, description: "Clusters and Directors: how many there are"}
         age_seconds: {type: integer, description: Only while the store is unreachable}
     Directors:
       allOf:
@@ -1833,7 +1907,7 @@ components:
     Clusters:
       allOf:
         - $ref: "#/components/schemas/Page"
-        - {type: object, properties: {items: {type: array, items: {$ref: "#/components/schemas/Cluster"}}}}
+        - {type: object, properties: {items: {type: array, items: {anyOf: [{$ref: "#/components/schemas/Cluster"}, {$ref: "#/components/schemas/ClusterSummary"}]}}}}
     Candidates:
       allOf:
         - $ref: "#/components/schemas/Page"

@@ -124,7 +124,7 @@ class ActivityIT {
                 "until=+999999999-01-01T00:00:00Z",
                 "object_type=Session",
                 "object_type=cluster",
-                "user=ada",
+                "author=ada",
                 "text=a&text=b"
             })
     void rejectsInvalidQueryParameters(String query) throws Exception {

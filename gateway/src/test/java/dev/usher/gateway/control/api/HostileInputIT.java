@@ -191,7 +191,7 @@ class HostileInputIT {
 
     /// A value that is a valid cursor returns the entries after it, as for any permitted user.
     private static void assertFound(String path, String parameter, String text, HttpResponse<String> response) {
-        assertThat(Set.of("search", "names", "text", "object", "action", "cursor"))
+        assertThat(Set.of("search", "cluster", "director", "user", "names", "text", "object", "action", "cursor"))
                 .as(path)
                 .contains(parameter);
         if (!parameter.equals("cursor")) {

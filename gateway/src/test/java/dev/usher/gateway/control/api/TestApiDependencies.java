@@ -29,8 +29,8 @@ public final class TestApiDependencies {
             Supplier<String> metrics,
             List<ReadinessCondition> readinessChecks,
             Ticker ticker) {
-        var events = new EventBroadcaster(
-                new EventStreamDependencies(clusterStates, snapshots, directorStatusProvider, null, ticker));
+        var events = new EventBroadcaster(new EventStreamDependencies(
+                clusterStates, declarations, snapshots, directorStatusProvider, null, ticker));
         return new AdminApiDependencies(
                 gatewayInfo,
                 clusterStates,

@@ -342,6 +342,11 @@ public final class MemoryStore implements Store {
         }
 
         @Override
+        public Map<DirectorName, Long> enrolledDirectors() {
+            return Map.of();
+        }
+
+        @Override
         public Optional<CertificateAuthorityAndEnrolmentRows.EstateRow> estate() {
             return Optional.empty();
         }

@@ -3,6 +3,8 @@ package dev.usher.gateway.control.api.events;
 import dev.usher.gateway.control.cluster.ClusterWithCurrentState;
 import dev.usher.gateway.control.cluster.DirectorWithCurrentState;
 import dev.usher.gateway.control.cluster.SidecarStatusReport;
+import dev.usher.gateway.control.condition.Condition;
+import dev.usher.gateway.control.condition.InventoryConditions;
 import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.config.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
@@ -12,6 +14,7 @@ import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import dev.usher.gateway.core.status.DirectorStatus;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +35,7 @@ record ClusterStateForChangeEvents(
 
     /// @param rosterConnected whether this gateway receives the cluster's roster now
     record VisibleCluster(
+            @Nullable Condition condition,
             ClusterSettings spec,
             int presentDirectors,
             boolean rosterConnected,
@@ -43,6 +47,7 @@ record ClusterStateForChangeEvents(
 
     /// @param drained false only while a draining Director has exchanges in flight
     record VisibleDirector(
+            @Nullable Condition condition,
             @Nullable ClusterName cluster,
             @Nullable DirectorSettings spec,
             Eligibility eligibility,
@@ -59,22 +64,32 @@ record ClusterStateForChangeEvents(
 
     ClusterStateForChangeEvents {
         clusters = Map.copyOf(clusters);
-        directors = Map.copyOf(directors);
+        directors = Collections.unmodifiableMap(new HashMap<>(directors));
     }
 
-    /// @param stored all Directors in the store, with their sidecars' latest reports
     static ClusterStateForChangeEvents of(
             List<ClusterWithCurrentState> views,
             List<DirectorStatus> statuses,
             ConfigurationSnapshot snapshot,
-            Map<DirectorName, @Nullable SidecarStatusReport> stored) {
+            InventoryConditions conditions) {
         var statusByName = statuses.stream()
                 .collect(Collectors.toMap(DirectorStatus::director, status -> status, (first, _) -> first));
         var clusters = new HashMap<ClusterName, VisibleCluster>();
         var directors = new HashMap<DirectorName, VisibleDirector>();
-        stored.forEach((name, report) -> directors.put(name, directorOutsideClusters(report)));
+        for (var director : conditions.inventory().directors()) {
+            if (director.row() != null) {
+                directors.put(
+                        director.name(),
+                        directorOutsideClusters(director.sidecarReport(), conditions.of(director.name())));
+            }
+        }
         for (var view : views) {
-            clusters.put(view.settings().name(), visibleCluster(view, snapshot));
+            clusters.put(
+                    view.settings().name(),
+                    visibleCluster(
+                            view,
+                            snapshot,
+                            conditions.clusters().get(view.settings().name())));
             for (var director : view.directors()) {
                 var name = director.settings().name();
                 directors.put(
@@ -82,17 +97,20 @@ record ClusterStateForChangeEvents(
                         visibleDirector(
                                 director,
                                 statusByName.get(name),
-                                view.updateStatus().scheduledVersions().get(name)));
+                                view.updateStatus().scheduledVersions().get(name),
+                                conditions.directors().get(name)));
             }
         }
         return new ClusterStateForChangeEvents(clusters, directors);
     }
 
-    private static VisibleCluster visibleCluster(ClusterWithCurrentState view, ConfigurationSnapshot snapshot) {
+    private static VisibleCluster visibleCluster(
+            ClusterWithCurrentState view, ConfigurationSnapshot snapshot, @Nullable Condition condition) {
         var roster = view.roster();
         var snapshotCluster = snapshot.cluster(view.settings().name());
         var spec = view.settings();
         return new VisibleCluster(
+                condition == null ? null : condition.withoutTime(),
                 spec.withAccess(spec.access().withTokens(List.of())),
                 view.presentDirectors(),
                 roster != null && roster.connected(),
@@ -103,8 +121,9 @@ record ClusterStateForChangeEvents(
                 snapshotCluster != null && snapshotCluster.tokensRequired());
     }
 
-    private static VisibleDirector directorOutsideClusters(@Nullable SidecarStatusReport report) {
+    private static VisibleDirector directorOutsideClusters(@Nullable SidecarStatusReport report, Condition condition) {
         return new VisibleDirector(
+                condition,
                 null,
                 null,
                 Eligibility.ELIGIBLE,
@@ -121,10 +140,14 @@ record ClusterStateForChangeEvents(
     }
 
     private static VisibleDirector visibleDirector(
-            DirectorWithCurrentState view, @Nullable DirectorStatus status, @Nullable String scheduledVersion) {
+            DirectorWithCurrentState view,
+            @Nullable DirectorStatus status,
+            @Nullable String scheduledVersion,
+            @Nullable Condition condition) {
         var drain = view.drain();
         var rosterEntry = view.rosterEntry();
         return new VisibleDirector(
+                condition == null ? null : condition.withoutTime(),
                 view.cluster(),
                 view.settings(),
                 view.eligibility(),

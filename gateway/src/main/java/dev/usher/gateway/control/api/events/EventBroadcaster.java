@@ -1,8 +1,8 @@
 package dev.usher.gateway.control.api.events;
 
 import dev.usher.gateway.control.authentication.ApiUser;
-import dev.usher.gateway.control.cluster.SidecarStatusReport;
-import dev.usher.gateway.control.store.DirectorRow;
+import dev.usher.gateway.control.condition.InventoryConditions;
+import dev.usher.gateway.control.store.StoreCopy;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.membership.time.Timers;
@@ -10,8 +10,6 @@ import io.vertx.core.Context;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +31,7 @@ public final class EventBroadcaster implements AutoCloseable {
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
     private static final int INTERVALS_PER_SECOND = 5;
     private static final Duration REAUTHENTICATION_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration TICK_INTERVAL = Duration.ofSeconds(1);
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
     private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(15);
 
@@ -48,9 +47,13 @@ public final class EventBroadcaster implements AutoCloseable {
     /// An API user who opens an event stream.
     ///
     /// @param lastEventId id of the last event that the client received; empty if none
+    /// @param ticks whether it gets a `tick` event at once and every second
     /// @param reauthenticate finds the user again; empty once the session or API token is no longer valid
     public record Subscriber(
-            ApiUser user, String lastEventId, Supplier<CompletableFuture<Optional<ApiUser>>> reauthenticate) {}
+            ApiUser user,
+            String lastEventId,
+            boolean ticks,
+            Supplier<CompletableFuture<Optional<ApiUser>>> reauthenticate) {}
 
     /// Stream opened, limit of streams reached, or gateway shutting down.
     public enum SubscribeResult {
@@ -73,6 +76,7 @@ public final class EventBroadcaster implements AutoCloseable {
         timers.every(CHECK_INTERVAL, this::checkForChanges);
         timers.every(REAUTHENTICATION_INTERVAL, this::reauthenticateAll);
         timers.every(HEARTBEAT_INTERVAL, this::sendHeartbeats);
+        timers.every(TICK_INTERVAL, () -> streams.forEach(ServerSentEventStream::sendTick));
         var stored = dependencies.storeAccess();
         if (stored != null) {
             var activityLog = new ActivityLogWatcher(stored.store(), replayBuffer, this::notifyStreams);
@@ -121,26 +125,20 @@ public final class EventBroadcaster implements AutoCloseable {
     }
 
     private ClusterStateForChangeEvents currentState() {
-        return ClusterStateForChangeEvents.of(
-                dependencies.clusterStates().clusters(),
-                dependencies.directorStatusProvider().directorStatuses(),
-                dependencies.snapshots().current(),
-                storedDirectors());
-    }
-
-    /// All Directors in the store, whether in a cluster or not, with their sidecars' latest reports.
-    private Map<DirectorName, @Nullable SidecarStatusReport> storedDirectors() {
-        var directors = new HashMap<DirectorName, @Nullable SidecarStatusReport>();
         var stored = dependencies.storeAccess();
         var cached = stored == null ? null : stored.copyCache().current();
-        if (cached != null) {
-            for (DirectorRow row : cached.copy().directors()) {
-                directors.put(
-                        row.name(),
-                        dependencies.clusterStates().sidecarReport(row.name()).orElse(null));
-            }
-        }
-        return directors;
+        var statuses = dependencies.directorStatusProvider().directorStatuses();
+        var conditions = new InventoryConditions(
+                cached == null ? StoreCopy.EMPTY : cached.copy(),
+                dependencies.declarations().get(),
+                dependencies.clusterStates(),
+                statuses,
+                dependencies.ticker().epochMillis());
+        return ClusterStateForChangeEvents.of(
+                dependencies.clusterStates().clusters(),
+                statuses,
+                dependencies.snapshots().current(),
+                conditions);
     }
 
     private void clusterChanged(ClusterName name) {

@@ -1,11 +1,13 @@
 package dev.usher.gateway.control.api.events;
 
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
+import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.StoreCopyCache;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.DataPlaneDirectorStatuses;
 import dev.usher.membership.time.Ticker;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// What the [EventBroadcaster] reads to detect changes.
@@ -13,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param storeAccess null without a store
 public record EventStreamDependencies(
         ClusterStateTracker clusterStates,
+        Supplier<DeclaredClustersAndListeners> declarations,
         SnapshotHolder snapshots,
         DataPlaneDirectorStatuses directorStatusProvider,
         @Nullable StoreAccess storeAccess,

@@ -23,6 +23,7 @@ final class ServerSentEventStream {
     /// After how many heartbeats without progress the client is disconnected.
     private static final int STALLED_HEARTBEATS_MAX = 2;
 
+    private static final Buffer TICK = Buffer.buffer("event: tick\ndata: {}\n\n");
     private static final Buffer HEARTBEAT = Buffer.buffer(":\n\n");
 
     private final Context eventLoop;
@@ -72,6 +73,18 @@ final class ServerSentEventStream {
             writeReset();
         }
         writeNewEvents();
+        writeTick();
+    }
+
+    /// Sends a tick if the subscriber asked for them: scripts in browsers cannot see heartbeats. Called by any thread.
+    void sendTick() {
+        eventLoop.runOnContext(_ -> writeTick());
+    }
+
+    private void writeTick() {
+        if (subscriber.ticks() && unsent < UNSENT_MAX) {
+            write(TICK.copy());
+        }
     }
 
     /// Sends the events added since the last call. Called by any thread; quick successive calls are merged.

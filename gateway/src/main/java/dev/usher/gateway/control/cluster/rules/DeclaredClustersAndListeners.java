@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 /// @param listeners listeners for which tokens can be valid
 /// @param listenerTargets standalone Directors to which a listener routes
 public record DeclaredClustersAndListeners(
-        List<ClusterSettings> clusters, Set<ListenerName> listeners, Set<DirectorName> listenerTargets) {
+        List<ClusterSettings> clusters,
+        Set<ListenerName> listeners,
+        Set<DirectorName> listenerTargets,
+        List<ListenerSettings> listenerSettings) {
 
     public static final DeclaredClustersAndListeners NONE =
             new DeclaredClustersAndListeners(List.of(), Set.of(), Set.of());
@@ -26,6 +29,13 @@ public record DeclaredClustersAndListeners(
         clusters = List.copyOf(clusters);
         listeners = Set.copyOf(listeners);
         listenerTargets = Set.copyOf(listenerTargets);
+        listenerSettings = List.copyOf(listenerSettings);
+    }
+
+    /// With only the names of the listeners.
+    public DeclaredClustersAndListeners(
+            List<ClusterSettings> clusters, Set<ListenerName> listeners, Set<DirectorName> listenerTargets) {
+        this(clusters, listeners, listenerTargets, List.of());
     }
 
     /// There are no listener targets, as listeners cannot route to standalone Directors yet.
@@ -33,7 +43,8 @@ public record DeclaredClustersAndListeners(
         return new DeclaredClustersAndListeners(
                 configuration.clusters(),
                 configuration.listeners().stream().map(ListenerSettings::name).collect(Collectors.toSet()),
-                Set.of());
+                Set.of(),
+                configuration.listeners());
     }
 
     public @Nullable ClusterSettings cluster(ClusterName name) {

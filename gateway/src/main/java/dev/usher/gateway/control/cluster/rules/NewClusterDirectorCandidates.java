@@ -3,10 +3,17 @@ package dev.usher.gateway.control.cluster.rules;
 import dev.usher.gateway.control.change.RuleViolation;
 import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolationCollector;
+import dev.usher.gateway.control.store.ClusterRow;
 import dev.usher.gateway.control.store.DirectorRow;
+import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Lists all Directors with the reasons why each cannot join a new cluster.
@@ -25,9 +32,27 @@ public final class NewClusterDirectorCandidates {
     ///
     /// @param type the new cluster's type; null if not chosen yet
     public static List<Candidate> candidates(ValidationContext context, @Nullable ManagementMode type) {
-        return context.directors().stream()
-                .map(director -> new Candidate(director, violations(context, director.name(), type, "")))
-                .toList();
+        var clusters = new HashMap<DirectorName, ClusterName>();
+        Stream.concat(
+                        context.declared().clusters().stream(),
+                        context.clusters().stream().map(ClusterRow::settings))
+                .forEach(cluster ->
+                        cluster.directors().forEach(director -> clusters.put(director.name(), cluster.name())));
+        var devices = context.devices().stream()
+                .filter(device -> device.director() != null)
+                .collect(Collectors.groupingBy(device -> Objects.requireNonNull(device.director())));
+        var candidates = new ArrayList<Candidate>();
+        for (var row : context.directors()) {
+            // Only its own rows, as a context searches all that it has.
+            var own = new ValidationContext(
+                    List.of(row),
+                    List.of(),
+                    devices.getOrDefault(row.name(), List.of()),
+                    context.declared(),
+                    context.connected());
+            candidates.add(new Candidate(row, violations(own, row.name(), clusters.get(row.name()), type, "")));
+        }
+        return candidates;
     }
 
     /// All reasons why a Director cannot join a new cluster.
@@ -35,8 +60,16 @@ public final class NewClusterDirectorCandidates {
     /// @param path key path of the Director's name in the request body
     static List<RuleViolation> violations(
             ValidationContext context, DirectorName name, @Nullable ManagementMode type, String path) {
+        return violations(context, name, context.clusterOf(name), type, path);
+    }
+
+    private static List<RuleViolation> violations(
+            ValidationContext context,
+            DirectorName name,
+            @Nullable ClusterName cluster,
+            @Nullable ManagementMode type,
+            String path) {
         var violations = new RuleViolationCollector();
-        var cluster = context.clusterOf(name);
         if (cluster != null) {
             violations.add(
                     path, Code.DIRECTOR_IN_CLUSTER, name + " is in cluster " + cluster + " (expected: in no cluster)");

@@ -34,10 +34,12 @@ public record ValidationContext(
     }
 
     public @Nullable DirectorRow director(DirectorName name) {
-        return directors.stream()
-                .filter(director -> director.name().equals(name))
-                .findFirst()
-                .orElse(null);
+        for (var director : directors) {
+            if (director.name().equals(name)) {
+                return director;
+            }
+        }
+        return null;
     }
 
     public @Nullable ClusterRow cluster(ClusterName name) {
@@ -81,10 +83,11 @@ public record ValidationContext(
     }
 
     /// Devices assigned to the cluster or to one of its Directors.
-    List<DeviceRow> assignedDevices(ClusterRow cluster) {
+    public List<DeviceRow> assignedDevices(ClusterRow cluster) {
+        var members = cluster.settings().directorNames();
         return devices.stream()
                 .filter(device -> Objects.equals(device.cluster(), cluster.name())
-                        || device.director() != null && contains(cluster, device.director()))
+                        || device.director() != null && members.contains(device.director()))
                 .toList();
     }
 

@@ -133,7 +133,10 @@ public record ClusterUpdateRecord(
             outdated(version, cluster).forEach(director -> scheduled.put(director.name(), version));
         }
         int step = active == null ? 0 : active.steps().size();
-        return new ClusterUpdateStatus(state, step, scheduled, Objects.hash(rollout, queued));
+        var progress = rollout == null || state == ClusterUpdateStatus.State.SCHEDULED
+                ? null
+                : RolloutProgressRules.of(rollout, automatic, cluster);
+        return new ClusterUpdateStatus(state, step, scheduled, Objects.hash(rollout, queued), progress);
     }
 
     /// Notes the `update` settings that a gateway has now.

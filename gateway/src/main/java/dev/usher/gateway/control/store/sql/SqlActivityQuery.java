@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// Reads one page of the activity log, newest first: sorted by time, then by id.
 ///
 /// The page is a union of subqueries, each with the index of its own column: one subquery by object or else
-/// by action if the query names one, otherwise one for each object type. Other filters (a text, an action
+/// by action if the query names one, otherwise one for each object type. Other filters (a text, a user, an action
 /// in addition to an object) have no index, so entries are examined one by one, at most
 /// [#SCANNED_ENTRIES_MAX] for a page; if that was not enough, the page says where the next one continues.
 /// So the cost does not depend on the length of the log, even if nothing is found.
@@ -122,7 +122,10 @@ final class SqlActivityQuery {
     /// The position where the scan has to end because it has examined the allowed number of entries; null
     /// if there are fewer. Reads indexes only.
     private @Nullable Position scanEnd(List<String> keys) {
-        if (!filtersByObject && !filtersByAction && query.text().isEmpty()) {
+        if (!filtersByObject
+                && !filtersByAction
+                && query.text().isEmpty()
+                && query.user().isEmpty()) {
             return null;
         }
         var text = "select created, id from activity where " + indexColumn()
@@ -157,6 +160,10 @@ final class SqlActivityQuery {
         if (filtersByObject && filtersByAction) {
             where.append(" and action || '' = ?");
             values.add(query.action());
+        }
+        if (!query.user().isEmpty()) {
+            where.append(" and lower(user_name) = lower(?)");
+            values.add(query.user());
         }
         if (!query.text().isEmpty()) {
             where.append(" and search like ? escape '!'");

@@ -187,6 +187,15 @@ class SqlReadTransaction implements ReadTransaction {
     }
 
     @Override
+    public final Map<DirectorName, Long> enrolledDirectors() {
+        return sql.all(RowFormat.ENROLMENT).stream()
+                .filter(row -> row.publicKeyDigest() != null
+                        && !CertificateAuthorityAndEnrolmentRows.EnrolmentRow.NO_PUBLIC_KEY.equals(
+                                row.publicKeyDigest()))
+                .collect(Collectors.toMap(row -> new DirectorName(row.director()), row -> row.keyUsedEpochMillis()));
+    }
+
+    @Override
     public final List<SidecarAssignmentRow> assignments() {
         return sorted(sql.all(RowFormat.ASSIGNMENT), Comparator.comparing(SidecarAssignmentRow::director));
     }

@@ -74,8 +74,13 @@ class EventBroadcasterIT {
     EventBroadcasterIT(@TempDir Path folder) {
         store = SqlStore.open(new Sqlite(folder.resolve("usher.db")), ticker);
         var storeAccess = new EventStreamDependencies.StoreAccess(store, new StoreCopyCache(store, ticker));
-        events = new EventBroadcaster(
-                new EventStreamDependencies(clusterStates, new SnapshotHolder(), List::of, storeAccess, ticker));
+        events = new EventBroadcaster(new EventStreamDependencies(
+                clusterStates,
+                () -> DeclaredClustersAndListeners.NONE,
+                new SnapshotHolder(),
+                List::of,
+                storeAccess,
+                ticker));
     }
 
     @BeforeEach
@@ -90,7 +95,10 @@ class EventBroadcasterIT {
     private void serve(Vertx vertx, HttpServerRequest request) {
         var lastId = request.getHeader("Last-Event-ID");
         var subscriber = new EventBroadcaster.Subscriber(
-                user, lastId == null ? "" : lastId, () -> CompletableFuture.completedFuture(reauthenticatedUser));
+                user,
+                lastId == null ? "" : lastId,
+                false,
+                () -> CompletableFuture.completedFuture(reauthenticatedUser));
         var result = events.subscribe(vertx.getOrCreateContext(), request, subscriber);
         if (result != EventBroadcaster.SubscribeResult.OPEN) {
             request.response().setStatusCode(503).end(result.toString());

@@ -51,6 +51,7 @@ class QueryPlansIT {
             "select * from member order by cluster, position",
             "select * from cluster_override",
             "select * from drain",
+            "select * from enrolment",
             "select * from assignment",
             "select distinct revision from assignment order by revision",
             "update assignment set revision = ? where revision = ?",

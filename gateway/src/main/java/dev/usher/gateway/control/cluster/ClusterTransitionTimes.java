@@ -1,0 +1,114 @@
+package dev.usher.gateway.control.cluster;
+
+import dev.usher.gateway.core.config.ClusterSettings;
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.membership.time.Ticker;
+/// When this gateway saw clusters and sidecars change, in milliseconds since the epoch. *Thread-safe:* synchronised.
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+public final class ClusterTransitionTimes {
+    /// Beyond it the oldest is forgotten; deleted Directors leave in no other way.
+    static final int DISCONNECTIONS_MAX = 10_000;
+
+    private final Ticker ticker;
+    private final long started;
+    private final LinkedHashMap<DirectorName, Long> disconnections = new LinkedHashMap<>();
+    private Map<ClusterName, Times> clusters = Map.of();
+
+    private static final class Times {
+        List<Object> coordination = List.of();
+        long configured;
+        long revision;
+        long revised;
+        boolean quorum;
+        boolean reachedQuorum;
+
+        @Nullable
+        Long quorumLost;
+    }
+
+    ClusterTransitionTimes(Ticker ticker) {
+        this.ticker = ticker;
+        this.started = ticker.epochMillis();
+    }
+
+    public long started() {
+        return started;
+    }
+
+    /// When the control stream of its sidecar last ended; null if it has not since the gateway started.
+    public synchronized @Nullable Long disconnected(DirectorName director) {
+        return disconnections.get(director);
+    }
+
+    /// When the cluster appeared, or got settings with which it forms again; now if it has yet to appear.
+    public synchronized long configured(ClusterName cluster) {
+        var times = clusters.get(cluster);
+        return times == null ? ticker.epochMillis() : times.configured;
+    }
+
+    /// When its sidecars were given another revision to run.
+    public synchronized long revised(ClusterName cluster) {
+        var times = clusters.get(cluster);
+        return Math.max(configured(cluster), times == null ? 0 : times.revised);
+    }
+
+    public synchronized boolean hadQuorumSinceConfigured(ClusterName cluster) {
+        var times = clusters.get(cluster);
+        return times != null && times.reachedQuorum;
+    }
+
+    /// Null while it has a quorum, and before its first.
+    public synchronized @Nullable Long quorumLost(ClusterName cluster) {
+        var times = clusters.get(cluster);
+        return times == null ? null : times.quorumLost;
+    }
+
+    synchronized void onDisconnected(DirectorName director) {
+        disconnections.putLast(director, ticker.epochMillis());
+        if (disconnections.size() > DISCONNECTIONS_MAX) {
+            disconnections.pollFirstEntry();
+        }
+    }
+
+    synchronized void onClusters(List<ClusterSettings> settings) {
+        var next = new HashMap<ClusterName, Times>();
+        for (var cluster : settings) {
+            var times = clusters.getOrDefault(cluster.name(), new Times());
+            var addresses = cluster.directors().stream()
+                    .map(director -> director.address() + ":" + director.coordinationPort())
+                    .toList();
+            var coordination = List.<Object>of(
+                    cluster.enabled(), cluster.tls().enabled(), cluster.tls().certificate(), addresses);
+            if (!coordination.equals(times.coordination)) {
+                times.coordination = coordination;
+                times.configured = ticker.epochMillis();
+                times.reachedQuorum = false;
+            }
+            next.put(cluster.name(), times);
+        }
+        clusters = next;
+    }
+
+    synchronized void onTargetRevision(ClusterName cluster, long revision) {
+        var times = clusters.get(cluster);
+        if (times != null && times.revision != revision) {
+            times.revision = revision;
+            times.revised = ticker.epochMillis();
+        }
+    }
+
+    synchronized void onQuorum(ClusterName cluster, boolean quorum) {
+        var times = clusters.get(cluster);
+        if (times != null && times.quorum != quorum) {
+            times.quorum = quorum;
+            times.reachedQuorum |= quorum;
+            times.quorumLost = quorum ? null : ticker.epochMillis();
+        }
+    }
+}

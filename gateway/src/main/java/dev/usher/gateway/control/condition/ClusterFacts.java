@@ -1,0 +1,220 @@
+package dev.usher.gateway.control.condition;
+
+import dev.usher.gateway.control.condition.Condition.Severity;
+import dev.usher.gateway.control.condition.Condition.State;
+import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.status.RolloutProgress;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// What decides the condition of a cluster. Times are milliseconds since the epoch. *Immutable.*
+///
+/// @param directors their conditions, in the cluster's order
+/// @param serving how many of them get new requests
+/// @param rollout one that runs, or a failed one that still matters
+record ClusterFacts(
+        boolean enabled,
+        Map<DirectorName, Condition> directors,
+        int serving,
+        Quorum quorum,
+        @Nullable Long quorumSince,
+        @Nullable RolloutProgress rollout,
+        CredentialExpiry expiry) {
+    private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
+    private static final long CERTIFICATE_WARNING_MILLIS = 30 * DAY_MILLIS;
+    private static final long TOKEN_WARNING_MILLIS = 7 * DAY_MILLIS;
+    private static final long ROLLOUT_STALLED_MILLIS = Duration.ofMinutes(10).toMillis();
+
+    enum Quorum {
+        REACHED,
+        FORMING,
+        /// A new self-managed cluster, whose sidecars get their configuration by hand.
+        AWAITING_CONFIGURATION,
+        LOST,
+        /// The cluster runs without sidecars.
+        UNUSED
+    }
+
+    /// The most severe finding; among equals the first.
+    Condition condition(long now) {
+        if (!enabled) {
+            return new Condition(State.DISABLED, Severity.INACTIVE, "Refuses all traffic until it is enabled.", null);
+        }
+        return Stream.of(
+                        byOutage(),
+                        byQuorum(),
+                        byFailedDirectors(),
+                        byRollout(now),
+                        byDrift(),
+                        byCertificate(now),
+                        byTokens(now))
+                .min(Comparator.comparing(Condition::severity))
+                .orElseThrow();
+    }
+
+    private Condition byOutage() {
+        if (serving > 0) {
+            return Condition.HEALTHY;
+        }
+        return in(State.STARTING).isEmpty()
+                ? new Condition(
+                        State.DOWN,
+                        Severity.ERROR,
+                        "No Director takes traffic. Requests are refused.",
+                        times(State.DOWN).max(Long::compare).orElse(null))
+                : new Condition(State.FORMING, Severity.ACTIVE, "Waits for its Directors to start.", quorumSince);
+    }
+
+    private Condition byQuorum() {
+        return switch (quorum) {
+            case REACHED, UNUSED -> Condition.HEALTHY;
+            case FORMING ->
+                new Condition(State.FORMING, Severity.ACTIVE, "Waits for a majority of its sidecars.", quorumSince);
+            case AWAITING_CONFIGURATION ->
+                new Condition(
+                        State.FORMING,
+                        Severity.ACTIVE,
+                        "Waits for its sidecars to run the downloaded configuration.",
+                        quorumSince);
+            case LOST ->
+                new Condition(
+                        State.NO_QUORUM,
+                        Severity.ERROR,
+                        "This gateway sees no majority of its sidecars. " + servingText(),
+                        quorumSince);
+        };
+    }
+
+    private Condition byFailedDirectors() {
+        var state = in(State.DOWN).isEmpty() ? State.NOT_CONNECTED : State.DOWN;
+        var failed = in(state);
+        if (failed.isEmpty()) {
+            return Condition.HEALTHY;
+        }
+        int majority = directors.size() / 2 + 1;
+        boolean noReserve =
+                quorum == Quorum.REACHED && serving - in(State.NOT_CONNECTED).size() == majority;
+        var reason = subject(failed, "is", "are")
+                + (state == State.DOWN ? " down. " : " not connected. ")
+                + (noReserve ? "The next failure loses quorum." : servingText());
+        boolean minority = state == State.DOWN && serving + in(State.STARTING).size() < majority;
+        return new Condition(
+                State.DEGRADED,
+                minority ? Severity.ERROR : Severity.WARNING,
+                reason,
+                times(state).min(Long::compare).orElse(null));
+    }
+
+    private Condition byRollout(long now) {
+        if (rollout == null) {
+            return Condition.HEALTHY;
+        }
+        var done = rollout.done() + " of " + rollout.total() + " Directors done.";
+        boolean stalled = now - rollout.changedEpochMillis() >= ROLLOUT_STALLED_MILLIS
+                && in(State.DRAINED).isEmpty()
+                && in(State.DRAINING).isEmpty();
+        return switch (rollout.state()) {
+            case RUNNING -> new Condition(State.UPDATING, Severity.ACTIVE, done, rollout.startedEpochMillis());
+            case ROLLING_BACK ->
+                new Condition(
+                        State.UPDATING, Severity.ACTIVE, "Takes the update to " + rollout.version() + " back.", null);
+            case PAUSED ->
+                new Condition(
+                        State.UPDATE_PAUSED,
+                        Severity.WARNING,
+                        Condition.sentence(done + " Paused", rollout.reason()),
+                        null);
+            case WAITING ->
+                new Condition(
+                        State.UPDATE_WAITING,
+                        stalled ? Severity.WARNING : Severity.ACTIVE,
+                        Condition.sentence(done + " Waiting", rollout.reason()),
+                        null);
+            case FAILED ->
+                new Condition(
+                        State.UPDATE_FAILED,
+                        Severity.WARNING,
+                        Condition.sentence("The update to " + rollout.version() + " failed", rollout.reason()),
+                        rollout.changedEpochMillis());
+            case IDLE, SCHEDULED, COMPLETED, ABORTED, UNDONE -> Condition.HEALTHY;
+        };
+    }
+
+    private Condition byDrift() {
+        var outdated = in(State.OUTDATED_CONFIGURATION);
+        return outdated.isEmpty()
+                ? Condition.HEALTHY
+                : new Condition(
+                        State.OUTDATED_CONFIGURATION,
+                        Severity.WARNING,
+                        subject(outdated, "does", "do") + " not run the current configuration.",
+                        null);
+    }
+
+    private Condition byCertificate(long now) {
+        long left = expiry.certificate() - now;
+        if (left <= 0) {
+            return new Condition(
+                    State.CERTIFICATE_EXPIRING, Severity.ERROR, "Its certificate has expired.", expiry.certificate());
+        }
+        return left > CERTIFICATE_WARNING_MILLIS
+                ? Condition.HEALTHY
+                : new Condition(
+                        State.CERTIFICATE_EXPIRING, Severity.WARNING, "Its certificate" + expiresIn(left), null);
+    }
+
+    private Condition byTokens(long now) {
+        if (!expiry.tokensRequired() || quorum == Quorum.FORMING || quorum == Quorum.AWAITING_CONFIGURATION) {
+            return Condition.HEALTHY;
+        }
+        var token = expiry.token();
+        if (token == null || token.expires() <= now) {
+            return new Condition(
+                    State.NO_VALID_TOKEN,
+                    Severity.ERROR,
+                    "No token is valid. Requests that need one are refused.",
+                    null);
+        }
+        long left = token.expires() - now;
+        return left > TOKEN_WARNING_MILLIS
+                ? Condition.HEALTHY
+                : new Condition(
+                        State.TOKEN_EXPIRING, Severity.WARNING, "Token " + token.name() + expiresIn(left), null);
+    }
+
+    private static String expiresIn(long millis) {
+        long days = Math.ceilDiv(millis, DAY_MILLIS);
+        return " expires within " + (days == 1 ? "a day." : days + " days.");
+    }
+
+    private String servingText() {
+        return serving + " of " + directors.size() + " Directors " + (serving == 1 ? "takes" : "take") + " traffic.";
+    }
+
+    private List<DirectorName> in(State state) {
+        return directors.entrySet().stream()
+                .filter(each -> each.getValue().state() == state)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private Stream<Long> times(State state) {
+        return directors.values().stream()
+                .filter(each -> each.state() == state)
+                .map(Condition::sinceEpochMillis)
+                .filter(Objects::nonNull);
+    }
+
+    private static String subject(List<DirectorName> names, String singular, String plural) {
+        return switch (names.size()) {
+            case 1 -> names.getFirst() + " " + singular;
+            case 2 -> names.getFirst() + " and " + names.getLast() + " " + plural;
+            default -> names.size() + " Directors " + plural;
+        };
+    }
+}

@@ -1,0 +1,75 @@
+package dev.usher.gateway.control.condition;
+
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+/// Whether a cluster or Director needs an operator, and why. *Immutable.*
+///
+/// @param reason one or two sentences without times of day or traffic counts; null if it is healthy
+/// @param sinceEpochMillis null if this gateway does not know when it began
+
+public record Condition(
+        State state,
+        Severity severity,
+        @Nullable String reason,
+        @Nullable Long sinceEpochMillis) {
+    static final Condition HEALTHY = new Condition(State.HEALTHY, Severity.OK, null, null);
+    private static final int DETAIL_MAX = 160;
+
+    public enum State {
+        HEALTHY,
+        STARTING,
+        FORMING,
+        DEGRADED,
+        NO_QUORUM,
+        DOWN,
+        NOT_CONNECTED,
+        NEVER_CONNECTED,
+        DRAINING,
+        DRAINED,
+        UPDATING,
+        UPDATE_PAUSED,
+        UPDATE_WAITING,
+        UPDATE_FAILED,
+        ROLLED_BACK,
+        OUTDATED_CONFIGURATION,
+        CERTIFICATE_EXPIRING,
+        TOKEN_EXPIRING,
+        NO_VALID_TOKEN,
+        DISABLED;
+
+        public String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /// The most urgent first.
+    public enum Severity {
+        ERROR,
+        WARNING,
+        ACTIVE,
+        OK,
+        INACTIVE;
+
+        public String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    public boolean needsAttention() {
+        return severity == Severity.ERROR || severity == Severity.WARNING;
+    }
+
+    /// For comparisons: times that come from the monotonic clock differ by a millisecond between readings.
+    public Condition withoutTime() {
+        return new Condition(state, severity, reason, null);
+    }
+
+    /// As in `Is down: refused.`; of a long detail only the beginning.
+    static String sentence(String fact, String detail) {
+        var line = detail.lines().findFirst().orElse("").strip();
+        var text = line.isEmpty()
+                ? fact
+                : fact + ": " + (line.length() > DETAIL_MAX ? line.substring(0, DETAIL_MAX) + "..." : line);
+        return text.endsWith(".") ? text : text + ".";
+    }
+}

@@ -1,0 +1,90 @@
+package dev.usher.gateway.control.condition;
+
+import dev.usher.gateway.control.store.TokenRow;
+import dev.usher.gateway.core.config.ClusterSettings;
+import dev.usher.gateway.core.config.ListenerSettings;
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.gateway.core.model.TokenName;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+/// When a cluster's credentials expire, in milliseconds since the epoch; [Long#MAX_VALUE] for never. *Immutable.*
+///
+/// @param token the valid one that expires first; null if none is valid
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+record CredentialExpiry(
+        long certificate, boolean tokensRequired, @Nullable ValidToken token) {
+    record ValidToken(TokenName name, long expires) {
+        ValidToken earlierOf(ValidToken other) {
+            return other.expires < expires ? other : this;
+        }
+    }
+
+    static CredentialExpiry of(ClusterSettings cluster, List<ListenerSettings> listeners, @Nullable ValidToken token) {
+        var tls = cluster.tls();
+        long certificate = tls.enabled()
+                ? Math.min(notAfter(tls.certificate()), notAfter(tls.authorityCertificate()))
+                : Long.MAX_VALUE;
+        var requirements = listeners.stream()
+                .filter(listener -> listener.routes().stream()
+                        .anyMatch(route -> route.cluster().equals(cluster.name())))
+                .map(ListenerSettings::tokenRequirement)
+                .toList();
+        boolean clusterDecides =
+                requirements.isEmpty() || requirements.contains(ListenerSettings.TokenRequirement.AS_CLUSTER);
+        boolean required = requirements.contains(ListenerSettings.TokenRequirement.REQUIRED)
+                || (clusterDecides && cluster.access().tokens().enabled());
+        return new CredentialExpiry(certificate, required, token);
+    }
+
+    /// The valid token of each cluster that expires first. Not from the snapshot, which follows a change later.
+    static Map<ClusterName, ValidToken> firstTokens(List<TokenRow> stored, List<ClusterSettings> declared, long now) {
+        var first = new HashMap<ClusterName, ValidToken>();
+        var revoked = new HashSet<TokenDigest>();
+        for (var row : stored) {
+            var expires = row.expiresEpochMillis();
+            if (row.revokedEpochMillis() != null) {
+                revoked.add(row.digest());
+            } else if (expires == null || expires > now) {
+                first.merge(
+                        row.cluster(),
+                        new ValidToken(row.name(), expires == null ? Long.MAX_VALUE : expires),
+                        ValidToken::earlierOf);
+            }
+        }
+        for (var cluster : declared) {
+            first.remove(cluster.name());
+            for (var token : cluster.access().tokens().list()) {
+                var end = token.expires();
+                long expires = end == null ? Long.MAX_VALUE : end.toEpochMilli();
+                if (expires > now && !revoked.contains(token.digest())) {
+                    first.merge(cluster.name(), new ValidToken(token.name(), expires), ValidToken::earlierOf);
+                }
+            }
+        }
+        return first;
+    }
+
+    private static long notAfter(String pem) {
+        if (pem.isEmpty()) {
+            return Long.MAX_VALUE;
+        }
+        try {
+            var bytes = new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII));
+            var certificate =
+                    (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(bytes);
+            return certificate.getNotAfter().toInstant().toEpochMilli();
+        } catch (CertificateException _) {
+            // One damaged row must not hide the conditions of all other clusters.
+            return Long.MAX_VALUE;
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package dev.usher.gateway.control.rollout.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.gateway.core.status.RolloutProgress;
+import dev.usher.membership.protocol.proto.UpdateStep.Phase;
+import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RolloutProgressRulesTest {
+    private final ScriptedRollout cluster = new ScriptedRollout(5);
+
+    @Test
+    void aDirectorIsDoneAfterItsSoak() {
+        cluster.start("2.5.0");
+        cluster.run(20);
+        assertThat(Objects.requireNonNull(progress()).done()).isZero();
+
+        cluster.run(20);
+        assertThat(Objects.requireNonNull(progress()).done()).isOne();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"undo", "rollout", "settings", "by hand"})
+    void aFailureMattersUntilItIsSuperseded(String by) {
+        cluster.start("2.5.0");
+        cluster.run(20);
+        cluster.pass(30);
+        assertThat(failStep().relevantUntilEpochMillis()).isEqualTo(Long.MAX_VALUE);
+
+        switch (by) {
+            case "undo" -> cluster.command(OperatorRolloutRules::undo);
+            case "rollout" -> cluster.start("2.5.1");
+            case "settings" -> cluster.configure("'method': 'immediate', 'version': '9.0.0'");
+            default -> cluster.machines.forEach(machine -> machine.version = "2.5.1");
+        }
+        cluster.run(300);
+
+        assertThat(progress()).isNull();
+    }
+
+    @Test
+    void aFailureWithNothingToUndoExpires() {
+        cluster.start("2.5.0");
+        cluster.pass(5);
+
+        var failed = failStep();
+
+        assertThat(failed.relevantUntilEpochMillis() - failed.changedEpochMillis())
+                .isEqualTo(Duration.ofDays(3).toMillis());
+        assertThat(Objects.requireNonNull(failed.step()).text()).isEqualTo("not healthy");
+    }
+
+    private RolloutProgress failStep() {
+        cluster.report(Phase.ROLLED_BACK, "not healthy");
+        cluster.pass(5);
+        assertThat(cluster.summary()).startsWith("failed");
+        return Objects.requireNonNull(progress());
+    }
+
+    private @Nullable RolloutProgress progress() {
+        return cluster.state.status(null, cluster.observe()).progress();
+    }
+}
