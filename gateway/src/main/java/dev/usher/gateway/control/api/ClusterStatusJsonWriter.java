@@ -69,6 +69,7 @@ final class ClusterStatusJsonWriter {
             directors.add(new JsonObject()
                     .put("name", name.value())
                     .put("state", statuses.state(director))
+                    .put("condition", condition(conditions.of(name)))
                     .put("version", director.version())
                     .put(
                             "scheduled_version",

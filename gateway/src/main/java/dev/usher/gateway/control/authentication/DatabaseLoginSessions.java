@@ -93,7 +93,8 @@ public final class DatabaseLoginSessions extends LoginSessions {
         }
         return store.read(transaction -> transaction.session(digest))
                 .whenComplete((_, _) -> lookups.release())
-                .thenApply(found -> found.isEmpty() ? onMissing(digest) : onFound(found.get(), cached, ticker.nanos(), renew))
+                .thenApply(found ->
+                        found.isEmpty() ? onMissing(digest) : onFound(found.get(), cached, ticker.nanos(), renew))
                 .exceptionally(problem -> onFound(cachedOrThrow(cached, problem), cached, ticker.nanos(), renew));
     }
 
@@ -127,7 +128,8 @@ public final class DatabaseLoginSessions extends LoginSessions {
 
     /// @param stored the session as the database has it
     /// @param readNanos when the database was last asked for it
-    private Optional<LoginSessionRow> onFound(LoginSessionRow stored, @Nullable CachedSession cached, long readNanos, boolean renew) {
+    private Optional<LoginSessionRow> onFound(
+            LoginSessionRow stored, @Nullable CachedSession cached, long readNanos, boolean renew) {
         var session = withCachedLastUse(stored, cached);
         if (!isValid(session)) {
             return onMissing(session.digest());

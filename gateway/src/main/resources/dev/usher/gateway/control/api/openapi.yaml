@@ -1471,7 +1471,7 @@ components:
       maxProperties: 10
       properties:
         condition: {$ref: "#/components/schemas/Condition"}
-        directors: {type: array, items: {type: object, required: [name, state, version, scheduled_version]}}
+        directors: {type: array, items: {type: object, required: [name, state, condition, version, scheduled_version]}}
     Item:
       type: object
       description: A Director as part of a cluster

@@ -1,5 +1,5 @@
 // Small templates without state.
-import { objectUrl, sentence, time, words } from '../format.js';
+import { objectUrl, time, words } from '../format.js';
 import { html, nothing, repeat } from '../lit.js';
 
 // By severity: class and icon. An outlined icon needs nobody, a filled one needs somebody.
@@ -42,13 +42,13 @@ export const needsAttention = ({ severity }) => severity === 'error' || severity
 export const conditionCell = (condition) => html`
   ${conditionStatus(condition)}
   ${needsAttention(condition) && condition.since ? muted(`since ${time(condition.since)}`) : nothing}
-  ${condition.reason ? html`<p class="why">${sentence(condition.reason)}</p>` : nothing}
+  ${condition.reason ? html`<p class="why">${condition.reason}</p>` : nothing}
 `;
 
 export function conditionNotice(condition, advice) {
   if (!condition.reason) return nothing;
   const since = condition.since ? ` since ${time(condition.since)}` : '';
-  const text = html`<strong>${words(condition.state)}${since}.</strong> ${sentence(condition.reason)} ${advice}`;
+  const text = html`<strong>${words(condition.state)}${since}.</strong> ${condition.reason} ${advice}`;
   return notice(LOOKS[condition.severity][0], text);
 }
 

@@ -13,7 +13,7 @@ import { field } from '../ui/form.js';
 import { PagedList, searchBox } from '../ui/list.js';
 import { openDialog, toast } from '../ui/overlays.js';
 
-const EXPIRY_WARNING_DAYS = 14;
+const EXPIRY_WARNING_DAYS = 7;
 
 const read = ({ access }) => ({
   '/access/restriction/enabled': ['Access restriction', access.restriction.enabled],

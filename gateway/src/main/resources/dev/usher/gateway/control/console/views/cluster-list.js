@@ -64,7 +64,7 @@ function directorMarks({ directors }) {
     disabled: 'disabled',
   };
   const marks = directors.map(
-    ({ state, condition }) => kinds[condition?.state === 'updating' ? 'updating' : state] ?? 'down',
+    ({ state, condition }) => kinds[condition.state === 'updating' ? 'updating' : state] ?? 'down',
   );
   const counts = [...Object.values(kinds), 'down']
     .filter((kind) => marks.includes(kind))
