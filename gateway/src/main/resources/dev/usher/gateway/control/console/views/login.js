@@ -30,7 +30,7 @@ export function loginPage(previousEmail, onLogin) {
       </form>
       <p class="hint">
         A new gateway prints its first password when it starts. Whoever runs it can set another one with
-        <code>usher password hash</code>.
+        <code>usher password</code>.
       </p>
     </main>
   `;
