@@ -1,5 +1,6 @@
 package dev.usher.gateway.app;
 
+import dev.usher.gateway.app.cli.CommandContext;
 import dev.usher.gateway.control.authentication.Argon2;
 import java.io.IOException;
 import java.util.Objects;

@@ -1,5 +1,10 @@
 package dev.usher.gateway.app;
 
+import dev.usher.gateway.app.cli.ApiCommand;
+import dev.usher.gateway.app.cli.CommandContext;
+import dev.usher.gateway.app.cli.CommandErrors;
+import dev.usher.gateway.app.cli.Terminal;
+import dev.usher.gateway.app.client.AdminApiException;
 import dev.usher.gateway.app.quickstart.ExitWhenQuickstartEnds;
 import dev.usher.gateway.app.quickstart.QuickstartCommand;
 import dev.usher.gateway.app.quickstart.StartupCacheTrainingCommand;
@@ -10,6 +15,7 @@ import java.io.UncheckedIOException;
 import java.security.SecureRandom;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -26,7 +32,7 @@ import picocli.CommandLine.Spec;
         commandListHeading = "%nCommands:%n",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:fine", "1:failed", "2:wrong usage", "78:bad configuration"})
-public final class Usher implements Runnable {
+public final class Usher implements Runnable, CommandContext.Provider {
 
     static final int FAILED = 1;
     static final int BAD_CONFIGURATION = 78;
@@ -52,40 +58,43 @@ public final class Usher implements Runnable {
                 Thread::sleep,
                 ZoneId.systemDefault(),
                 new SecureRandom());
-        System.exit(commandLine(context).execute(arguments));
+        System.exit(commandLine(context, arguments).execute(arguments));
     }
 
-    /// Creates the command with all its verbs, in the order of the help text.
-    static CommandLine commandLine(CommandContext context) {
+    /// Creates the command with its verbs, in the order of the help text. Inspecting all of them takes longer than
+    /// a call of the API, so it gets only the one that `arguments` begin with, if there is one.
+    public static CommandLine commandLine(CommandContext context, String... arguments) {
         var terminal = context.terminal();
         var commandLine = new CommandLine(new Usher(context));
-        List.of(
-                        new GatewayCommand(terminal, context.ticker()),
-                        new SidecarCommand(),
-                        new QuickstartCommand(),
-                        new StartupCacheTrainingCommand(Usher::main),
-                        new ValidateCommand(),
-                        new TokenCommand(),
-                        new HashPasswordCommand(context),
-                        new GetCommand(),
-                        new DrainCommand(),
-                        new DrainCommand.Undrain(),
-                        new RebalanceCommand(),
-                        new EnableDisableCommand.Enable(),
-                        new EnableDisableCommand.Disable(),
-                        new RolloutCommand(),
-                        new EnrolmentKeyCommand(),
-                        new VersionCommand(),
-                        help())
+        var local = List.of(
+                new GatewayCommand(terminal, context.ticker()),
+                new SidecarCommand(),
+                new QuickstartCommand(),
+                new StartupCacheTrainingCommand(Usher::main),
+                new ValidateCommand(),
+                new TokenCommand(),
+                new HashPasswordCommand(context),
+                new VersionCommand());
+        var all =
+                Stream.<Object>concat(local.stream(), ApiCommand.all().stream()).toList();
+        all.stream()
+                .filter(verb -> arguments.length > 0
+                        && verb.getClass().getAnnotation(Command.class).name().equals(arguments[0]))
+                .findFirst()
+                .map(verb -> Stream.of(verb))
+                .orElseGet(() -> Stream.concat(all.stream(), Stream.of(help())))
                 .forEach(commandLine::addSubcommand);
         return commandLine
                 .setOut(terminal.out())
                 .setErr(terminal.err())
                 .setCaseInsensitiveEnumValuesAllowed(true)
+                .setExpandAtFiles(false)
+                .setParameterExceptionHandler((problem, _) -> CommandErrors.printWrongUsage(problem))
                 .setExecutionExceptionHandler(Usher::fail);
     }
 
-    CommandContext context() {
+    @Override
+    public CommandContext context() {
         return context;
     }
 
@@ -109,10 +118,12 @@ public final class Usher implements Runnable {
                 err.println(mistakes.getMessage());
                 return BAD_CONFIGURATION;
             }
+            case AdminApiException refusal ->
+                err.println(CommandErrors.describe(refusal, commandLine.getCommandSpec()));
             case IOException io -> err.println(io.getMessage());
             case UncheckedIOException io -> err.println(io.getMessage());
             default -> problem.printStackTrace(err);
         }
-        return FAILED;
+        return commandLine.getCommandSpec().exitCodeOnExecutionException();
     }
 }

@@ -2,6 +2,8 @@ package dev.usher.gateway.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.gateway.app.cli.CommandContext;
+import dev.usher.gateway.app.cli.Terminal;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.model.TokenValue;
 import dev.usher.gateway.testkit.TestCertificates;

@@ -12,7 +12,7 @@ import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
 /// Describes found and expected values in mistakes, and suggests the nearest known key.
-final class ConfigMistakeWording {
+public final class ConfigMistakeWording {
 
     private static final Pattern CONTROL_CHARACTER = Pattern.compile("\\p{Cntrl}");
     private static final int SHOWN_CHARACTERS_MAX = 60;
@@ -48,7 +48,7 @@ final class ConfigMistakeWording {
     }
 
     /// The known key nearest to `unknown`, or null if none is similar.
-    static @Nullable String nearest(String unknown, Collection<String> known) {
+    public static @Nullable String nearest(String unknown, Collection<String> known) {
         return known.stream()
                 .filter(key -> distance(unknown, key) <= Math.max(1, Math.min(unknown.length(), key.length()) / 3))
                 .min(Comparator.comparingInt((String key) -> distance(unknown, key))

@@ -8,60 +8,85 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
-import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.stream.Collectors;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
 
-/// HTTP client for a gateway's management API. `USHER_ADMIN_URL` and `USHER_API_TOKEN` give the address and
-/// the API token. `USHER_CA` names a PEM file with the authorities to trust instead of Java's.
+/// Blocking client for a gateway's management API. *Immutable.*
+///
+/// Malformed settings cause an IllegalArgumentException whose message is for the operator.
 public final class AdminApiClient {
 
     public static final String URL_VARIABLE = "USHER_ADMIN_URL";
     public static final String TOKEN_VARIABLE = "USHER_API_TOKEN";
     public static final String CA_VARIABLE = "USHER_CA";
+    public static final String URL_DEFAULT = "http://127.0.0.1:8480";
 
     private static final int PAGE_MAX = 500;
-    private static final int RESPONSE_BYTES_MAX = 16 * 1024 * 1024;
 
     private final URI baseUrl;
-    private final String token;
-    private final HttpClient client;
+    private final Map<String, String> credential;
+    private final @Nullable SSLContext tls;
 
-    /// Creates a client from environment variables.
-    ///
-    /// @throws IllegalArgumentException when one is missing or malformed; its message is for the operator
-    public AdminApiClient(Map<String, String> environment) {
-        token = environment.getOrDefault(TOKEN_VARIABLE, "");
-        if (token.isBlank() || !token.chars().allMatch(character -> character > ' ' && character < 0x7f)) {
-            throw new IllegalArgumentException(TOKEN_VARIABLE + ": " + (token.isBlank() ? "not set" : "malformed")
-                    + " (expected: an API token of the gateway)");
-        }
-        baseUrl = parseUrl(environment.getOrDefault(URL_VARIABLE, "http://127.0.0.1:8480"));
-        var builder =
-                HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5)).version(HttpClient.Version.HTTP_1_1);
-        var authorities = environment.getOrDefault(CA_VARIABLE, "");
-        if ("https".equals(baseUrl.getScheme()) && !authorities.isBlank()) {
-            builder.sslContext(trustOnly(authorities));
-        }
-        client = builder.build();
+    /// @param credential the headers that authenticate a request
+    /// @param tls null to trust Java's authorities
+    public AdminApiClient(URI baseUrl, Map<String, String> credential, @Nullable SSLContext tls) {
+        this.baseUrl = baseUrl;
+        this.credential = Map.copyOf(credential);
+        this.tls = tls;
     }
 
-    private static SSLContext trustOnly(String pemFile) {
+    /// Creates a client from environment variables alone.
+    public AdminApiClient(Map<String, String> environment) {
+        var authorities = environment.getOrDefault(CA_VARIABLE, "");
+        this(
+                parseUrl(URL_VARIABLE, environment.getOrDefault(URL_VARIABLE, URL_DEFAULT)),
+                bearer(TOKEN_VARIABLE, environment.getOrDefault(TOKEN_VARIABLE, "")),
+                authorities.isBlank() ? null : trustOnly(CA_VARIABLE, authorities));
+    }
+
+    /// The credential for an API token.
+    public static Map<String, String> bearer(String setting, String token) {
+        if (token.isBlank() || !token.chars().allMatch(character -> character > ' ' && character < 0x7f)) {
+            throw new IllegalArgumentException(setting + ": " + (token.isBlank() ? "not set" : "malformed")
+                    + " (expected: an API token of the gateway)");
+        }
+        return Map.of("Authorization", "Bearer " + token);
+    }
+
+    /// @param setting the flag or variable that has the URL
+    public static URI parseUrl(String setting, String text) {
+        try {
+            var uri = URI.create(text.endsWith("/") ? text.substring(0, text.length() - 1) : text);
+            if (uri.getHost() != null
+                    && uri.getPort() <= 0xffff
+                    && ("http".equals(uri.getScheme()) || "https".equals(uri.getScheme()))) {
+                return uri;
+            }
+        } catch (IllegalArgumentException _) {
+            // Reported below, like every other malformed URL.
+        }
+        throw new IllegalArgumentException(
+                setting + ": " + text + " (expected: http://host:port or https://host:port)");
+    }
+
+    /// Trusts the authorities in a file instead of Java's.
+    ///
+    /// @param setting the flag or variable that names the file
+    public static SSLContext trustOnly(String setting, String pemFile) {
         try (var in = Files.newInputStream(Path.of(pemFile))) {
             var trusted = KeyStore.getInstance(KeyStore.getDefaultType());
             trusted.load(null, null);
@@ -74,35 +99,64 @@ public final class AdminApiClient {
             var trustManagers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             trustManagers.init(trusted);
             var context = SSLContext.getInstance("TLS");
-            context.init(null, trustManagers.getTrustManagers(), null);
+            context.init(new KeyManager[0], trustManagers.getTrustManagers(), null);
             return context;
         } catch (IOException | GeneralSecurityException | InvalidPathException e) {
             throw new IllegalArgumentException(
-                    CA_VARIABLE + ": " + pemFile + " (expected: a PEM file with certificates of authorities)", e);
+                    setting + ": " + pemFile + " (expected: a PEM file with certificates of authorities)", e);
         }
     }
 
-    public JsonObject get(String path) throws IOException, InterruptedException {
-        return send(request(path));
+    /// Starts a login session and returns its credential.
+    public Map<String, String> logIn(String email, String password) throws IOException {
+        var response = exchange("POST", "/sessions", JsonObject.of("email", email, "password", password), null);
+        var cookie = response.headers().getOrDefault("set-cookie", "").replaceFirst(";.*", "");
+        return Map.of("Cookie", cookie, "X-CSRF-Token", json(response).getString("csrf", ""));
     }
 
-    public JsonObject delete(String path) throws IOException, InterruptedException {
-        return send(request(path).DELETE());
+    public JsonObject get(String path) throws IOException {
+        return send("GET", path, null, null);
     }
 
-    public JsonObject post(String path) throws IOException, InterruptedException {
-        return send(request(path).POST(BodyPublishers.noBody()));
+    /// Null if there is no such object.
+    public @Nullable JsonObject find(String path) throws IOException {
+        try {
+            return get(path);
+        } catch (AdminApiException e) {
+            if (e.status() == 404) {
+                return null;
+            }
+            throw e;
+        }
     }
 
-    public JsonObject post(String path, JsonObject body) throws IOException, InterruptedException {
-        return send(
-                request(path).header("Content-Type", "application/json").POST(BodyPublishers.ofString(body.encode())));
+    public String getText(String path) throws IOException {
+        return exchange("GET", path, null, null).body();
+    }
+
+    public JsonObject delete(String path) throws IOException {
+        return send("DELETE", path, null, null);
+    }
+
+    public JsonObject post(String path) throws IOException {
+        return send("POST", path, null, null);
+    }
+
+    public JsonObject post(String path, JsonObject body) throws IOException {
+        return send("POST", path, body, null);
+    }
+
+    /// @param revision the one that the object must still have
+    public JsonObject send(String method, String path, @Nullable JsonObject body, @Nullable Long revision)
+            throws IOException {
+        return json(exchange(method, path, body, revision));
     }
 
     /// Reads the first `limit` items of a list, page by page, and returns them as one page. Its
     /// `next_cursor` is null when there are no more.
-    public JsonObject getList(String path, int limit) throws IOException, InterruptedException {
-        var list = get(path + "?limit=" + Math.min(limit, PAGE_MAX));
+    public JsonObject getList(String path, int limit) throws IOException {
+        var query = path + (path.contains("?") ? "&" : "?") + "limit=";
+        var list = get(query + Math.min(limit, PAGE_MAX));
         var items = list.getJsonArray("items");
         var previous = "";
         while (list.getString("next_cursor") != null && items.size() < limit) {
@@ -112,72 +166,67 @@ public final class AdminApiClient {
                 throw new IOException("next_cursor: " + escapeLine(cursor) + " (expected: that of another page)");
             }
             previous = cursor;
-            var page = get(path + "?limit=" + Math.min(limit - items.size(), PAGE_MAX) + "&cursor=" + cursor);
+            var page = get(query + Math.min(limit - items.size(), PAGE_MAX) + "&cursor=" + cursor);
             items.addAll(page.getJsonArray("items"));
             list.put("next_cursor", page.getString("next_cursor"));
         }
         return list;
     }
 
-    private static URI parseUrl(String text) {
-        try {
-            var uri = URI.create(text.endsWith("/") ? text.substring(0, text.length() - 1) : text);
-            if (uri.getHost() != null && ("http".equals(uri.getScheme()) || "https".equals(uri.getScheme()))) {
-                return uri;
-            }
-        } catch (IllegalArgumentException _) {
-            // Reported below, like every other malformed URL.
-        }
-        throw new IllegalArgumentException(
-                URL_VARIABLE + ": " + text + " (expected: http://host:port or https://host:port)");
+    public static List<JsonObject> items(JsonObject page) {
+        return objects(page, "items");
     }
 
-    private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(URI.create(baseUrl + "/api/v1" + path))
-                .timeout(Duration.ofSeconds(30))
-                .header("Accept", "application/json")
-                .header("Authorization", "Bearer " + token);
-    }
-
-    private JsonObject send(HttpRequest.Builder request) throws IOException, InterruptedException {
-        try {
-            return read(
-                    client.send(request.build(), BodyHandlers.limiting(BodyHandlers.ofString(), RESPONSE_BYTES_MAX)));
-        } catch (ConnectException e) {
-            throw new IOException(
-                    baseUrl + ": no gateway answers (set " + URL_VARIABLE + " to a gateway's admin address)", e);
-        } catch (SSLHandshakeException e) {
-            throw new IOException(
-                    baseUrl + ": its certificate is not trusted (set " + CA_VARIABLE
-                            + " to a PEM file with its authority): " + e.getMessage(),
-                    e);
-        }
-    }
-
-    private JsonObject read(HttpResponse<String> response) throws IOException {
-        try {
-            var body = new JsonObject(response.body());
-            if (response.statusCode() < 300) {
-                return body;
-            }
-            throw new AdminApiException(response.statusCode(), formatProblem(response.statusCode(), body), null);
-        } catch (DecodeException e) {
-            throw new AdminApiException(
-                    response.statusCode(),
-                    baseUrl + ": status " + response.statusCode()
-                            + " without JSON (expected: the management API of a gateway)",
-                    e);
-        }
-    }
-
-    private static String formatProblem(int status, JsonObject problem) {
-        return escapeLine(problem.getString("detail", "The gateway answered with status " + status + "."))
-                + problem.getJsonArray("errors", new JsonArray()).stream()
+    /// The objects in the list under `key`; none if there is no list.
+    public static List<JsonObject> objects(JsonObject parent, String key) {
+        return parent.getValue(key) instanceof JsonArray list
+                ? list.stream()
+                        .filter(JsonObject.class::isInstance)
                         .map(JsonObject.class::cast)
-                        .filter(error -> !Objects.equals(error.getString("detail"), problem.getString("detail")))
-                        .map(error ->
-                                "\n  " + escapeLine(error.getString("pointer") + ": " + error.getString("detail")))
-                        .collect(Collectors.joining())
-                + " [" + status + " " + problem.getString("code", "?") + "]";
+                        .toList()
+                : List.of();
+    }
+
+    private BlockingHttpCall.Response exchange(
+            String method, String path, @Nullable JsonObject body, @Nullable Long revision) throws IOException {
+        var headers = new HashMap<>(credential);
+        if (body != null) {
+            headers.put("Content-Type", "application/json");
+        }
+        if (revision != null) {
+            headers.put("If-Match", "\"" + revision + "\"");
+        }
+        BlockingHttpCall.Response response;
+        try {
+            response = BlockingHttpCall.send(
+                    method, URI.create(baseUrl + "/api/v1" + path), headers, body == null ? "" : body.encode(), tls);
+        } catch (IOException e) {
+            throw new IOException(baseUrl + ": " + escapeLine(describe(e)), e);
+        }
+        if (response.status() >= 300) {
+            throw new AdminApiException(response.status(), json(response));
+        }
+        return response;
+    }
+
+    private static String describe(IOException problem) {
+        return switch (problem) {
+            case ConnectException _, UnknownHostException _ ->
+                "no gateway answers (give its admin address to usher login, or in " + URL_VARIABLE + ")";
+            case SSLHandshakeException e
+            when e.getCause() instanceof CertificateException ->
+                "its certificate is not trusted (set " + CA_VARIABLE
+                        + " to a PEM file with its authority, or --ca-file): " + e.getMessage();
+            default -> String.valueOf(problem.getMessage());
+        };
+    }
+
+    private JsonObject json(BlockingHttpCall.Response response) throws AdminApiException {
+        try {
+            return response.status() == 204 ? new JsonObject() : new JsonObject(response.body());
+        } catch (DecodeException _) {
+            var detail = baseUrl + ": a response without JSON (expected: the management API of a gateway)";
+            throw new AdminApiException(response.status(), JsonObject.of("detail", detail, "code", "not_json"));
+        }
     }
 }

@@ -1,7 +1,12 @@
 package dev.usher.gateway.app.client;
 
+import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
+
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /// A response of the management API that is an error or cannot be read. The message is for the operator.
 public final class AdminApiException extends IOException {
@@ -9,10 +14,53 @@ public final class AdminApiException extends IOException {
     private static final long serialVersionUID = 1;
 
     private final int status;
+    private final transient JsonObject problem;
 
-    AdminApiException(int status, String message, @Nullable Throwable cause) {
-        super(message, cause);
+    /// One reason for a refusal.
+    ///
+    /// @param pointer JSON pointer into the request's body; empty for the whole request
+    public record Reason(String pointer, String code, String detail) {
+
+        /// The detail without the key path that it may begin with.
+        public String problem() {
+            var path = pointer.replaceAll("/(\\d+)(?=/|$)", "[$1]").replace('/', '.') + ": ";
+            return ("." + detail).startsWith(path) ? detail.substring(path.length() - 1) : detail;
+        }
+    }
+
+    AdminApiException(int status, JsonObject problem) {
         this.status = status;
+        this.problem = problem;
+    }
+
+    public int status() {
+        return status;
+    }
+
+    public String code() {
+        return escapeLine(problem.getString("code", "?"));
+    }
+
+    /// At least one.
+    public List<Reason> reasons() {
+        var errors = AdminApiClient.objects(problem, "errors");
+        return (errors.isEmpty() ? List.of(problem) : errors)
+                .stream()
+                        .map(error -> new Reason(
+                                escapeLine(error.getString("pointer", "")),
+                                error.getString("code", ""),
+                                escapeLine(error.getString("detail", "The gateway refused the request."))))
+                        .toList();
+    }
+
+    /// One line for each reason, then status and code.
+    public String describe(Function<Reason, String> wording) {
+        return reasons().stream().map(wording).collect(Collectors.joining("\n")) + " [" + status + " " + code() + "]";
+    }
+
+    @Override
+    public String getMessage() {
+        return describe(Reason::detail);
     }
 
     /// Whether the same request may succeed later.

@@ -1,4 +1,4 @@
-package dev.usher.gateway.app;
+package dev.usher.gateway.app.cli;
 
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -10,12 +10,12 @@ import picocli.CommandLine.Parameters;
         name = "rebalance",
         description = "Spreads the long-lived streams of a cluster evenly over its Directors.",
         mixinStandardHelpOptions = true)
-final class RebalanceCommand extends OutputCommand {
+final class RebalanceCommand extends ApiCommand {
     @Parameters(index = "0", paramLabel = "CLUSTER", converter = NameConverter.class, description = "Its name.")
     private String name = "";
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    public Integer call() throws IOException {
         return print(
                 apiClient().post("/clusters/" + name + "/rebalance", new JsonObject()),
                 response -> "Rebalancing of " + name + " is requested at "

@@ -1,6 +1,7 @@
-package dev.usher.gateway.app;
+package dev.usher.gateway.app.cli;
 
-import dev.usher.gateway.app.client.AdminApiClient;
+import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
+
 import dev.usher.membership.address.NameSyntax;
 import dev.usher.membership.configreader.DurationAndSizeFormat;
 import io.vertx.core.json.JsonObject;
@@ -14,11 +15,10 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
-/// A command that prints its result as a table, as JSON or as YAML. Nearly all of them call the management
-/// API of a running gateway.
-abstract class OutputCommand implements Callable<Integer> {
+/// A command that prints its result as a table, as JSON or as YAML.
+public abstract class OutputCommand implements Callable<Integer> {
 
-    enum Format {
+    public enum Format {
         TABLE,
         JSON,
         YAML
@@ -33,23 +33,23 @@ abstract class OutputCommand implements Callable<Integer> {
             description = "table (default), json or yaml.")
     protected Format format = Format.TABLE;
 
-    final CommandContext context() {
-        return ((Usher) spec.root().userObject()).context();
+    protected final CommandContext context() {
+        return ((CommandContext.Provider) spec.root().userObject()).context();
     }
 
-    /// Creates a client for the management API. A missing or malformed variable is reported as wrong usage.
-    final AdminApiClient apiClient() {
-        try {
-            return new AdminApiClient(context().environment());
-        } catch (IllegalArgumentException e) {
-            throw new ParameterException(spec.commandLine(), e.getMessage(), e);
-        }
+    /// Prints a line for people on standard error, so that scripts get only the result.
+    final void note(String line) {
+        context().terminal().err().println(escapeLine(line));
+    }
+
+    final ParameterException wrongUsage(String message) {
+        return new ParameterException(spec.commandLine(), message);
     }
 
     /// Prints a response of the management API. Returns the exit code.
     ///
     /// @param table formats it as text for people
-    final int print(JsonObject response, Function<JsonObject, String> table) {
+    protected final int print(JsonObject response, Function<JsonObject, String> table) {
         var out = context().terminal().out();
         out.print(
                 switch (format) {
@@ -62,7 +62,7 @@ abstract class OutputCommand implements Callable<Integer> {
     }
 
     /// Parses a duration on the command line.
-    static final class DurationConverter implements ITypeConverter<Duration> {
+    public static final class DurationConverter implements ITypeConverter<Duration> {
         @Override
         public Duration convert(String value) {
             try {
@@ -74,7 +74,7 @@ abstract class OutputCommand implements Callable<Integer> {
     }
 
     /// Parses a name on the command line.
-    static final class NameConverter implements ITypeConverter<String> {
+    public static final class NameConverter implements ITypeConverter<String> {
         @Override
         public String convert(String value) {
             if (!NameSyntax.isValid(value)) {

@@ -1,4 +1,4 @@
-package dev.usher.gateway.app;
+package dev.usher.gateway.app.cli;
 
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
@@ -13,6 +13,8 @@ final class JsonToYaml {
     /// Strings that need no quotes: no number, no date, no keyword such as `true`.
     private static final Pattern PLAIN =
             Pattern.compile("(?!(?i:true|false|yes|no|on|off|y|n|null)$)[A-Za-z][A-Za-z0-9_./-]*");
+
+    private static final Pattern PEM = Pattern.compile("-----BEGIN [ -~\n]*-----\n?");
 
     private JsonToYaml() {}
 
@@ -29,6 +31,8 @@ final class JsonToYaml {
             case JsonArray array
             when !array.isEmpty() ->
                 array.stream().map(item -> "  - " + item(item)).collect(Collectors.joining("", "\n", ""));
+            case String pem
+            when PEM.matcher(pem).matches() -> (pem.endsWith("\n") ? " |" : " |-") + "\n  " + indent(pem);
             case null, default -> " " + scalar(value) + "\n";
         };
     }

@@ -1,4 +1,4 @@
-package dev.usher.gateway.app;
+package dev.usher.gateway.app.cli;
 
 import dev.usher.membership.configreader.DurationAndSizeFormat;
 import io.vertx.core.json.JsonObject;
@@ -41,7 +41,7 @@ final class RolloutCommand implements Runnable {
     }
 
     /// A command that prints the status of a rollout, with the option `--watch`.
-    abstract static class WatchableCommand extends OutputCommand {
+    abstract static class WatchableCommand extends ApiCommand {
 
         @Parameters(index = "0", paramLabel = "CLUSTER", converter = NameConverter.class, description = "Its name.")
         protected String cluster = "";
@@ -77,7 +77,7 @@ final class RolloutCommand implements Runnable {
             print(last, text::report);
             boolean asWanted = wantedState.equals(last.getString("state"))
                     || ("completed".equals(wantedState) && isPausedAfterCanaries(last));
-            return asWanted ? 0 : Usher.FAILED;
+            return asWanted ? 0 : 1;
         }
 
         private static boolean isPausedAfterCanaries(JsonObject status) {
@@ -159,7 +159,7 @@ final class RolloutCommand implements Runnable {
     }
 
     @Command(name = "history", description = "Lists rollouts, the newest first.", mixinStandardHelpOptions = true)
-    static final class History extends OutputCommand {
+    static final class History extends ApiCommand {
 
         private static final int ROLLOUTS_MAX = 100;
 

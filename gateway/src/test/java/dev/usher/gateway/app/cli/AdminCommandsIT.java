@@ -1,7 +1,8 @@
-package dev.usher.gateway.app;
+package dev.usher.gateway.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.gateway.app.Usher;
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.control.api.AdminApiDependencies;
 import dev.usher.gateway.control.api.AdminServer;

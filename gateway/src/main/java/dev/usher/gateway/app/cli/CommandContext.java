@@ -1,4 +1,4 @@
-package dev.usher.gateway.app;
+package dev.usher.gateway.app.cli;
 
 import dev.usher.membership.time.Ticker;
 import java.time.Duration;
@@ -8,10 +8,10 @@ import java.util.random.RandomGenerator;
 
 /// What the commands use of their surroundings. Replaced in tests.
 ///
-/// @param environment variables; `USHER_ADMIN_URL`, `USHER_API_TOKEN` and `USHER_CA` are used
+/// @param environment the environment variables
 /// @param zone time zone of printed times
 /// @param random for secrets
-record CommandContext(
+public record CommandContext(
         Terminal terminal,
         Map<String, String> environment,
         Ticker ticker,
@@ -19,7 +19,12 @@ record CommandContext(
         ZoneId zone,
         RandomGenerator random) {
 
-    interface Sleeper {
+    /// Implemented by the top command, from which the others get the context.
+    public interface Provider {
+        CommandContext context();
+    }
+
+    public interface Sleeper {
         void sleep(Duration duration) throws InterruptedException;
     }
 }

@@ -1,4 +1,4 @@
-package dev.usher.gateway.app;
+package dev.usher.gateway.app.cli;
 
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
         description =
                 "Stops new requests to a Director; those in flight finish. Without a store this does not survive a restart of the gateway.",
         mixinStandardHelpOptions = true)
-final class DrainCommand extends OutputCommand {
+final class DrainCommand extends ApiCommand {
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
@@ -81,14 +81,14 @@ final class DrainCommand extends OutputCommand {
         var sidecar = response.getValue("sidecar") instanceof String refusal && refusal.startsWith("refused")
                 ? " Its sidecar " + refusal + "."
                 : "";
-        return state + note(response) + sidecar + "\n";
+        return state + noteOf(response) + sidecar + "\n";
     }
 
     private static boolean isDrained(JsonObject response) {
         return "drained".equals(response.getString("state"));
     }
 
-    private static String note(JsonObject response) {
+    private static String noteOf(JsonObject response) {
         return (" " + response.getString("note", "")).stripTrailing();
     }
 
@@ -97,7 +97,7 @@ final class DrainCommand extends OutputCommand {
             name = "undrain",
             description = "Lets a drained Director be chosen again.",
             mixinStandardHelpOptions = true)
-    static final class Undrain extends OutputCommand {
+    static final class Undrain extends ApiCommand {
 
         @Parameters(paramLabel = "DIRECTOR", converter = NameConverter.class, description = "Its name.")
         private String director = "";
@@ -117,7 +117,7 @@ final class DrainCommand extends OutputCommand {
                     "is no longer drained, but takes no requests until its own sidecar says that it can";
                 default -> "is no longer drained, but takes no requests";
             };
-            return director + " " + outcome + "; it is " + state + "." + note(response) + "\n";
+            return director + " " + outcome + "; it is " + state + "." + noteOf(response) + "\n";
         }
     }
 }

@@ -1,4 +1,4 @@
-package dev.usher.gateway.app;
+package dev.usher.gateway.app.cli;
 
 import java.io.BufferedReader;
 import java.io.Console;
@@ -7,6 +7,7 @@ import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param in piped input; secrets are read from `console` instead if there is one
 /// @param console null when no terminal is attached
-record Terminal(
+public record Terminal(
         BufferedReader in,
         PrintWriter out,
         PrintWriter err,
@@ -22,7 +23,7 @@ record Terminal(
 
     private static final int LINE_MAX = 4096;
 
-    static Terminal system() {
+    public static Terminal system() {
         return new Terminal(
                 new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)),
                 new PrintWriter(System.out, true, StandardCharsets.UTF_8),
@@ -33,18 +34,28 @@ record Terminal(
     }
 
     /// A terminal without a console, for input that another program pipes in.
-    static Terminal piped(String in, PrintWriter out, PrintWriter err) {
+    public static Terminal piped(String in, PrintWriter out, PrintWriter err) {
         return new Terminal(new BufferedReader(new StringReader(in)), out, err, null);
     }
 
     /// Reads a secret from the console, without echo, else the next line of input. Null at the end of the
     /// input.
-    @Nullable
-    String readSecret(String question) throws IOException {
+    public @Nullable String readSecret(String question) throws IOException {
         if (console != null) {
             var typed = console.readPassword("%s", question);
             return typed == null ? null : new String(typed);
         }
+        return readLine();
+    }
+
+    /// Asks on standard error and reads the answer. Empty at the end of the input.
+    String ask(String question) throws IOException {
+        err.print(question);
+        err.flush();
+        return Objects.requireNonNullElse(readLine(), "").strip();
+    }
+
+    private @Nullable String readLine() throws IOException {
         var line = new StringBuilder();
         for (var next = in.read(); next != '\n'; next = in.read()) {
             if (next < 0) {

@@ -1,10 +1,11 @@
-package dev.usher.gateway.app;
+package dev.usher.gateway.app.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.usher.gateway.app.Usher;
 import dev.usher.membership.time.FakeTicker;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

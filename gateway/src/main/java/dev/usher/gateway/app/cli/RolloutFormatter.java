@@ -1,4 +1,4 @@
-package dev.usher.gateway.app;
+package dev.usher.gateway.app.cli;
 
 import dev.usher.gateway.app.client.ControlCharacterEscaper;
 import io.vertx.core.json.JsonArray;

@@ -1,4 +1,4 @@
-package dev.usher.gateway.app;
+package dev.usher.gateway.app.cli;
 
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -10,13 +10,13 @@ import picocli.CommandLine.Parameters;
         name = "enrolment-key",
         description = "Creates the single-use key with which a Director's sidecar enrols, replacing an earlier one.",
         mixinStandardHelpOptions = true)
-final class EnrolmentKeyCommand extends OutputCommand {
+final class EnrolmentKeyCommand extends ApiCommand {
 
     @Parameters(paramLabel = "DIRECTOR", converter = NameConverter.class, description = "Its name.")
     private String director = "";
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    public Integer call() throws IOException {
         var response = apiClient().post("/directors/" + director + "/enrolment-key", new JsonObject());
         var key = response.getString("enrolment_key");
         var text = switch (format) {

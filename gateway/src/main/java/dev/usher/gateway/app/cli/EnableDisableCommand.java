@@ -1,4 +1,4 @@
-package dev.usher.gateway.app;
+package dev.usher.gateway.app.cli;
 
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /// `usher enable|disable cluster|director NAME`: enables or disables a cluster or a Director.
-abstract sealed class EnableDisableCommand extends OutputCommand {
+abstract sealed class EnableDisableCommand extends ApiCommand {
 
     enum Kind {
         CLUSTER,
@@ -32,7 +32,7 @@ abstract sealed class EnableDisableCommand extends OutputCommand {
     static final class Disable extends EnableDisableCommand {}
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    public Integer call() throws IOException {
         var path = (kind == Kind.CLUSTER ? "/clusters/" : "/directors/") + name + "/" + spec.name();
         return print(
                 apiClient().post(path, new JsonObject()),

@@ -1,0 +1,110 @@
+package dev.usher.gateway.app.cli;
+
+import dev.usher.gateway.app.cli.SavedContexts.Login;
+import dev.usher.gateway.app.client.AdminApiClient;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/// A command that calls the management API. Address, credential and authorities each come from a flag, else from the
+/// environment, else from the current context. `--context` is a flag for all three.
+public abstract class ApiCommand extends OutputCommand {
+
+    @Option(names = "--context", paramLabel = "CONTEXT", description = "A saved login. Default: the current one.")
+    String contextName = "";
+
+    @Option(
+            names = "--url",
+            paramLabel = "URL",
+            description = "The admin address. Default: USHER_ADMIN_URL, else the context's.")
+    String url = "";
+
+    @Option(
+            names = "--ca-file",
+            paramLabel = "FILE",
+            description = "Authorities to trust, in PEM. Default: USHER_CA, else the context's.")
+    String caFile = "";
+
+    /// The verbs of this package, in the order of the help text.
+    public static List<Object> all() {
+        return List.of(
+                new LoginCommand(),
+                new LoginCommand.Logout(),
+                new ContextCommand(),
+                new GetCommand(),
+                new CreateCommand(),
+                new WaitCommand(),
+                new DownloadConfigCommand(),
+                new DrainCommand(),
+                new DrainCommand.Undrain(),
+                new RebalanceCommand(),
+                new EnableDisableCommand.Enable(),
+                new EnableDisableCommand.Disable(),
+                new RolloutCommand(),
+                new EnrolmentKeyCommand());
+    }
+
+    /// A missing or malformed setting is reported as wrong usage.
+    final AdminApiClient apiClient() throws IOException {
+        var saved = SavedContexts.read(context().environment());
+        if (!contextName.isEmpty()) {
+            ContextCommand.existing(this, saved, contextName);
+        }
+        var target = target(saved);
+        var token = contextName.isEmpty() ? variable(AdminApiClient.TOKEN_VARIABLE) : "";
+        if (!token.isEmpty()) {
+            return client(target, checked(() -> AdminApiClient.bearer(AdminApiClient.TOKEN_VARIABLE, token)));
+        }
+        if (target.credential().isEmpty()) {
+            throw wrongUsage(target.url() + ": not logged in (expected: usher login"
+                    + (contextName.isEmpty() ? ", or an API token in USHER_API_TOKEN)" : ")"));
+        }
+        return client(target, target.credential());
+    }
+
+    /// The gateway to call. It has the name and credential of a context only if that has the same URL.
+    final Login target(SavedContexts saved) {
+        var named = saved.named(contextName);
+        var text = first(
+                url,
+                named.url(),
+                variable(AdminApiClient.URL_VARIABLE),
+                saved.current().url(),
+                AdminApiClient.URL_DEFAULT);
+        var address = checked(() -> AdminApiClient.parseUrl(url.isEmpty() ? AdminApiClient.URL_VARIABLE : "URL", text))
+                .toString();
+        var login = contextName.isEmpty() ? saved.at(address) : named.url().equals(address) ? named : Login.NONE;
+        var fromEnvironment = named.url().equals(address) ? "" : variable(AdminApiClient.CA_VARIABLE);
+        var authorities = address.startsWith("https:") ? first(caFile, fromEnvironment, login.caFile()) : "";
+        return new Login(login.name(), address, authorities, login.email(), login.credential());
+    }
+
+    final AdminApiClient client(Login target, Map<String, String> credential) {
+        var file = target.caFile();
+        var setting = file.equals(variable(AdminApiClient.CA_VARIABLE)) ? AdminApiClient.CA_VARIABLE : "--ca-file";
+        return checked(() -> new AdminApiClient(
+                URI.create(target.url()), credential, file.isEmpty() ? null : AdminApiClient.trustOnly(setting, file)));
+    }
+
+    final <T> T checked(Supplier<T> setting) {
+        try {
+            return setting.get();
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+        }
+    }
+
+    final String variable(String name) {
+        return context().environment().getOrDefault(name, "");
+    }
+
+    /// The first value that is not empty.
+    static String first(String... values) {
+        return Stream.of(values).filter(value -> !value.isEmpty()).findFirst().orElse("");
+    }
+}

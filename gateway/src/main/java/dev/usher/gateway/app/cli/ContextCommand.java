@@ -1,0 +1,95 @@
+package dev.usher.gateway.app.cli;
+
+import dev.usher.gateway.app.client.AdminApiClient;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/// `usher context list|use|delete`: manages the saved logins.
+@Command(
+        name = "context",
+        description = "Saved logins, for several gateways.",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND",
+        subcommands = {ContextCommand.ListAll.class, ContextCommand.Use.class, ContextCommand.Delete.class})
+final class ContextCommand {
+
+    static void existing(OutputCommand command, SavedContexts saved, String name) {
+        if (saved.named(name).url().isEmpty()) {
+            throw command.wrongUsage("context: " + name + " (expected: one of " + saved.all() + ")");
+        }
+    }
+
+    static void noteCurrent(OutputCommand command, String name) {
+        command.note("The current context is " + name + ".");
+        Stream.of(AdminApiClient.URL_VARIABLE, AdminApiClient.TOKEN_VARIABLE)
+                .filter(variable -> !command.context()
+                        .environment()
+                        .getOrDefault(variable, "")
+                        .isEmpty())
+                .forEach(variable -> command.note("warning: " + variable + " is set, and takes precedence over it"));
+    }
+
+    @Command(name = "list", description = "Lists the contexts.", mixinStandardHelpOptions = true)
+    static final class ListAll extends OutputCommand {
+        @Override
+        public Integer call() throws IOException {
+            var saved = SavedContexts.read(context().environment());
+            var items = new JsonArray();
+            for (var login : saved.all()) {
+                items.add(new JsonObject()
+                        .put("name", login.name())
+                        .put("url", login.url())
+                        .put("user", login.credential().isEmpty() ? null : ApiCommand.first(login.email(), "API token"))
+                        .put("current", login.equals(saved.current())));
+            }
+            return print(
+                    JsonObject.of("items", items),
+                    _ -> TextTable.format(
+                            List.of("CURRENT", "NAME", "URL", "USER"),
+                            items,
+                            item -> TextTable.values(
+                                    item.put("mark", item.getBoolean("current") ? "*" : ""),
+                                    "mark",
+                                    "name",
+                                    "url",
+                                    "user")));
+        }
+    }
+
+    @Command(name = "use", description = "Makes a context the current one.", mixinStandardHelpOptions = true)
+    static final class Use extends OutputCommand {
+        @Parameters(paramLabel = "CONTEXT", description = "Its name.")
+        private String name = "";
+
+        @Override
+        public Integer call() throws IOException {
+            SavedContexts.change(context().environment(), saved -> {
+                existing(this, saved, name);
+                saved.use(name);
+            });
+            noteCurrent(this, name);
+            return 0;
+        }
+    }
+
+    @Command(name = "delete", description = "Forgets a context.", mixinStandardHelpOptions = true)
+    static final class Delete extends OutputCommand {
+        @Parameters(paramLabel = "CONTEXT", description = "Its name.")
+        private String name = "";
+
+        @Override
+        public Integer call() throws IOException {
+            SavedContexts.change(context().environment(), saved -> {
+                existing(this, saved, name);
+                saved.remove(name);
+            });
+            note("Context " + name + " is deleted.");
+            return 0;
+        }
+    }
+}

@@ -1,0 +1,237 @@
+package dev.usher.gateway.app.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.usher.gateway.app.client.AdminApiClient;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `usher create director|cluster|device|token NAME`. Standard output has only what a script needs next.
+@Command(
+        name = "create",
+        description = "Creates a Director, cluster, Device or access token.",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "KIND",
+        subcommands = {
+            CreateCommand.NewDirector.class,
+            CreateCommand.NewCluster.class,
+            CreateCommand.NewDevice.class,
+            CreateCommand.NewToken.class
+        })
+final class CreateCommand {
+
+    private static final int PEM_BYTES_MAX = 1 << 20;
+
+    /// The commands for the machine of a new Director; if there are none, notes why.
+    static String setupCommands(OutputCommand command, JsonObject director) {
+        var setup = director.getJsonObject("setup", JsonObject.of());
+        if (setup.getValue("commands") instanceof String commands) {
+            command.note(
+                    "Run these commands on the machine of " + director.getString("name") + "; their key works once.");
+            return commands.stripTrailing() + "\n";
+        }
+        command.note(setup.getString("problem", "The gateway has no commands for its machine."));
+        command.note("Its enrolment key, shown this once: " + director.getString("enrolment_key"));
+        return "";
+    }
+
+    abstract static class Creation extends ApiCommand {
+
+        @Parameters(paramLabel = "NAME", converter = NameConverter.class, description = "Its name.")
+        private String name = "";
+
+        final JsonObject create(ResourceKind kind, JsonObject body) throws IOException {
+            var created = apiClient().post("/" + kind.plural(), body.put("name", name));
+            AdminApiClient.objects(created, "warnings")
+                    .forEach(warning -> note("warning: " + warning.getString("detail")));
+            note(kind + " " + name + " created");
+            return created;
+        }
+    }
+
+    @Command(
+            name = "director",
+            description = "Creates a Director and prints the commands for its machine.",
+            mixinStandardHelpOptions = true)
+    static final class NewDirector extends Creation {
+
+        @Option(names = "--type", paramLabel = "MODE", description = "managed (default) or self_managed.")
+        private String type = "managed";
+
+        @Option(names = "--address", paramLabel = "HOST", description = "Where gateways and other Directors reach it.")
+        private @Nullable String address;
+
+        @Option(names = "--port", paramLabel = "PORT", description = "Its coordination port. Default: its cluster's.")
+        private @Nullable Integer port;
+
+        @Option(
+                names = "--service",
+                paramLabel = "NAME=PORT",
+                description = "A data port, such as http=4318; may be repeated.")
+        private Map<String, Integer> services = new LinkedHashMap<>();
+
+        @Override
+        public Integer call() throws IOException {
+            var body = new JsonObject()
+                    .put("type", type)
+                    .put("address", address)
+                    .put("port", port)
+                    .put("services", services.isEmpty() ? null : services);
+            return print(create(ResourceKind.DIRECTOR, body), director -> setupCommands(this, director));
+        }
+    }
+
+    @Command(
+            name = "cluster",
+            description = "Creates a cluster of connected Directors. A managed one has TLS unless --plaintext.",
+            mixinStandardHelpOptions = true)
+    static final class NewCluster extends Creation {
+
+        @Option(
+                names = "--directors",
+                required = true,
+                split = ",",
+                paramLabel = "DIRECTOR",
+                converter = NameConverter.class,
+                description = "An odd number, 3 to 15.")
+        private List<String> directors = new ArrayList<>();
+
+        @Option(
+                names = "--type",
+                paramLabel = "MODE",
+                description = "managed or self_managed. Default: that of its Directors.")
+        private @Nullable String type;
+
+        @Option(names = "--port", paramLabel = "PORT", description = "The coordination port. Default: 8081.")
+        private @Nullable Integer port;
+
+        @Option(names = "--tls-certificate", paramLabel = "FILE", description = "For a self-managed cluster, in PEM.")
+        private @Nullable Path certificate;
+
+        @Option(names = "--tls-key", paramLabel = "FILE", description = "The certificate's private key.")
+        private @Nullable Path key;
+
+        @Option(names = "--tls-ca", paramLabel = "FILE", description = "The certificate's authority.")
+        private @Nullable Path authority;
+
+        @Option(names = "--plaintext", description = "Coordination without TLS.")
+        private boolean plaintext;
+
+        @Option(
+                names = "--allow",
+                split = ",",
+                paramLabel = "SOURCE",
+                description = "Admits only this address, range or CIDR; may be repeated.")
+        private List<String> sources = new ArrayList<>();
+
+        @Option(names = "--require-tokens", description = "Admits only Agents with an access token.")
+        private boolean tokensRequired;
+
+        @Option(
+                names = "--health-service",
+                paramLabel = "SERVICE",
+                description = "The service whose health is checked. Default: http.")
+        private @Nullable String healthService;
+
+        @Override
+        public Integer call() throws IOException {
+            boolean files = certificate != null || key != null || authority != null;
+            if (plaintext && files) {
+                throw wrongUsage("--plaintext with a --tls flag (expected: only one of them)");
+            }
+            if (type == null && !directors.isEmpty()) {
+                var director = apiClient().find("/directors/" + directors.getFirst());
+                type = director == null ? "managed" : director.getString("type");
+            }
+            var tls = new JsonObject()
+                    .put("enabled", files || (!plaintext && "managed".equals(type)))
+                    .put("certificate", read("--tls-certificate", certificate))
+                    .put("private_key", read("--tls-key", key))
+                    .put("ca", read("--tls-ca", authority));
+            var access = new JsonObject()
+                    .put("restriction", JsonObject.of("enabled", !sources.isEmpty(), "sources", sources))
+                    .put("tokens", JsonObject.of("enabled", tokensRequired));
+            var body = new JsonObject()
+                    .put("type", type)
+                    .put("port", port)
+                    .put(
+                            "directors",
+                            directors.stream()
+                                    .map(each -> JsonObject.of("name", each))
+                                    .toList())
+                    .put("tls", tls)
+                    .put("plaintext", plaintext ? "accepted" : null)
+                    .put("access", access)
+                    .put("health", healthService == null ? null : JsonObject.of("service", healthService));
+            return print(create(ResourceKind.CLUSTER, body), _ -> "");
+        }
+
+        private @Nullable String read(String flag, @Nullable Path file) {
+            if (file == null) {
+                return null;
+            }
+            try (var in = Files.newInputStream(file)) {
+                return new String(in.readNBytes(PEM_BYTES_MAX), UTF_8).stripTrailing();
+            } catch (IOException _) {
+                throw wrongUsage(flag + ": " + file + " (expected: a readable PEM file)");
+            }
+        }
+    }
+
+    @Command(name = "device", description = "Creates a Device.", mixinStandardHelpOptions = true)
+    static final class NewDevice extends Creation {
+
+        @Option(names = "--type", required = true, paramLabel = "TYPE", description = "Free text, such as firewall.")
+        private String type = "";
+
+        @Option(names = "--cluster", paramLabel = "CLUSTER", description = "The cluster that it sends to.")
+        private @Nullable String cluster;
+
+        @Option(names = "--director", paramLabel = "DIRECTOR", description = "Or a Director without a cluster.")
+        private @Nullable String director;
+
+        @Override
+        public Integer call() throws IOException {
+            var body =
+                    new JsonObject().put("type", type).put("cluster", cluster).put("director", director);
+            return print(create(ResourceKind.DEVICE, body), _ -> "");
+        }
+    }
+
+    @Command(
+            name = "token",
+            description = "Creates an access token and prints its value, once.",
+            mixinStandardHelpOptions = true)
+    static final class NewToken extends TokenApiCommands.TokenCreation {
+
+        @Parameters(paramLabel = "NAME", converter = NameConverter.class, description = "Unique in its cluster.")
+        private String name = "";
+
+        @Option(
+                names = "--cluster",
+                required = true,
+                paramLabel = "CLUSTER",
+                converter = NameConverter.class,
+                description = "Its cluster.")
+        private String cluster = "";
+
+        @Override
+        public Integer call() throws IOException {
+            var token = create(cluster, name);
+            note("token " + name + " created; expires: " + Objects.toString(token.getValue("expires_at"), "never")
+                    + ". Its value is shown this once.");
+            return print(token, _ -> token.getString("value") + "\n");
+        }
+    }
+}

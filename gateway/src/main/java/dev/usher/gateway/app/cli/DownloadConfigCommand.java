@@ -1,0 +1,24 @@
+package dev.usher.gateway.app.cli;
+
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/// `usher download-config CLUSTER`: prints the configuration file for the sidecars of a self-managed cluster.
+@Command(
+        name = "download-config",
+        description = "Prints the file for the sidecars of a self-managed cluster.",
+        mixinStandardHelpOptions = true)
+final class DownloadConfigCommand extends ApiCommand {
+
+    @Parameters(paramLabel = "CLUSTER", converter = NameConverter.class, description = "Its name.")
+    private String cluster = "";
+
+    @Override
+    public Integer call() throws IOException {
+        var text = apiClient().getText("/clusters/" + cluster + "/config");
+        format = format == Format.YAML ? Format.TABLE : format;
+        return print(JsonObject.of("cluster", cluster, "config", text), _ -> text);
+    }
+}

@@ -1,0 +1,148 @@
+package dev.usher.gateway.app.cli;
+
+import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.membership.address.NameSyntax;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `usher get KIND [NAME...]`: prints what the management API returns, once or whenever it changes.
+@Command(
+        name = "get",
+        description = "Shows Directors, clusters, Devices, tokens, the activity log or the gateway.",
+        mixinStandardHelpOptions = true)
+final class GetCommand extends ApiCommand {
+
+    private static final int ACTIVITY_DEFAULT = 100;
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final int FAILED_POLLS_MAX = 300;
+
+    @Parameters(
+            index = "0",
+            paramLabel = "KIND",
+            converter = ResourceKind.Converter.class,
+            description = "directors, clusters, devices, tokens, activity or status; singular or plural.")
+    private ResourceKind kind = ResourceKind.STATUS;
+
+    @Parameters(index = "1..*", paramLabel = "NAME", description = "Only these.")
+    private List<String> names = new ArrayList<>();
+
+    @Option(
+            names = "--limit",
+            paramLabel = "COUNT",
+            description = "Maximum number; of the activity log the newest. Default: all, 100 of the activity log.")
+    private @Nullable Integer limit;
+
+    @Option(
+            names = {"-w", "--watch"},
+            description = "Goes on to print each row that changes, until Ctrl-C.")
+    private boolean watch;
+
+    @Mixin
+    private ListFilterOptions filters = new ListFilterOptions();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        for (var name : names) {
+            boolean named = ResourceKind.OBJECTS.contains(kind);
+            if (!named || !NameSyntax.isValid(name)) {
+                throw wrongUsage(name + " (expected: " + (named ? NameSyntax.EXPECTED : "nothing after " + kind) + ")");
+            }
+        }
+        if (limit != null && limit < 1) {
+            throw wrongUsage("--limit: " + limit + " (expected: at least 1)");
+        }
+        var query = checked(() -> filters.query(kind, context().ticker()));
+        if (!names.isEmpty() && !query.isEmpty()) {
+            throw wrongUsage("names and filters (expected: only one of them)");
+        }
+        if (watch && kind == ResourceKind.STATUS) {
+            throw wrongUsage("--watch: with status (expected: another kind)");
+        }
+        var reader = new ResourceReader(apiClient(), filters.cluster());
+        if (kind == ResourceKind.STATUS) {
+            return print(reader.client().get("/status"), TextTable::format);
+        }
+        return watch ? watch(reader, query) : printOnce(reader, read(reader, query));
+    }
+
+    private JsonObject read(ResourceReader reader, String query) throws IOException {
+        int count =
+                Objects.requireNonNullElse(limit, kind == ResourceKind.ACTIVITY ? ACTIVITY_DEFAULT : Integer.MAX_VALUE);
+        return names.isEmpty() ? reader.list(kind, query, count) : JsonObject.of("items", reader.named(kind, names));
+    }
+
+    private int printOnce(ResourceReader reader, JsonObject page) throws IOException {
+        var items = AdminApiClient.items(page);
+        if (format == Format.TABLE) {
+            reader.addTraffic(kind, items);
+            if (items.isEmpty()) {
+                note("No " + kind.plural() + " found.");
+            }
+        }
+        var age = (names.isEmpty() ? page : items.getFirst()).getLong("age_seconds");
+        if (age != null) {
+            note("The store is unreachable: this was its content " + age + " s ago.");
+        }
+        return print(names.size() == 1 ? items.getFirst() : page, _ -> ResourceTable.format(kind, items));
+    }
+
+    private int watch(ResourceReader reader, String query) throws IOException, InterruptedException {
+        var shown = printChanges(Map.of(), read(reader, query));
+        int failures = 0;
+        while (!context().terminal().out().checkError()) {
+            context().sleeper().sleep(POLL_INTERVAL);
+            try {
+                shown = printChanges(shown, read(reader, query));
+                failures = 0;
+            } catch (IOException problem) {
+                if (!WaitCommand.isOutage(problem) || ++failures > FAILED_POLLS_MAX) {
+                    throw problem;
+                }
+                if (failures == 1) {
+                    note(problem.getMessage() + "; trying again");
+                }
+            }
+        }
+        return 0;
+    }
+
+    /// Prints the items whose rows are not in `before`. Returns all rows by id or name.
+    private Map<String, JsonObject> printChanges(Map<String, JsonObject> before, JsonObject page) {
+        var out = context().terminal().out();
+        var items = kind == ResourceKind.ACTIVITY ? AdminApiClient.items(page).reversed() : AdminApiClient.items(page);
+        var lines = ResourceTable.format(kind, items).lines().toList();
+        if (before.isEmpty() && !items.isEmpty() && format == Format.TABLE) {
+            out.println(lines.getFirst());
+        }
+        var rows = new LinkedHashMap<String, JsonObject>();
+        for (int i = 0; i < items.size(); i++) {
+            var item = items.get(i);
+            var key = item.getString("id", item.getString("name"));
+            var row = ResourceTable.row(kind, item).put("revision", item.getValue("revision"));
+            rows.put(key, row);
+            if (!row.equals(before.get(key))) {
+                out.println(
+                        switch (format) {
+                            case TABLE -> lines.get(i + 1);
+                            case JSON -> item.encode();
+                            case YAML -> "---\n" + JsonToYaml.convert(item).stripTrailing();
+                        });
+            }
+        }
+        before.keySet().stream()
+                .filter(key -> kind != ResourceKind.ACTIVITY && !rows.containsKey(key))
+                .forEach(key -> note(kind + " " + key + " is no longer listed"));
+        return rows;
+    }
+}

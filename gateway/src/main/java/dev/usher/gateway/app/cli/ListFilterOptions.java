@@ -1,0 +1,117 @@
+package dev.usher.gateway.app.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.usher.membership.time.Ticker;
+import io.vertx.core.json.JsonObject;
+import java.net.URLEncoder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// The filters of `usher get`, which the gateway applies.
+final class ListFilterOptions {
+
+    @Option(names = "--search", paramLabel = "TEXT", description = "Part of the name, or of an activity.")
+    private String search = "";
+
+    @Option(names = "--status", paramLabel = "STATUS", description = "enabled or disabled.")
+    private String status = "";
+
+    @Option(names = "--state", paramLabel = "STATE", description = "As in the column STATE.")
+    private String state = "";
+
+    @Option(names = "--type", paramLabel = "MODE", description = "managed or self_managed.")
+    private String type = "";
+
+    @Option(names = "--connection", paramLabel = "CONNECTION", description = "connected or not_connected.")
+    private String connection = "";
+
+    @Option(names = "--attention", description = "Only Directors or clusters that need somebody.")
+    private boolean attention;
+
+    @Option(
+            names = "--cluster",
+            paramLabel = "CLUSTER",
+            converter = OutputCommand.NameConverter.class,
+            description = "Only those of this cluster.")
+    private String cluster = "";
+
+    @Option(names = "--director", paramLabel = "DIRECTOR", description = "Only Devices of this Director.")
+    private String director = "";
+
+    @Option(names = "--user", paramLabel = "EMAIL", description = "Only activity of this user.")
+    private String user = "";
+
+    @Option(names = "--object", paramLabel = "OBJECT", description = "Only activity on the object of this name.")
+    private String object = "";
+
+    @Option(names = "--action", paramLabel = "ACTION", description = "Only activity such as UpdatedCluster.")
+    private String action = "";
+
+    @Option(
+            names = "--since",
+            paramLabel = "TIME",
+            converter = OutputCommand.DurationConverter.class,
+            description = "Only activity of the last 30m, 2h or 7d.")
+    private @Nullable Duration since;
+
+    String cluster() {
+        return cluster;
+    }
+
+    /// Empty, or a query with its question mark.
+    ///
+    /// @throws IllegalArgumentException for a filter that the kind does not have
+    String query(ResourceKind kind, Ticker ticker) {
+        var given = new JsonObject()
+                .put("--search", search)
+                .put("--status", status)
+                .put("--state", state)
+                .put("--type", type)
+                .put("--connection", connection)
+                .put("--attention", attention ? "true" : "")
+                .put("--cluster", kind == ResourceKind.TOKEN ? "" : cluster)
+                .put("--director", director)
+                .put("--user", user)
+                .put("--object", object)
+                .put("--action", action)
+                .put(
+                        "--since",
+                        since == null
+                                ? ""
+                                : Instant.ofEpochMilli(ticker.epochMillis())
+                                        .minus(since)
+                                        .toString());
+        given.getMap().values().removeIf(""::equals);
+        var query = new StringBuilder();
+        for (var flag : given.fieldNames()) {
+            if (!flags(kind).contains(flag)) {
+                throw new IllegalArgumentException(flag + ": no filter of " + kind.plural() + " (expected: "
+                        + ApiCommand.first(String.join(", ", flags(kind)), "none") + ")");
+            }
+            var parameter = switch (flag) {
+                case "--since" -> "from";
+                case "--search" -> kind == ResourceKind.ACTIVITY ? "text" : "search";
+                default -> flag.substring(2);
+            };
+            query.append(
+                    (query.isEmpty() ? "?" : "&") + parameter + "=" + URLEncoder.encode(given.getString(flag), UTF_8));
+        }
+        return query.toString();
+    }
+
+    private static List<String> flags(ResourceKind kind) {
+        return switch (kind) {
+            case DIRECTOR ->
+                List.of("--search", "--status", "--state", "--type", "--attention", "--connection", "--cluster");
+            case CLUSTER -> List.of("--search", "--status", "--state", "--type", "--attention");
+            case DEVICE -> List.of("--search", "--cluster", "--director");
+            case TOKEN -> List.of("--search", "--cluster");
+            case ACTIVITY -> List.of("--search", "--user", "--object", "--action", "--since");
+            case STATUS -> List.of();
+        };
+    }
+}

@@ -1,0 +1,113 @@
+package dev.usher.gateway.app.cli;
+
+import dev.usher.gateway.app.cli.SavedContexts.Login;
+import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.gateway.app.client.AdminApiException;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `usher login [URL]`: saves a login session or an API token as the current context; never the password.
+@Command(
+        name = "login",
+        description = "Logs in to a gateway, for the commands that follow.",
+        mixinStandardHelpOptions = true)
+final class LoginCommand extends ApiCommand {
+
+    @Parameters(arity = "0..1", paramLabel = "URL", description = "The admin address, as with --url.")
+    private String address = "";
+
+    @Option(names = "--email", paramLabel = "EMAIL", description = "The user. Default: that of the last login.")
+    private String email = "";
+
+    @Option(names = "--password-stdin", description = "Reads the password from standard input.")
+    private boolean passwordFromInput;
+
+    @Option(names = "--token-stdin", description = "Reads an API token from standard input, in place of a user.")
+    private boolean tokenFromInput;
+
+    @Override
+    public Integer call() throws IOException {
+        url = first(address, url);
+        var saved = SavedContexts.read(context().environment());
+        var target = target(saved);
+        var uri = URI.create(target.url());
+        if (uri.getScheme().equals("http") && !uri.getHost().matches("localhost|127(\\.\\d+){3}|\\[::1]")) {
+            throw wrongUsage("URL: " + uri + " (expected: https://, or a loopback address)");
+        }
+        if (passwordFromInput && tokenFromInput) {
+            throw wrongUsage("--password-stdin and --token-stdin (expected: only one of them)");
+        }
+        var credential = tokenFromInput ? checkToken(target) : startSession(target);
+        var name = first(contextName, target.name(), uri.getAuthority());
+        var authorities = target.caFile().isEmpty()
+                ? ""
+                : Path.of(target.caFile()).toAbsolutePath().toString();
+        SavedContexts.change(context().environment(), contexts -> {
+            contexts.put(new Login(name, target.url(), authorities, tokenFromInput ? "" : email, credential));
+            contexts.use(name);
+        });
+        note("Logged in to " + uri + (tokenFromInput ? " with an API token" : " as " + email) + ".");
+        ContextCommand.noteCurrent(this, name);
+        return 0;
+    }
+
+    private Map<String, String> checkToken(Login target) throws IOException {
+        var token = Objects.requireNonNullElse(context().terminal().readSecret("API token: "), "");
+        var credential = checked(() -> AdminApiClient.bearer("--token-stdin", token));
+        client(target, credential).get("/status");
+        return credential;
+    }
+
+    private Map<String, String> startSession(Login target) throws IOException {
+        var terminal = context().terminal();
+        var client = client(target, Map.of());
+        email = first(email, target.email());
+        if (terminal.console() == null && (email.isEmpty() || !passwordFromInput)) {
+            throw wrongUsage("no terminal to ask on (expected: --email with --password-stdin, or --token-stdin)");
+        }
+        if (email.isEmpty()) {
+            email = terminal.ask("E-mail: ");
+        }
+        return client.logIn(email, Objects.requireNonNullElse(terminal.readSecret("Password of " + email + ": "), ""));
+    }
+
+    /// `usher logout`: forgets the credential of a context, even if its gateway does not answer.
+    @Command(
+            name = "logout",
+            description = "Ends the login session, or forgets the API token.",
+            mixinStandardHelpOptions = true)
+    static final class Logout extends ApiCommand {
+        @Override
+        public Integer call() throws IOException {
+            var target = target(SavedContexts.read(context().environment()));
+            if (target.credential().isEmpty()) {
+                throw new IOException(first(contextName, target.url()) + ": not logged in");
+            }
+            SavedContexts.change(
+                    context().environment(),
+                    saved -> saved.put(new Login(
+                            target.name(),
+                            target.url(),
+                            saved.named(target.name()).caFile(),
+                            target.email(),
+                            Map.of())));
+            try {
+                if (!target.email().isEmpty()) {
+                    client(target, target.credential()).delete("/sessions/current");
+                }
+            } catch (IOException e) {
+                if (!(e instanceof AdminApiException refusal && refusal.status() == 401)) {
+                    note("warning: the session lasts until it expires: " + e.getMessage());
+                }
+            }
+            note("Logged out of " + target.url() + ".");
+            return 0;
+        }
+    }
+}

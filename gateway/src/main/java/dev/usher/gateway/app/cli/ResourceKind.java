@@ -1,0 +1,64 @@
+package dev.usher.gateway.app.cli;
+
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/// What commands can name. The first four are objects; each may depend on those before it.
+enum ResourceKind {
+    DIRECTOR,
+    CLUSTER,
+    DEVICE,
+    TOKEN,
+    ACTIVITY,
+    STATUS;
+
+    static final List<ResourceKind> OBJECTS = List.of(DIRECTOR, CLUSTER, DEVICE, TOKEN);
+
+    /// Parses the singular or the plural.
+    static final class Converter implements ITypeConverter<ResourceKind> {
+        @Override
+        public ResourceKind convert(String value) {
+            return parse(value)
+                    .orElseThrow(() -> new TypeConversionException(value
+                            + " (expected: director, cluster, device or token; for get also activity or status)"));
+        }
+    }
+
+    static Optional<ResourceKind> parse(String word) {
+        return Stream.of(values())
+                .filter(kind -> word.equalsIgnoreCase(kind.name()) || word.equalsIgnoreCase(kind.plural()))
+                .findFirst();
+    }
+
+    String plural() {
+        return this + (OBJECTS.contains(this) ? "s" : "");
+    }
+
+    boolean hasTraffic() {
+        return this == DIRECTOR || this == CLUSTER;
+    }
+
+    /// The path of the list that has `object`. A token must have the key `cluster`.
+    String listPath(JsonObject object) {
+        return (this == TOKEN ? "/clusters/" + object.getString("cluster") : "") + "/" + plural();
+    }
+
+    String path(JsonObject object) {
+        return listPath(object) + "/" + object.getString(this == TOKEN ? "id" : "name");
+    }
+
+    /// As in `cluster eu-west` or `token eu-west/branch`.
+    String label(JsonObject object) {
+        return this + " " + (this == TOKEN ? object.getString("cluster") + "/" : "") + object.getString("name");
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,77 @@
+package dev.usher.gateway.app.cli;
+
+import dev.usher.gateway.app.client.AdminApiClient;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+
+/// Reads objects of all kinds in the same way. Tokens get the key `cluster`, and are found by name or id.
+///
+/// @param cluster whose tokens are meant; empty for those of all clusters
+record ResourceReader(AdminApiClient client, String cluster) {
+
+    private static final int TRAFFIC_NAMES_MAX = 100;
+
+    List<JsonObject> all(ResourceKind kind) throws IOException {
+        return AdminApiClient.items(list(kind, "", Integer.MAX_VALUE));
+    }
+
+    /// @param query empty, or with its question mark
+    JsonObject list(ResourceKind kind, String query, int limit) throws IOException {
+        if (kind != ResourceKind.TOKEN) {
+            return client.getList("/" + kind.plural() + query, limit);
+        }
+        var tokens = new JsonArray();
+        for (var name : cluster.isEmpty() ? names(all(ResourceKind.CLUSTER)) : List.of(cluster)) {
+            if (tokens.size() < limit) {
+                AdminApiClient.items(client.getList("/clusters/" + name + "/tokens" + query, limit - tokens.size()))
+                        .forEach(token -> tokens.add(token.put("cluster", name)));
+            }
+        }
+        return JsonObject.of("items", tokens);
+    }
+
+    List<JsonObject> named(ResourceKind kind, List<String> names) throws IOException {
+        var objects = new ArrayList<JsonObject>();
+        for (var name : new LinkedHashSet<>(names)) {
+            objects.add(kind == ResourceKind.TOKEN ? token(name) : client.get("/" + kind.plural() + "/" + name));
+        }
+        return objects;
+    }
+
+    /// Adds the key `traffic` to clusters or Directors.
+    void addTraffic(ResourceKind kind, List<JsonObject> objects) throws IOException {
+        for (int from = 0; kind.hasTraffic() && from < objects.size(); from += TRAFFIC_NAMES_MAX) {
+            var batch = objects.subList(from, Math.min(objects.size(), from + TRAFFIC_NAMES_MAX));
+            var names = names(batch);
+            batch.forEach(object -> object.put("traffic", JsonObject.of()));
+            var page = client.find("/" + kind + "-traffic?names=" + String.join(",", names));
+            if (page != null) {
+                AdminApiClient.items(page)
+                        .forEach(item ->
+                                batch.get(names.indexOf(item.getString("name"))).put("traffic", item));
+            }
+        }
+    }
+
+    static List<String> names(List<JsonObject> objects) {
+        return objects.stream().map(object -> object.getString("name")).toList();
+    }
+
+    private JsonObject token(String name) throws IOException {
+        var found = all(ResourceKind.TOKEN).stream()
+                .filter(token -> name.equals(token.getString("id"))
+                        || (name.equals(token.getString("name")) && token.getValue("revoked_at") == null))
+                .toList();
+        if (found.size() != 1) {
+            throw new IOException(name
+                    + (found.isEmpty()
+                            ? " (expected: the id of a token, or the name of one that is not revoked)"
+                            : ": several clusters have such a token (expected: --cluster)"));
+        }
+        return found.getFirst();
+    }
+}

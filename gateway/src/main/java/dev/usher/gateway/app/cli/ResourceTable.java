@@ -1,0 +1,107 @@
+package dev.usher.gateway.app.cli;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The table columns of each kind.
+final class ResourceTable {
+
+    private ResourceTable() {}
+
+    /// Empty without objects.
+    static String format(ResourceKind kind, List<JsonObject> objects) {
+        var rows = objects.stream().map(object -> row(kind, object)).toList();
+        if (rows.isEmpty()) {
+            return "";
+        }
+        var header = rows.getFirst().fieldNames().toArray(String[]::new);
+        return TextTable.format(
+                Arrays.<@Nullable Object>asList((Object[]) header),
+                new JsonArray(rows),
+                row -> TextTable.values(row, header));
+    }
+
+    /// The cells of an object by their headings.
+    static JsonObject row(ResourceKind kind, JsonObject object) {
+        return switch (kind) {
+            case DIRECTOR -> withTrafficAndReason(director(object), object);
+            case CLUSTER -> withTrafficAndReason(cluster(object), object);
+            case DEVICE -> cells(object, "name", "type", "cluster", "director");
+            case TOKEN ->
+                cells(object, "id", "name", "cluster", "source")
+                        .put("EXPIRES", Objects.toString(object.getValue("expires_at"), "never"))
+                        .put("REVOKED", object.getValue("revoked_at"))
+                        .put("LAST USED", object.getValue("last_used_at"))
+                        .put("CONNECTIONS", object.getValue("connections"))
+                        .put("LISTENERS", scope(object.getJsonArray("listeners")))
+                        .put("FROM", scope(object.getJsonArray("sources")));
+            case ACTIVITY ->
+                new JsonObject()
+                        .put("WHEN", object.getValue("created_at"))
+                        .put("WHO", object.getValue("user"))
+                        .put("FROM", object.getValue("user_ip"))
+                        .put("WHAT", object.getValue("action"))
+                        .mergeIn(cells(object, "object", "description"));
+            case STATUS -> object;
+        };
+    }
+
+    static JsonObject condition(JsonObject object) {
+        return object.getJsonObject("condition", JsonObject.of());
+    }
+
+    private static JsonObject director(JsonObject director) {
+        var version = director.getString("version");
+        if (director.getValue("scheduled_version") instanceof String scheduled && !scheduled.equals(version)) {
+            version = Objects.toString(version, "unknown") + " -> " + scheduled;
+        }
+        return cells(director, "name", "cluster")
+                .put("STATE", condition(director).getString("state", director.getString("state")))
+                .put("IN FLIGHT", director.getValue("in_flight"))
+                .put("VERSION", version)
+                .put("SIDECAR", director.getValue("connection"))
+                .put("ADDRESS", director.getValue("address"));
+    }
+
+    private static JsonObject cluster(JsonObject cluster) {
+        var quorum = cluster.getJsonObject("quorum");
+        var missing = quorum.getBoolean("forming", false) ? ", forming" : ", lost";
+        return cells(cluster, "name", "type")
+                .put("STATE", condition(cluster).getString("state"))
+                .put("UPDATE", Objects.toString(cluster.getValue("cluster_update_status"), "idle"))
+                .put(
+                        "DIRECTORS",
+                        cluster.getInteger("directors_up") + " up " + cluster.getInteger("directors_down") + " down")
+                .put(
+                        "QUORUM",
+                        quorum.getInteger("have") + " of " + quorum.getInteger("need") + " needed"
+                                + (quorum.getBoolean("ok") ? "" : missing));
+    }
+
+    private static JsonObject withTrafficAndReason(JsonObject row, JsonObject object) {
+        if (object.getValue("traffic") instanceof JsonObject traffic) {
+            row.put("REQ/S", traffic.getValue("requests_per_second")).put("FAILED 15M", traffic.getValue("failures"));
+        }
+        return row.put("REASON", Objects.toString(condition(object).getValue("reason"), ""));
+    }
+
+    private static JsonObject cells(JsonObject object, String... keys) {
+        var row = new JsonObject();
+        Stream.of(keys)
+                .filter(object::containsKey)
+                .forEach(key -> row.put(key.toUpperCase(Locale.ROOT), object.getValue(key)));
+        return row;
+    }
+
+    /// An empty list means no restriction.
+    private static String scope(JsonArray allowed) {
+        return allowed.isEmpty() ? "all" : allowed.stream().map(String::valueOf).collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,161 @@
+package dev.usher.gateway.app.cli;
+
+import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.gateway.app.client.ControlCharacterEscaper;
+import dev.usher.gateway.core.config.AccessTokenRequestBody.Validity;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
+
+/// The subcommands of `usher token` that call the management API.
+public final class TokenApiCommands {
+
+    private TokenApiCommands() {}
+
+    /// Parses the option `--expires`.
+    public static final class ValidityConverter implements ITypeConverter<Validity> {
+        @Override
+        public Validity convert(String value) {
+            return Arrays.stream(Validity.values())
+                    .filter(validity -> validity.toString().equals(value))
+                    .findFirst()
+                    .orElseThrow(() -> new TypeConversionException(value + " (expected: "
+                            + Arrays.stream(Validity.values())
+                                    .map(Validity::toString)
+                                    .collect(Collectors.joining(", "))
+                            + ")"));
+        }
+    }
+
+    /// A command that has a gateway create a token.
+    abstract static class TokenCreation extends ApiCommand {
+
+        @Option(
+                names = "--expires",
+                paramLabel = "TIME",
+                converter = ValidityConverter.class,
+                description = "1_month, 3_months (default), 1_year or unlimited.")
+        private Validity expires = Validity.THREE_MONTHS;
+
+        @Option(
+                names = "--listener",
+                paramLabel = "LISTENER",
+                converter = NameConverter.class,
+                description = "Valid at this listener; may be repeated. Default: all.")
+        private List<String> listeners = new ArrayList<>();
+
+        @Option(
+                names = "--source",
+                paramLabel = "SOURCE",
+                description = "Valid from this address, range or CIDR; may be repeated. Default: everywhere.")
+        private List<String> sources = new ArrayList<>();
+
+        final JsonObject create(String cluster, String name) throws IOException {
+            var body = new JsonObject()
+                    .put("name", name)
+                    .put("expires", expires.toString())
+                    .put("listeners", new JsonArray(listeners))
+                    .put("sources", new JsonArray(sources));
+            return apiClient().post("/clusters/" + cluster + "/tokens", body);
+        }
+    }
+
+    /// `usher token create CLUSTER NAME`: has a gateway create an access token of a stored cluster.
+    @Command(
+            name = "create",
+            description = "Creates an access token of a cluster: prints its value, once.",
+            mixinStandardHelpOptions = true)
+    public static final class Create extends TokenCreation {
+
+        @Parameters(index = "0", paramLabel = "CLUSTER", converter = NameConverter.class, description = "Its cluster.")
+        private String cluster = "";
+
+        @Parameters(
+                index = "1",
+                paramLabel = "NAME",
+                converter = NameConverter.class,
+                description = "Its name, unique in its cluster.")
+        private String name = "";
+
+        @Override
+        public Integer call() throws IOException {
+            return print(create(cluster, name), this::table);
+        }
+
+        private String table(JsonObject token) {
+            var shown = new JsonObject()
+                    .put("value", token.getString("value"))
+                    .put("id", token.getString("id"))
+                    .put("name", token.getString("name"))
+                    .put("cluster", cluster)
+                    .put("expires", Objects.requireNonNullElse(token.getString("expires_at"), "never"));
+            return TextTable.format(shown) + "\nThe value is shown this once.\n";
+        }
+    }
+
+    /// `usher token list CLUSTER`: prints the access tokens of a cluster, including revoked ones.
+    @Command(
+            name = "list",
+            description = "Lists the access tokens of a cluster, the revoked ones too, without their values.",
+            mixinStandardHelpOptions = true)
+    public static final class ListAll extends ApiCommand {
+
+        @Parameters(paramLabel = "CLUSTER", converter = NameConverter.class, description = "Its name.")
+        private String cluster = "";
+
+        @Override
+        public Integer call() throws IOException {
+            return print(
+                    apiClient().getList("/clusters/" + cluster + "/tokens", Integer.MAX_VALUE),
+                    response -> ResourceTable.format(ResourceKind.TOKEN, AdminApiClient.items(response)));
+        }
+    }
+
+    /// `usher token revoke CLUSTER ID`: revokes an access token and prints how many connections it closed.
+    @Command(
+            name = "revoke",
+            description = "Revokes an access token and closes its connections.",
+            mixinStandardHelpOptions = true)
+    public static final class Revoke extends ApiCommand {
+
+        @Parameters(index = "0", paramLabel = "CLUSTER", converter = NameConverter.class, description = "Its cluster.")
+        private String cluster = "";
+
+        @Parameters(
+                index = "1",
+                paramLabel = "ID",
+                converter = NameConverter.class,
+                description = "Its id, as the list of tokens shows it.")
+        private String id = "";
+
+        @Override
+        public Integer call() throws IOException {
+            return print(
+                    apiClient().delete("/clusters/" + cluster + "/tokens/" + id), response -> sentence(id, response));
+        }
+
+        static String sentence(String id, JsonObject response) {
+            int closed = response.getInteger("connections_closed");
+            var unreachable = response.getJsonArray("gateways_unreachable");
+            return id + " is revoked: " + closed + (closed == 1 ? " connection" : " connections") + " closed.\n"
+                    + (unreachable.isEmpty()
+                            ? ""
+                            : "Not confirmed by: " + ControlCharacterEscaper.escapeLine(joined(unreachable))
+                                    + ", which may accept the token until it reaches the store.\n");
+        }
+    }
+
+    private static String joined(JsonArray names) {
+        return names.stream().map(String::valueOf).collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,122 @@
+package dev.usher.gateway.app.cli;
+
+import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.gateway.app.client.AdminApiException;
+import dev.usher.membership.configreader.DurationAndSizeFormat;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import javax.net.ssl.SSLHandshakeException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `usher wait director|cluster NAME... --for STATE`: polls until each was seen in that state, also through outages.
+@Command(
+        name = "wait",
+        description = "Waits until Directors or clusters are connected or healthy.",
+        mixinStandardHelpOptions = true)
+final class WaitCommand extends ApiCommand {
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+
+    enum Goal {
+        CONNECTED,
+        HEALTHY
+    }
+
+    @Parameters(
+            index = "0",
+            paramLabel = "KIND",
+            converter = ResourceKind.Converter.class,
+            description = "director or cluster.")
+    private ResourceKind kind = ResourceKind.DIRECTOR;
+
+    @Parameters(
+            index = "1..*",
+            arity = "1..*",
+            paramLabel = "NAME",
+            converter = NameConverter.class,
+            description = "Their names.")
+    private List<String> names = new ArrayList<>();
+
+    @Option(names = "--for", paramLabel = "STATE", description = "connected or healthy (default).")
+    private Goal goal = Goal.HEALTHY;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            converter = DurationConverter.class,
+            description = "Exits with 1 after this time. Default: 2m.")
+    private Duration timeout = Duration.ofMinutes(2);
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (!kind.hasTraffic()) {
+            throw wrongUsage("KIND: " + kind + " (expected: director or cluster)");
+        }
+        var missing = await(this, kind, names, goal, timeout);
+        var state = goal.name().toLowerCase(Locale.ROOT);
+        names.forEach(name -> note(kind + " " + name
+                + (missing.containsKey(name)
+                        ? " is not " + state + " after " + DurationAndSizeFormat.format(timeout) + ": "
+                                + missing.get(name)
+                        : " is " + state)));
+        return missing.isEmpty() ? 0 : 1;
+    }
+
+    /// Returns those that did not reach the goal, each with the reason.
+    static Map<String, String> await(
+            ApiCommand command, ResourceKind kind, List<String> names, Goal goal, Duration timeout)
+            throws IOException, InterruptedException {
+        var client = command.apiClient();
+        var ticker = command.context().ticker();
+        long start = ticker.nanos();
+        var missing = new LinkedHashMap<String, String>();
+        names.forEach(name -> missing.put(name, ""));
+        while (true) {
+            for (var name : List.copyOf(missing.keySet())) {
+                missing.put(name, obstacle(client, "/" + kind.plural() + "/" + name, goal));
+            }
+            missing.values().removeIf(String::isEmpty);
+            if (missing.isEmpty() || Duration.ofNanos(ticker.nanos() - start).compareTo(timeout) >= 0) {
+                return missing;
+            }
+            command.context().sleeper().sleep(POLL_INTERVAL);
+        }
+    }
+
+    /// Whether the same request may succeed later.
+    static boolean isOutage(IOException problem) {
+        return problem instanceof AdminApiException refusal
+                ? refusal.isTemporary()
+                : !(problem.getCause() instanceof SSLHandshakeException);
+    }
+
+    private static String obstacle(AdminApiClient client, String path, Goal goal) throws IOException {
+        try {
+            var object = client.get(path);
+            var directors =
+                    object.containsKey("directors") ? AdminApiClient.objects(object, "directors") : List.of(object);
+            var key = goal == Goal.CONNECTED ? "connection" : "state";
+            // Not the condition, which also warns of tokens and certificates of a cluster that works.
+            var obstacle = directors.stream()
+                    .filter(director -> !goal.name().equalsIgnoreCase(director.getString(key)))
+                    .map(director -> director.getString("name") + " is " + director.getString(key))
+                    .collect(Collectors.joining(", "));
+            boolean quorum = object.getJsonObject("quorum", JsonObject.of()).getBoolean("ok", true);
+            return first(obstacle, goal == Goal.HEALTHY && !quorum ? "no quorum" : "");
+        } catch (IOException problem) {
+            if (!isOutage(problem)) {
+                throw problem;
+            }
+            return String.valueOf(problem.getMessage());
+        }
+    }
+}
