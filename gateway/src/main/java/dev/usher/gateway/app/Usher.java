@@ -3,6 +3,7 @@ package dev.usher.gateway.app;
 import dev.usher.gateway.app.cli.ApiCommand;
 import dev.usher.gateway.app.cli.CommandContext;
 import dev.usher.gateway.app.cli.CommandErrors;
+import dev.usher.gateway.app.cli.CompletionCandidates;
 import dev.usher.gateway.app.cli.Terminal;
 import dev.usher.gateway.app.client.AdminApiException;
 import dev.usher.gateway.app.quickstart.ExitWhenQuickstartEnds;
@@ -51,14 +52,26 @@ public final class Usher implements Runnable, CommandContext.Provider {
         // creates one.
         System.setProperty("java.util.logging.manager", LoggingSetup.LoggingUntilExit.class.getName());
         ExitWhenQuickstartEnds.exitWhenReleased();
-        var context = new CommandContext(
+        System.exit(execute(systemContext(), arguments));
+    }
+
+    public static CommandContext systemContext() {
+        return new CommandContext(
                 Terminal.system(),
                 System.getenv(),
                 Ticker.system(),
                 Thread::sleep,
                 ZoneId.systemDefault(),
                 new SecureRandom());
-        System.exit(commandLine(context, arguments).execute(arguments));
+    }
+
+    /// Runs a command, or with `--complete` lists what a shell can put for its last word. Returns the exit code.
+    public static int execute(CommandContext context, String... arguments) {
+        if (arguments.length > 1 && arguments[0].equals("--complete")) {
+            var words = List.of(arguments).subList(1, arguments.length);
+            return CompletionCandidates.print(commandLine(context, words.getFirst()), words);
+        }
+        return commandLine(context, arguments).execute(arguments);
     }
 
     /// Creates the command with its verbs, in the order of the help text. Inspecting all of them takes longer than

@@ -37,7 +37,13 @@ public abstract class ApiCommand extends OutputCommand {
                 new LoginCommand.Logout(),
                 new ContextCommand(),
                 new GetCommand(),
+                new DescribeCommand(),
                 new CreateCommand(),
+                new EditCommand(),
+                new DeleteCommand(),
+                new ManifestCommand.Apply(),
+                new ManifestCommand.Diff(),
+                new ExportCommand(),
                 new WaitCommand(),
                 new DownloadConfigCommand(),
                 new DrainCommand(),
@@ -46,7 +52,8 @@ public abstract class ApiCommand extends OutputCommand {
                 new EnableDisableCommand.Enable(),
                 new EnableDisableCommand.Disable(),
                 new RolloutCommand(),
-                new EnrolmentKeyCommand());
+                new EnrolmentKeyCommand(),
+                new CompletionCommand());
     }
 
     /// A missing or malformed setting is reported as wrong usage.

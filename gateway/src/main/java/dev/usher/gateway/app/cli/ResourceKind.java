@@ -24,8 +24,19 @@ enum ResourceKind {
         @Override
         public ResourceKind convert(String value) {
             return parse(value)
-                    .orElseThrow(() -> new TypeConversionException(value
-                            + " (expected: director, cluster, device or token; for get also activity or status)"));
+                    .orElseThrow(() -> new TypeConversionException(
+                            value + " (expected: director, cluster, device, token, activity or status)"));
+        }
+    }
+
+    /// The same for the kinds of objects only.
+    static final class ObjectConverter implements ITypeConverter<ResourceKind> {
+        @Override
+        public ResourceKind convert(String value) {
+            return parse(value)
+                    .filter(OBJECTS::contains)
+                    .orElseThrow(() ->
+                            new TypeConversionException(value + " (expected: director, cluster, device or token)"));
         }
     }
 

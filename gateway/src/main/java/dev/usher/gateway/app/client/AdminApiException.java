@@ -49,7 +49,8 @@ public final class AdminApiException extends IOException {
                         .map(error -> new Reason(
                                 escapeLine(error.getString("pointer", "")),
                                 error.getString("code", ""),
-                                escapeLine(error.getString("detail", "The gateway refused the request."))))
+                                escapeLine(
+                                        error.getString("detail", "The gateway answered with status " + status + "."))))
                         .toList();
     }
 

@@ -197,15 +197,15 @@ class AdminCommandsIT {
     void aQuorumIsLostOnlyOnceThereWasOne() {
         clusterStates.updateRoster(ClusterFixtures.roster(1, State.HEALTHY, time.nanos()));
         usher("get", "clusters");
-        assertThat(out.toString()).endsWith("1 of 2 needed, forming\n");
+        assertThat(out.toString()).contains("1 of 2 needed, forming").doesNotContain("needed, lost");
 
         clusterStates.updateRoster(ClusterFixtures.roster(2, State.HEALTHY, time.nanos()));
         usher("get", "clusters");
-        assertThat(out.toString()).endsWith("2 of 2 needed\n");
+        assertThat(out.toString()).contains("2 of 2 needed ");
 
         clusterStates.updateRoster(ClusterFixtures.roster(1, State.HEALTHY, time.nanos()));
         usher("get", "clusters");
-        assertThat(out.toString()).endsWith("1 of 2 needed, lost\n");
+        assertThat(out.toString()).contains("1 of 2 needed, lost");
     }
 
     @Test
@@ -235,7 +235,8 @@ class AdminCommandsIT {
         environment.remove(AdminApiClient.TOKEN_VARIABLE);
 
         assertThat(usher("get", "directors")).isEqualTo(2);
-        assertThat(err.toString()).startsWith("USHER_API_TOKEN: not set (expected: an API token of the gateway)");
+        assertThat(err.toString())
+                .contains("not logged in (expected: usher login, or an API token in USHER_API_TOKEN)");
     }
 
     @Test

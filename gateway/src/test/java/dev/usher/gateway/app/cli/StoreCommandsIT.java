@@ -224,7 +224,9 @@ class StoreCommandsIT {
         assertThat(err.toString()).endsWith("[409 declared_in_yaml]\n");
         assertThat(usher("token", "create", "made", "branch", "--source", "nowhere", "--listener", "doors"))
                 .isOne();
-        assertThat(err.toString()).contains("/sources/0: ", "/listeners/0: ").endsWith("[422 invalid_body]\n");
+        assertThat(err.toString())
+                .contains("--source: nowhere", "--listener: doors")
+                .endsWith("[422 invalid_body]\n");
         assertThat(usher("token", "revoke", "made", "0")).isOne();
         assertThat(err.toString()).endsWith("[404 token_not_found]\n");
         assertThat(usher("token", "create", "made")).isEqualTo(2);

@@ -1,0 +1,57 @@
+package dev.usher.gateway.app.cli;
+
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/// `usher delete KIND NAME...`: checks that all can be deleted, asks, and deletes them as they were when it asked.
+@Command(
+        name = "delete",
+        description = "Deletes Directors, clusters or Devices, or revokes tokens.",
+        mixinStandardHelpOptions = true)
+final class DeleteCommand extends NamedObjectsCommand {
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Does not ask.")
+    private boolean confirmed;
+
+    @Override
+    public Integer call() throws IOException {
+        if (names.isEmpty()) {
+            throw wrongUsage("NAME: missing (expected: at least one)");
+        }
+        var reader = reader();
+        var objects = reader.named(kind, names);
+        for (var object : objects) {
+            reader.client().send("DELETE", kind.path(object) + "?dry_run=true", null, object.getLong("revision"));
+        }
+        if (!confirmed && !context().terminal().ask(question(objects)).matches("(?i)y|yes")) {
+            throw new IOException("Nothing was deleted (expected: the answer y, or --yes).");
+        }
+        for (var object : objects) {
+            var response = reader.client().send("DELETE", kind.path(object), null, object.getLong("revision"));
+            var label = kind.label(object);
+            context().terminal().out().print(format == Format.YAML ? "---\n" : "");
+            print(
+                    response.put("deleted", label),
+                    _ -> kind == ResourceKind.TOKEN
+                            ? TokenApiCommands.Revoke.sentence(label, response)
+                            : label + " deleted\n");
+        }
+        return 0;
+    }
+
+    private String question(List<JsonObject> objects) throws IOException {
+        var consequence = switch (kind) {
+            case CLUSTER -> "Its traffic and its tokens end; its Directors remain. ";
+            case TOKEN -> "Agents that use it are disconnected. ";
+            case DIRECTOR, DEVICE, ACTIVITY, STATUS -> "";
+        };
+        return "Delete " + objects.stream().map(kind::label).collect(Collectors.joining(", ")) + " at "
+                + target(SavedContexts.read(context().environment())).url() + "? " + consequence + "[y/N] ";
+    }
+}

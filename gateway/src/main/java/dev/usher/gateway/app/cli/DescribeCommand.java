@@ -1,0 +1,82 @@
+package dev.usher.gateway.app.cli;
+
+import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.gateway.app.client.AdminApiException;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+
+/// `usher describe KIND [NAME...]`: prints an object's state and settings, and what belongs to it.
+@Command(
+        name = "describe",
+        description = "Shows an object's condition, traffic, settings and recent activity.",
+        mixinStandardHelpOptions = true)
+final class DescribeCommand extends NamedObjectsCommand {
+
+    private static final int ROWS_MAX = 10;
+
+    @Override
+    public Integer call() throws IOException {
+        var reader = reader();
+        var objects = names.isEmpty() ? reader.all(kind) : reader.named(kind, names);
+        reader.addTraffic(kind, objects);
+        var texts = new ArrayList<String>();
+        for (var object : format == Format.TABLE ? objects : List.<JsonObject>of()) {
+            texts.add(describe(reader, object));
+        }
+        return print(
+                names.size() == 1 ? objects.getFirst() : JsonObject.of("items", objects),
+                _ -> String.join("\n\n", texts));
+    }
+
+    private String describe(ResourceReader reader, JsonObject object) throws IOException {
+        var name = object.getString("name");
+        var summary = ResourceTable.row(kind, object)
+                .put("SINCE", ResourceTable.condition(object).getValue("since"))
+                .put(
+                        "CERTIFICATE EXPIRES",
+                        object.getJsonObject("tls", JsonObject.of()).getValue("not_after"))
+                .put("SOURCE", object.getValue("source"))
+                .put("REVISION", object.getValue("revision"))
+                .put("CREATED", object.getValue("created_at"));
+        summary.getMap().values().removeIf(value -> value == null || value.equals(""));
+        var text = new StringBuilder(TextTable.format(summary));
+        if (kind == ResourceKind.CLUSTER) {
+            var directors = AdminApiClient.objects(object, "directors");
+            text.append(section("Directors", ResourceTable.format(ResourceKind.DIRECTOR, directors)));
+            text.append(related("Tokens", ResourceKind.TOKEN, reader, kind.path(object) + "/tokens"));
+        }
+        if (kind.hasTraffic()) {
+            var settings = SettingsDifference.flatten(ResourceSettings.of(kind, object));
+            settings.fieldNames().removeIf(key -> key.equals("name") || key.endsWith("].name"));
+            text.append(related("Devices", ResourceKind.DEVICE, reader, "/devices?" + kind + "=" + name));
+            text.append(section("Settings", TextTable.format(settings)));
+        }
+        if (kind != ResourceKind.TOKEN) {
+            var type = kind.name().charAt(0) + kind.toString().substring(1);
+            text.append(related(
+                    "Activity", ResourceKind.ACTIVITY, reader, "/activity?object_type=" + type + "&object=" + name));
+        }
+        return text.toString();
+    }
+
+    /// A list that the user may not read, or that needs the store, does not hide the rest.
+    private static String related(String title, ResourceKind listed, ResourceReader reader, String path)
+            throws IOException {
+        try {
+            var page = reader.client().getList(path, ROWS_MAX);
+            return section(
+                    title,
+                    ResourceTable.format(listed, AdminApiClient.items(page))
+                            + (page.getValue("next_cursor") == null ? "" : "More: usher get " + listed.plural()));
+        } catch (AdminApiException refusal) {
+            return section(title, refusal.getMessage());
+        }
+    }
+
+    private static String section(String title, String text) {
+        return "\n" + title + (text.isEmpty() ? ": none\n" : ":\n" + text.indent(2));
+    }
+}

@@ -1,0 +1,151 @@
+package dev.usher.gateway.app.cli;
+
+import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
+
+import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.gateway.app.client.AdminApiException;
+import dev.usher.membership.configreader.ConfigException;
+import dev.usher.membership.configreader.YamlDocument;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+
+/// `usher edit KIND NAME`: opens an object in the user's editor. After a refusal or a conflict the same text is opened
+/// again, with the reasons above it; a text that was changed and not applied stays on disk.
+@Command(
+        name = "edit",
+        description = "Changes a Director, cluster or Device in $VISUAL or $EDITOR.",
+        mixinStandardHelpOptions = true)
+final class EditCommand extends NamedObjectsCommand {
+
+    private static final String NOTE = "#> ";
+    private static final int ROUNDS_MAX = 100;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (names.size() != 1) {
+            throw wrongUsage("NAME: " + names.size() + " names (expected: one)");
+        }
+        if (kind == ResourceKind.TOKEN) {
+            throw wrongUsage("a token cannot be changed (expected: usher create token, then usher delete token)");
+        }
+        var reader = reader();
+        var object = reader.named(kind, names).getFirst();
+        // Learns before anything is typed whether this user can change this object.
+        reader.client()
+                .send(
+                        "PATCH",
+                        kind.path(object) + "?dry_run=true",
+                        JsonObject.of(),
+                        Objects.requireNonNullElse(object.getLong("revision"), 1L));
+        var original =
+                JsonToYaml.convert(JsonObject.of(kind.plural(), JsonArray.of(ResourceSettings.of(kind, object))));
+        var file = Files.createTempFile("usher-" + names.getFirst() + "-", ".yaml");
+        try {
+            edit(reader.client(), object, original, file);
+            Files.delete(file);
+            return 0;
+        } finally {
+            if (Files.exists(file)) {
+                note("Your text is kept; to go on with it: usher diff -f " + file);
+            }
+        }
+    }
+
+    private void edit(AdminApiClient client, JsonObject opened, String original, Path file)
+            throws IOException, InterruptedException {
+        var latest = opened;
+        var text = original;
+        var refused = "";
+        var notes = List.of("Save to apply. To clear a value, write null or []; an empty file cancels.");
+        for (int round = 0; round < ROUNDS_MAX; round++) {
+            text = runEditor(file, notes, text);
+            if (text.isBlank() || text.equals(original)) {
+                note("Nothing was changed.");
+                return;
+            }
+            try {
+                save(
+                        client,
+                        new YamlDocument(
+                                file.toString(), text, Path.of(""), context().environment()),
+                        opened,
+                        latest);
+                return;
+            } catch (ConfigException e) {
+                int offset = e.mistakes().size() + 1;
+                var mistakes = e.mistakes().stream()
+                        .map(each -> "line " + (each.line() + offset) + ": "
+                                + (each.path().isEmpty() ? "" : each.path() + ": ") + each.problem())
+                        .toList();
+                if (text.equals(refused)) {
+                    throw new IOException(String.join("\n", mistakes), e);
+                }
+                refused = text;
+                notes = Stream.concat(
+                                Stream.of("Not applied. Correct it, or leave it as it is to give up."),
+                                mistakes.stream())
+                        .toList();
+            } catch (AdminApiException e) {
+                if (e.status() != 412) {
+                    throw e;
+                }
+                latest = client.get(kind.path(opened));
+                notes = new ArrayList<>(List.of("Not applied: somebody else changed it meanwhile."));
+                notes.addAll(
+                        SettingsDifference.lines(ResourceSettings.of(kind, opened), ResourceSettings.of(kind, latest)));
+                notes.add("Close the editor to apply your changes on top of theirs; an empty file cancels.");
+            }
+        }
+        throw new IOException("attempts: " + ROUNDS_MAX + " (expected: fewer)");
+    }
+
+    private void save(AdminApiClient client, YamlDocument document, JsonObject opened, JsonObject latest)
+            throws IOException {
+        var entries = ManifestEntry.of(List.of(document));
+        var label = kind.label(opened);
+        if (entries.size() != 1 || !entries.getFirst().toString().equals(label)) {
+            throw new ConfigException(List.of(document.mistake("", entries + " (expected: only " + label + ")")));
+        }
+        var typed = entries.getFirst();
+        var settings = opened.equals(latest)
+                ? typed.settings()
+                : ResourceSettings.merge(
+                        ResourceSettings.of(kind, opened), typed.settings(), ResourceSettings.of(kind, latest));
+        var entry = new ManifestEntry(kind, settings, document, typed.pointer());
+        var change = new ManifestPlanner(client, List.of(entry), this::note)
+                .plan(Map.of(label, latest))
+                .getFirst();
+        print(change.execute(client), _ -> change.describe() + label + " " + change.result() + "\n");
+    }
+
+    /// Returns the edited text without the notes.
+    private String runEditor(Path file, List<String> notes, String text) throws IOException, InterruptedException {
+        Files.writeString(
+                file, notes.stream().map(line -> NOTE + escapeLine(line) + "\n").collect(Collectors.joining()) + text);
+        var editor = first(variable("VISUAL"), variable("EDITOR"), "vi");
+        int code = new ProcessBuilder("sh", "-c", editor + " \"$1\"", "usher", file.toString())
+                .inheritIO()
+                .start()
+                .waitFor();
+        if (code != 0) {
+            throw new IOException("EDITOR: " + editor + " ended with " + code + " (expected: 0)");
+        }
+        try (var in = Files.newBufferedReader(file)) {
+            var edited = ManifestEntry.readText(in);
+            if (edited.length() > YamlDocument.CHARACTERS_MAX) {
+                throw new IOException(file + ": too large (expected: at most 1MiB)");
+            }
+            return edited.replaceAll("(?m)^" + NOTE + ".*\\R?", "");
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package dev.usher.gateway.app.cli;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `usher export [KIND [NAME...]]`: prints a manifest, without what a gateway's configuration file declares.
+@Command(
+        name = "export",
+        description = "Prints objects as a file for apply, without secrets.",
+        mixinStandardHelpOptions = true)
+final class ExportCommand extends ApiCommand {
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "KIND",
+            converter = ResourceKind.ObjectConverter.class,
+            description = "directors, clusters, devices or tokens. Default: all.")
+    private @Nullable ResourceKind only;
+
+    @Parameters(index = "1..*", paramLabel = "NAME", converter = NameConverter.class, description = "Only these.")
+    private List<String> names = new ArrayList<>();
+
+    @Option(
+            names = "--cluster",
+            paramLabel = "CLUSTER",
+            converter = NameConverter.class,
+            description = "Of tokens: their cluster.")
+    private String cluster = "";
+
+    @Override
+    public Integer call() throws IOException {
+        if (!cluster.isEmpty() && only != ResourceKind.TOKEN) {
+            throw wrongUsage("--cluster: " + cluster + " (expected: only with tokens)");
+        }
+        var reader = new ResourceReader(apiClient(), cluster);
+        var manifest = new JsonObject();
+        for (var kind : only == null ? ResourceKind.OBJECTS : List.of(only)) {
+            var objects = names.isEmpty()
+                    ? reader.all(kind).stream()
+                            .filter(object ->
+                                    !"yaml".equals(object.getValue("source")) && object.getValue("revoked_at") == null)
+                    : reader.named(kind, names).stream();
+            manifest.put(
+                    kind.plural(),
+                    new JsonArray(objects.map(object -> ResourceSettings.of(kind, object))
+                            .toList()));
+        }
+        return print(manifest, JsonToYaml::convert);
+    }
+}

@@ -1,0 +1,134 @@
+package dev.usher.gateway.app.cli;
+
+import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.gateway.app.client.AdminApiException;
+import dev.usher.membership.configreader.YamlDocument;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/// `usher apply|diff -f FILE`: compares manifests with the gateway's objects, and brings those to them.
+abstract class ManifestCommand extends ApiCommand {
+
+    @Option(
+            names = {"-f", "--file"},
+            required = true,
+            paramLabel = "FILE",
+            description = "YAML as usher export prints it, or - for standard input; may be repeated.")
+    private List<Path> files = new ArrayList<>();
+
+    final List<PlannedChange> plan(AdminApiClient client) throws IOException {
+        var documents = new ArrayList<YamlDocument>();
+        for (var file : files) {
+            boolean input = file.toString().equals("-");
+            try (var in = input ? context().terminal().in() : Files.newBufferedReader(file)) {
+                documents.add(new YamlDocument(
+                        input ? "stdin" : file.toString(),
+                        ManifestEntry.readText(in),
+                        file.resolveSibling("."),
+                        context().environment()));
+            } catch (IOException _) {
+                throw wrongUsage("--file: " + file + " (expected: a readable YAML file in UTF-8)");
+            }
+        }
+        return new ManifestPlanner(client, ManifestEntry.of(documents), this::note).plan(Map.of());
+    }
+
+    static String difference(List<PlannedChange> changes) {
+        return changes.stream().map(PlannedChange::describe).collect(Collectors.joining());
+    }
+
+    static JsonObject json(PlannedChange change) {
+        return new JsonObject()
+                .put("kind", change.entry().kind().toString())
+                .put("name", change.entry().name())
+                .put("result", change.result())
+                .put("difference", new JsonArray(change.difference()));
+    }
+
+    @Command(
+            name = "diff",
+            description = "Shows what apply would change.",
+            footer = "%nExit code: 0 without a difference, 1 with one, higher after an error.",
+            exitCodeOnExecutionException = 3,
+            mixinStandardHelpOptions = true)
+    static final class Diff extends ManifestCommand {
+        @Override
+        public Integer call() throws IOException {
+            var changes = plan(apiClient());
+            var text = difference(changes);
+            print(
+                    JsonObject.of(
+                            "items", changes.stream().map(ManifestCommand::json).toList()),
+                    _ -> text);
+            return text.isEmpty() ? 0 : 1;
+        }
+    }
+
+    @Command(
+            name = "apply",
+            description = "Creates and changes the objects of a file, after checking all of it. Deletes nothing.",
+            mixinStandardHelpOptions = true)
+    static final class Apply extends ManifestCommand {
+
+        @Option(
+                names = "--wait",
+                paramLabel = "TIME",
+                converter = DurationConverter.class,
+                description = "How long a new cluster waits for its Directors to connect. Default: 0s.")
+        private Duration wait = Duration.ZERO;
+
+        @Override
+        public Integer call() throws IOException, InterruptedException {
+            var client = apiClient();
+            var changes = plan(client);
+            if (format == Format.TABLE) {
+                print(JsonObject.of(), _ -> difference(changes));
+            }
+            for (var change : changes) {
+                try {
+                    awaitDirectors(change);
+                    // Printed at once: keys and tokens are shown only now, and the next change may fail.
+                    var object = change.execute(client);
+                    context().terminal().out().print(format == Format.YAML ? "---\n" : "");
+                    print(json(change).put("object", object), _ -> sentence(change, object));
+                } catch (IOException problem) {
+                    boolean stale = problem instanceof AdminApiException refusal && refusal.status() == 412;
+                    throw new IOException(
+                            change.entry() + ": "
+                                    + (stale ? "somebody else changed it meanwhile" : problem.getMessage())
+                                    + "\nStopped there; apply the file again to go on.",
+                            problem);
+                }
+            }
+            return 0;
+        }
+
+        private void awaitDirectors(PlannedChange change) throws IOException, InterruptedException {
+            if (change.awaited().isEmpty()) {
+                return;
+            }
+            var missing =
+                    WaitCommand.await(this, ResourceKind.DIRECTOR, change.awaited(), WaitCommand.Goal.CONNECTED, wait);
+            if (!missing.isEmpty()) {
+                throw new IOException(String.join(", ", missing.keySet())
+                        + " not connected (expected: their sidecars running; --wait 10m waits for them)");
+            }
+        }
+
+        private String sentence(PlannedChange change, JsonObject object) {
+            return change.entry() + " " + change.result()
+                    + (object.containsKey("value") ? "; its value, shown this once: " + object.getString("value") : "")
+                    + "\n" + (object.containsKey("enrolment_key") ? CreateCommand.setupCommands(this, object) : "");
+        }
+    }
+}

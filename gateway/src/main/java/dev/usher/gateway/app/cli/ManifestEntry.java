@@ -1,0 +1,103 @@
+package dev.usher.gateway.app.cli;
+
+import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
+
+import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.membership.address.NameSyntax;
+import dev.usher.membership.configreader.ConfigException;
+import dev.usher.membership.configreader.ConfigMistake;
+import dev.usher.membership.configreader.YamlDocument;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.CharBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/// One object in a manifest: a YAML file with the lists `directors`, `clusters`, `devices` and `tokens`.
+///
+/// @param settings as the API takes them, secrets included; a token also has the key `cluster`
+/// @param pointer where it is in `document`
+record ManifestEntry(ResourceKind kind, JsonObject settings, YamlDocument document, String pointer) {
+
+    /// The objects of all documents, each after those that it may depend on.
+    ///
+    /// @throws ConfigException if one has no valid name, or is there twice
+    static List<ManifestEntry> of(List<YamlDocument> documents) {
+        var entries = new ArrayList<ManifestEntry>();
+        var mistakes = new ArrayList<ConfigMistake>();
+        for (var document : documents) {
+            var root = new JsonObject(document.values()).copy();
+            for (var key : root.fieldNames()) {
+                var kind = ResourceKind.OBJECTS.stream()
+                        .filter(each -> each.plural().equals(key))
+                        .findFirst();
+                var objects = AdminApiClient.objects(root, key);
+                if (kind.isEmpty()) {
+                    mistakes.add(document.mistake(
+                            "/" + key, "unknown key (expected: directors, clusters, devices or tokens)"));
+                } else if (root.getValue(key) instanceof JsonArray list && list.size() == objects.size()) {
+                    IntStream.range(0, objects.size())
+                            .forEach(i -> entries.add(
+                                    new ManifestEntry(kind.get(), objects.get(i), document, "/" + key + "/" + i)));
+                } else if (root.getValue(key) != null) {
+                    mistakes.add(document.mistake("/" + key, "(not shown) (expected: a list of keys and values)"));
+                }
+            }
+        }
+        var labels = new HashSet<String>();
+        entries.forEach(entry -> entry.checkNames(labels, mistakes));
+        if (!mistakes.isEmpty()) {
+            throw new ConfigException(mistakes);
+        }
+        entries.sort(Comparator.comparing(ManifestEntry::kind));
+        return entries;
+    }
+
+    /// Reads one character more than a document may have, so that a longer one is noticed.
+    static String readText(Reader in) throws IOException {
+        var text = CharBuffer.allocate(YamlDocument.CHARACTERS_MAX + 1);
+        int count = 0;
+        while (count >= 0 && text.hasRemaining()) {
+            count = in.read(text);
+        }
+        return text.flip().toString();
+    }
+
+    String name() {
+        return settings.getString("name");
+    }
+
+    /// @param inner JSON pointer into the settings
+    ConfigMistake mistake(String inner, String problem) {
+        return document.mistake(pointer + inner, problem);
+    }
+
+    @Override
+    public String toString() {
+        return kind.label(settings);
+    }
+
+    private void checkNames(Set<String> labels, List<ConfigMistake> mistakes) {
+        for (var key : kind == ResourceKind.TOKEN ? List.of("name", "cluster") : List.of("name")) {
+            var name = settings.getString(key);
+            if (name == null || !NameSyntax.isValid(name)) {
+                mistakes.add(mistake(
+                        "/" + key,
+                        escapeLine(Objects.toString(name, "missing")) + " (expected: " + NameSyntax.EXPECTED + ")"));
+                return;
+            }
+            settings.put(key, name);
+        }
+        if (!labels.add(kind.hasTraffic() ? toString().toLowerCase(Locale.ROOT) : toString())) {
+            mistakes.add(mistake("/name", name() + " twice (expected: each " + kind + " once)"));
+        }
+    }
+}

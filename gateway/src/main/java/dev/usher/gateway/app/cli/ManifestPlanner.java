@@ -1,0 +1,219 @@
+package dev.usher.gateway.app.cli;
+
+import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.gateway.app.client.AdminApiException;
+import dev.usher.gateway.core.config.AccessTokenRequestBody;
+import dev.usher.membership.configreader.ConfigException;
+import dev.usher.membership.configreader.ConfigMistake;
+import dev.usher.membership.configreader.ConfigReader;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.json.pointer.JsonPointer;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Plans the changes for a manifest, and changes nothing. The gateway's dry runs validate each object and say what it
+/// would become, so no rule or default is repeated here. *Confined to one thread.*
+final class ManifestPlanner {
+
+    private static final String DRY_RUN = "?dry_run=true";
+
+    private final AdminApiClient client;
+    private final Consumer<String> notes;
+    private final Map<String, ManifestEntry> entries = new LinkedHashMap<>();
+    private final List<ConfigMistake> mistakes = new ArrayList<>();
+
+    ManifestPlanner(AdminApiClient client, List<ManifestEntry> manifest, Consumer<String> notes) {
+        this.client = client;
+        this.notes = notes;
+        manifest.forEach(entry -> entries.put(entry.toString(), entry));
+    }
+
+    /// One change for each entry, or a [ConfigException] with all mistakes.
+    ///
+    /// @param known objects that were read already, by their labels
+    List<PlannedChange> plan(Map<String, JsonObject> known) throws IOException {
+        var changes = new ArrayList<PlannedChange>();
+        for (var entry : entries.values()) {
+            var current = known.containsKey(entry.toString()) ? known.get(entry.toString()) : find(entry);
+            try {
+                changes.add(current == null ? creation(entry) : change(entry, current));
+            } catch (AdminApiException refusal) {
+                reasons(refusal).forEach(reason -> mistakes.add(entry.mistake(reason.pointer(), reason.problem())));
+            }
+        }
+        if (!mistakes.isEmpty()) {
+            mistakes.sort(Comparator.comparing(ConfigMistake::file).thenComparingInt(ConfigMistake::line));
+            throw new ConfigException(mistakes);
+        }
+        return changes;
+    }
+
+    private @Nullable JsonObject find(ManifestEntry entry) throws IOException {
+        if (entry.kind() != ResourceKind.TOKEN) {
+            return client.find(entry.kind().path(entry.settings()));
+        }
+        var cluster = entry.settings().getString("cluster");
+        if (client.find("/clusters/" + cluster) == null) {
+            return null;
+        }
+        var page = new ResourceReader(client, cluster)
+                .list(ResourceKind.TOKEN, "?search=" + entry.name(), Integer.MAX_VALUE);
+        return AdminApiClient.items(page).stream()
+                .filter(token -> entry.name().equals(token.getString("name")) && token.getValue("revoked_at") == null)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private PlannedChange creation(ManifestEntry entry) throws IOException {
+        var body = entry.settings().copy();
+        if (entry.kind() == ResourceKind.TOKEN) {
+            body.remove("cluster");
+        }
+        if (entry.kind() == ResourceKind.CLUSTER) {
+            completeDirectors(entry, body);
+        }
+        var awaited = new ArrayList<String>();
+        try {
+            warn(entry, client.post(entry.kind().listPath(entry.settings()) + DRY_RUN, body));
+        } catch (AdminApiException refusal) {
+            for (var reason : reasons(refusal)) {
+                if (!isResolvedByManifest(entry, reason, awaited)) {
+                    mistakes.add(entry.mistake(reason.pointer(), reason.problem()));
+                } else if (entry.kind() == ResourceKind.TOKEN) {
+                    ConfigReader.parseJson(body.encode(), AccessTokenRequestBody::read)
+                            .mistakes()
+                            .forEach(mistake -> mistakes.add(entry.mistake(
+                                    "/" + mistake.path().replace('[', '/').replace("]", ""), mistake.problem())));
+                }
+            }
+        }
+        return new PlannedChange(
+                entry, null, body, SettingsDifference.lines(JsonObject.of(), entry.settings()), awaited);
+    }
+
+    /// Gives a new cluster what the manifest says about its Directors, which the dry run cannot know yet.
+    private void completeDirectors(ManifestEntry cluster, JsonObject body) {
+        for (var member : AdminApiClient.objects(body, "directors")) {
+            var director = entries.get("director " + member.getValue("name"));
+            if (director != null) {
+                ResourceSettings.pick(director.settings(), "address", "port", "services")
+                        .getMap()
+                        .forEach(member.getMap()::putIfAbsent);
+                var type = Objects.toString(body.getValue("type"), "self_managed");
+                if (director.settings().getValue("type") instanceof String own && !own.equals(type)) {
+                    mistakes.add(director.mistake("/type", own + " (expected: " + type + ", like " + cluster + ")"));
+                }
+            }
+        }
+    }
+
+    /// Whether a dry run only misses what an earlier change creates, or a connection, which is added to `awaited`.
+    private boolean isResolvedByManifest(ManifestEntry entry, AdminApiException.Reason reason, List<String> awaited) {
+        var name = String.valueOf(JsonPointer.from(reason.pointer().matches("[\\w/]*") ? reason.pointer() : "")
+                .queryJson(entry.settings()));
+        boolean resolved = switch (reason.code()) {
+            case "cluster_unknown", "cluster_not_found" ->
+                entries.containsKey("cluster " + entry.settings().getValue("cluster"));
+            case "director_unknown" -> entries.containsKey("director " + name);
+            case "director_not_connected" -> true;
+            default -> false;
+        };
+        if (resolved && entry.kind() == ResourceKind.CLUSTER) {
+            awaited.add(name);
+        }
+        return resolved;
+    }
+
+    private PlannedChange change(ManifestEntry entry, JsonObject current) throws IOException {
+        var kind = entry.kind();
+        var before = ResourceSettings.of(kind, current);
+        if (kind == ResourceKind.TOKEN || (kind == ResourceKind.DIRECTOR && current.getValue("cluster") != null)) {
+            checkUnchanged(
+                    entry, before.mergeIn(ResourceSettings.pick(current, "enabled")), current.getString("cluster"));
+            return new PlannedChange(entry, current, null, List.of(), List.of());
+        }
+        var body = entry.settings().copy();
+        var enabled = kind.hasTraffic() && body.getValue("enabled") instanceof Boolean ? body.remove("enabled") : null;
+        var result = dryRun(entry, current, body);
+        var after = ResourceSettings.of(kind, result);
+        boolean changed = result.getBoolean("changed", true);
+        var difference = new ArrayList<>(
+                SettingsDifference.lines(before, enabled == null ? after : after.put("enabled", enabled)));
+        if (changed) {
+            warn(entry, result);
+            if (difference.isEmpty()) {
+                difference.add("~ a value that is not shown, or the order of a list");
+            }
+        }
+        return new PlannedChange(entry, current, changed ? body : null, difference, List.of());
+    }
+
+    private JsonObject dryRun(ManifestEntry entry, JsonObject current, JsonObject body) throws IOException {
+        try {
+            return client.send("PATCH", entry.kind().path(current) + DRY_RUN, body, current.getLong("revision"));
+        } catch (AdminApiException refusal) {
+            if (entry.kind() != ResourceKind.DEVICE) {
+                throw refusal;
+            }
+            // A Device may move to a cluster or Director that is still to be created.
+            reasons(refusal).stream()
+                    .filter(reason -> !isResolvedByManifest(entry, reason, new ArrayList<>()))
+                    .forEach(reason -> mistakes.add(entry.mistake(reason.pointer(), reason.problem())));
+            return ResourceSettings.pick(current, "name", "type").mergeIn(body);
+        }
+    }
+
+    /// For tokens and the Directors of a cluster, which the API does not change.
+    private void checkUnchanged(ManifestEntry entry, JsonObject before, String cluster) {
+        boolean token = entry.kind() == ResourceKind.TOKEN;
+        var owner = token ? null : entries.get("cluster " + cluster);
+        var overrides = owner == null
+                ? JsonObject.of()
+                : ResourceSettings.directors(owner.settings())
+                        .getJsonObject(entry.name(), JsonObject.of())
+                        .copy()
+                        .mergeIn(ResourceSettings.pick(owner.settings(), "enabled"));
+        for (var key : entry.settings().fieldNames()) {
+            if (entry.settings().getValue(key) == null
+                    || SettingsDifference.lines(
+                                    ResourceSettings.pick(before, key), ResourceSettings.pick(entry.settings(), key))
+                            .isEmpty()) {
+                continue;
+            }
+            if (!before.containsKey(key)) {
+                mistakes.add(entry.mistake(
+                        "/" + key, "unknown key (expected: " + String.join(", ", before.fieldNames()) + ")"));
+            } else if (overrides.containsKey(key)) {
+                notes.accept("warning: " + entry.mistake("/" + key, "no effect, as " + owner + " sets it"));
+            } else {
+                mistakes.add(entry.mistake(
+                        "/" + key,
+                        entry.settings().getValue(key) + " (expected: " + before.getValue(key)
+                                + (token
+                                        ? "; a token cannot be changed, give it a new name)"
+                                        : "; change it in cluster " + cluster + ")")));
+            }
+        }
+    }
+
+    private void warn(ManifestEntry entry, JsonObject result) {
+        AdminApiClient.objects(result, "warnings")
+                .forEach(warning -> notes.accept("warning: " + entry + ": " + warning.getString("detail")));
+    }
+
+    /// Throws a refusal that is not about the manifest.
+    private static List<AdminApiException.Reason> reasons(AdminApiException refusal) throws AdminApiException {
+        if (!Set.of(400, 404, 409, 422).contains(refusal.status())) {
+            throw refusal;
+        }
+        return refusal.reasons();
+    }
+}

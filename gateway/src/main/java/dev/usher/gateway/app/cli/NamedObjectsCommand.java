@@ -1,0 +1,39 @@
+package dev.usher.gateway.app.cli;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// A command of the form `usher VERB KIND NAME...`.
+abstract class NamedObjectsCommand extends ApiCommand {
+
+    @Parameters(
+            index = "0",
+            paramLabel = "KIND",
+            converter = ResourceKind.ObjectConverter.class,
+            description = "director, cluster, device or token.")
+    ResourceKind kind = ResourceKind.CLUSTER;
+
+    @Parameters(
+            index = "1..*",
+            paramLabel = "NAME",
+            converter = NameConverter.class,
+            description = "Its name; of a token also its id.")
+    List<String> names = new ArrayList<>();
+
+    @Option(
+            names = "--cluster",
+            paramLabel = "CLUSTER",
+            converter = NameConverter.class,
+            description = "Of a token: its cluster, if several have the name.")
+    private String cluster = "";
+
+    final ResourceReader reader() throws IOException {
+        if (!cluster.isEmpty() && kind != ResourceKind.TOKEN) {
+            throw wrongUsage("--cluster: " + cluster + " (expected: only with tokens)");
+        }
+        return new ResourceReader(apiClient(), cluster);
+    }
+}

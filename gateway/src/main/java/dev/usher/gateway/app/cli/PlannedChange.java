@@ -1,0 +1,49 @@
+package dev.usher.gateway.app.cli;
+
+import dev.usher.gateway.app.client.AdminApiClient;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// What brings one object to its manifest entry.
+///
+/// @param current the object as it was read; null if it is new. A change fails if its revision is another one by then.
+/// @param body what to send; null if at most `enabled` changes
+/// @param difference empty if nothing changes
+/// @param awaited Directors that must connect before this cluster can be created
+record PlannedChange(
+        ManifestEntry entry,
+        @Nullable JsonObject current,
+        @Nullable JsonObject body,
+        List<String> difference,
+        List<String> awaited) {
+
+    String result() {
+        return current == null ? "created" : difference.isEmpty() ? "unchanged" : "changed";
+    }
+
+    String describe() {
+        return difference.isEmpty()
+                ? ""
+                : entry + (current == null ? " (new)\n" : "\n") + String.join("\n", difference) + "\n\n";
+    }
+
+    /// Makes the change. Returns the object after it.
+    JsonObject execute(AdminApiClient client) throws IOException {
+        var object = current;
+        if (object == null) {
+            return client.send("POST", entry.kind().listPath(entry.settings()), body, null);
+        }
+        var path = entry.kind().path(object);
+        if (body != null) {
+            object = client.send("PATCH", path, body, object.getLong("revision"));
+        }
+        if (!difference.isEmpty()
+                && entry.settings().getValue("enabled") instanceof Boolean enabled
+                && !enabled.equals(object.getValue("enabled"))) {
+            object = client.send("POST", path + (enabled ? "/enable" : "/disable"), null, object.getLong("revision"));
+        }
+        return object;
+    }
+}

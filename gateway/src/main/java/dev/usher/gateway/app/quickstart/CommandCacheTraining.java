@@ -1,0 +1,130 @@
+package dev.usher.gateway.app.quickstart;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import dev.usher.gateway.app.Usher;
+import dev.usher.gateway.app.cli.CommandContext;
+import dev.usher.gateway.app.cli.Terminal;
+import dev.usher.membership.time.Ticker;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.KeyStore;
+import java.security.SecureRandom;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.Map;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+
+/// Trains the AOT cache of short commands: runs common ones over TLS against a stub of the management API.
+/// `gateway/bin/usher` runs this once after a build. A real gateway would fill the cache with classes that every
+/// command then has to load.
+public final class CommandCacheTraining {
+
+    /// Has the keys of all kinds of objects.
+    private static final String OBJECT = """
+    {"name": "a", "id": "a", "type": "managed", "enabled": true, "revision": 1, "changed": true, "tls": {},
+     "state": "drained", "connection": "connected", "directors": [], "listeners": [], "sources": [],
+     "quorum": {"ok": true}, "requests_per_second": 1.5}""";
+
+    private static final String COMMANDS = """
+    login --email a --password-stdin
+    context list
+    get clusters --search a
+    get directors
+    get tokens -o json
+    describe cluster a
+    create director a --service http=1
+    create cluster a --directors a,b,c
+    create token a --cluster a
+    wait director a --for connected --timeout 1s
+    export
+    apply -f -
+    delete device a --yes
+    drain a
+    token new --name a
+    version
+    --help""";
+
+    private CommandCacheTraining() {}
+
+    /// @param arguments a folder for its files
+    public static void main(String[] arguments) throws IOException, GeneralSecurityException {
+        var folder = Files.createDirectories(Path.of(arguments[0]));
+        var certificates = QuickstartCertificates.generate(
+                Instant.ofEpochMilli(Ticker.system().epochMillis()), new SecureRandom());
+        var authority = Files.writeString(folder.resolve("ca.pem"), certificates.authorityPem());
+        var server = serve(certificates);
+        try {
+            var environment = Map.of(
+                    "XDG_CONFIG_HOME",
+                    folder.toString(),
+                    "USHER_CA",
+                    authority.toString(),
+                    "USHER_ADMIN_URL",
+                    "https://localhost:" + server.getAddress().getPort());
+            COMMANDS.lines().forEach(command -> run(command, environment));
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    private static void run(String command, Map<String, String> environment) {
+        var system = Usher.systemContext();
+        var log = new StringWriter();
+        var terminal =
+                Terminal.piped("clusters: [{name: a, enabled: false}]", new PrintWriter(log), new PrintWriter(log));
+        var context = new CommandContext(
+                terminal, environment, system.ticker(), system.sleeper(), system.zone(), system.random());
+        if (Usher.execute(context, command.split(" ", -1)) != 0) {
+            throw new IllegalStateException(command + ": " + log);
+        }
+    }
+
+    private static HttpsServer serve(QuickstartCertificates certificates) throws IOException, GeneralSecurityException {
+        var encoded = Base64.getMimeDecoder().decode(certificates.keyPem().replaceAll("-----.*-----", ""));
+        var chain = CertificateFactory.getInstance("X.509")
+                .generateCertificates(
+                        new ByteArrayInputStream(certificates.chainPem().getBytes(UTF_8)));
+        var store = KeyStore.getInstance("JKS");
+        store.load(null, null);
+        store.setKeyEntry(
+                "stub",
+                KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(encoded)),
+                new char[0],
+                chain.toArray(Certificate[]::new));
+        var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        keys.init(store, new char[0]);
+        var tls = SSLContext.getInstance("TLS");
+        tls.init(keys.getKeyManagers(), null, null);
+        var server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.setHttpsConfigurator(new HttpsConfigurator(tls));
+        server.createContext("/", CommandCacheTraining::respond);
+        server.start();
+        return server;
+    }
+
+    private static void respond(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
+            var body = ("{\"items\": [" + OBJECT + "]," + OBJECT.substring(1)).getBytes(UTF_8);
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+        }
+    }
+}
