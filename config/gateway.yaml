@@ -44,7 +44,7 @@ admin:
     key_file: certs/gateway.key
   # Proxies whose X-Forwarded-For is used: IP addresses, ranges or CIDR blocks. Default: none.
   trusted_proxies: []
-  # Tokens for scripts; `usher token new` generates one with its digest. Default: none.
+  # Tokens for scripts; `usher token new --name NAME --api EMAIL` generates one with its entry. Default: none.
   api_tokens:
       # Unique. Required.
     - name: ci
@@ -84,7 +84,8 @@ control:
   # into the configuration file that can be downloaded for a cluster's sidecars. If left out, it is address; for 0.0.0.0
   # or [::] the machine's first address that is not loopback, or else 127.0.0.1.
   advertise: gateway-1.example.com
-  # The gateway's certificate. Sidecars verify it with `ca_file` in their `gateways`. Required.
+  # The gateway's certificate. Sidecars verify it with `ca_file` in their `gateways`; a new Director's setup
+  # commands take that from the end of cert_file, where `usher certificate server` puts the authority. Required.
   tls:
     # PEM certificate chain, the server's certificate first. Required.
     cert_file: certs/gateway.crt
@@ -92,7 +93,8 @@ control:
     key_file: certs/gateway.key
 
 # Database for what is created through the API (Directors, clusters, tokens), the activity log, the certificate authorities,
-# and the enrolments and epoch of sidecars. `store: {}` is enough for a SQLite file. Default: none.
+# and the enrolments and epoch of sidecars. `store:` with nothing below it is the SQLite file data/usher.db. Without the key
+# there is no database, and the gateway serves only the clusters of this file. Default: none.
 store:
   # sqlite:path for one gateway, postgresql://user@host:port/database for several, with sslmode, sslrootcert, sslcert,
   # sslkey or currentSchema as parameters; or ${file:...} with all of it. Default: sqlite:data/usher.db.
@@ -160,7 +162,8 @@ listeners:
             x-tenant: acme
         # Required.
         target:
-          # A cluster of this file or of the store. Required.
+          # A cluster of this file or, with a store, one that is created by console, command line or API. That one need
+          # not exist yet: until it does, requests get 503. Required.
           cluster: eu-west
           # A service that all its Directors have. Required.
           service: otlp_http

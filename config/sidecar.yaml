@@ -2,6 +2,8 @@
 #
 #   usher sidecar FILE --director director-1
 #
+# With --detach it runs in the background, in place of the sidecar that ran before.
+#
 # Optional keys are shown with their defaults, unless a comment says otherwise.
 
 version: 1                            # of this file's format; required
@@ -15,7 +17,7 @@ version: 1                            # of this file's format; required
 data_dir: /var/lib/usher
 
 # The cluster. For a managed sidecar leave it out; `probe` is then optional. A gateway sends the settings of both, and
-# `director` and `gateways` are required.
+# `director` and `gateways` are required. A self-managed sidecar also enrols without it, before its cluster is created.
 cluster:
   name: eu-west                       # required; 1 to 64 letters, digits, '-', '_' or '.'
   port: 8081                          # coordination port of Directors that name none; without tls gateways use the next one

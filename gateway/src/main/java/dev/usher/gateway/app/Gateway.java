@@ -6,6 +6,7 @@ import dev.usher.gateway.control.api.ReadinessCondition;
 import dev.usher.gateway.control.api.StoreApiDependencies;
 import dev.usher.gateway.control.api.events.EventBroadcaster;
 import dev.usher.gateway.control.api.events.EventStreamDependencies;
+import dev.usher.gateway.control.channel.ControlChannelServer;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.ClusterWithCurrentState;
 import dev.usher.gateway.control.cluster.RebalanceRequestBroadcaster;
@@ -30,6 +31,7 @@ import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.DirectorStateRegistry;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import dev.usher.gateway.data.tls.ReloadableClientCertificate;
+import dev.usher.membership.address.HostAndPort;
 import dev.usher.membership.time.Ticker;
 import dev.usher.membership.time.Timers;
 import java.io.IOException;
@@ -223,11 +225,27 @@ final class Gateway {
         stops.push(certificateReloader::close);
         reloader.start();
         stops.push(reloader::close);
+        logStart(listeners, adminServer.port(), controlChannel.channel());
+    }
+
+    /// @param channel null if it is not open yet
+    private void logStart(DataPlaneListeners listeners, int adminPort, @Nullable ControlChannelServer channel) {
+        var admin = configuration.admin();
+        var control = configuration.control();
+        var controlAddress = "none";
+        if (control != null) {
+            controlAddress = channel == null
+                    ? control.address() + " once the store answers"
+                    : HostAndPort.format(control.address().host(), channel.port());
+        }
         LOG.log(
                 System.Logger.Level.INFO,
-                "gateway {0} started; listeners: {1}",
+                "gateway {0} started; listeners: {1}; admin and console: {2}; control: {3}",
                 configuration.gateway().name(),
-                listeners);
+                listeners,
+                (admin.tls() == null ? "http://" : "https://")
+                        + HostAndPort.format(admin.address().host(), adminPort),
+                controlAddress);
     }
 
     private RolloutDependencies rolloutDependencies(

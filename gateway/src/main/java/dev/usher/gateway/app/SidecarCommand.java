@@ -1,6 +1,8 @@
 package dev.usher.gateway.app;
 
+import dev.usher.membership.app.DetachedSidecarStarter;
 import dev.usher.membership.app.SidecarMain;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +26,18 @@ final class SidecarCommand implements Callable<Integer> {
             description = "The Director's name, if FILE and this machine's addresses do not determine it.")
     private @Nullable String director;
 
+    @Option(
+            names = "--detach",
+            description = "Runs it in the background, with NAME.log beside FILE. If it runs already, it is restarted.")
+    private boolean detach;
+
     @Override
-    public Integer call() {
+    public Integer call() throws IOException, InterruptedException {
+        if (detach) {
+            System.out.println(
+                    DetachedSidecarStarter.start(System.getProperty("usher.launcher", "usher"), file, director));
+            return 0;
+        }
         return SidecarMain.run(file, director, System.err);
     }
 }

@@ -4,9 +4,13 @@ import dev.usher.gateway.app.cli.OutputCommand;
 import dev.usher.gateway.app.cli.TokenApiCommands;
 import dev.usher.gateway.control.token.AccessTokenRules;
 import dev.usher.gateway.core.config.AccessTokenRequestBody.Validity;
+import dev.usher.gateway.core.model.Permission;
 import dev.usher.gateway.core.model.TokenValue;
+import io.vertx.core.json.Json;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -50,9 +54,20 @@ final class TokenCommand implements Runnable {
     @Command(
             name = "new",
             description =
-                    "Generates an access token: prints its value, once, and its entry for the configuration file.",
+                    "Generates an access or API token: prints its value, once, and its entry for the configuration file.",
             mixinStandardHelpOptions = true)
     static final class Generate extends ExpiringTokenCommand {
+        private static final String ACCESS_ENTRY = """
+                access.tokens.list of a cluster, for Agents:
+                  - {name: %2$s, digest: "%3$s", expires: %4$s}
+
+                For a script that calls the management API, add --api EMAIL.
+                """;
+        private static final String API_ENTRY = """
+                admin:
+                  api_tokens:
+                    - {name: %2$s, digest: "%3$s", email: %5$s, permissions: %6$s}
+                """;
 
         @Option(
                 names = "--name",
@@ -62,8 +77,33 @@ final class TokenCommand implements Runnable {
                 description = "Its name, unique in its cluster.")
         private String name = "";
 
+        @Option(
+                names = "--api",
+                paramLabel = "EMAIL",
+                description = "Makes it an API token, for scripts; the activity log shows this address.")
+        private @Nullable String email;
+
+        @Option(
+                names = "--permission",
+                split = ",",
+                paramLabel = "PERMISSION",
+                description = "With --api: ${COMPLETION-CANDIDATES}. Default: those to read.")
+        private List<Permission> permissions =
+                List.of(Permission.CLUSTER_READ, Permission.DIRECTOR_READ, Permission.DEVICE_READ);
+
         @Override
         public Integer call() {
+            var given = spec.commandLine().getParseResult();
+            if (given.hasMatchedOption(email == null ? "--permission" : "--expires")) {
+                throw new CommandLine.ParameterException(
+                        spec.commandLine(),
+                        email == null
+                                ? "--permission: given (expected: only with --api)"
+                                : "--expires: given (expected: not with --api, as API tokens do not expire)");
+            }
+            if (email != null) {
+                expires = Validity.UNLIMITED;
+            }
             var template = switch (format) {
                 case TABLE -> """
                     value    %s
@@ -73,11 +113,7 @@ final class TokenCommand implements Runnable {
 
                     The value is shown this once. It is valid as soon as the configuration file has its entry:
 
-                    access.tokens.list of a cluster, for Agents:
-                      - {name: %2$s, digest: "%3$s", expires: %4$s}
-                    admin.api_tokens, for scripts that call the management API; without expiry:
-                      - {name: %2$s, digest: "%3$s", email: ops@example.com, permissions: [CLUSTER_READ, DIRECTOR_READ]}
-                    """;
+                    """ + (email == null ? ACCESS_ENTRY : API_ENTRY);
                 case JSON -> """
                     {"value": "%s", "name": "%s", "digest": "%s", "expires": "%s"}
                     """;
@@ -100,7 +136,9 @@ final class TokenCommand implements Runnable {
                             value.digest(),
                             expiry == null
                                     ? expires
-                                    : Instant.ofEpochMilli(expiry).truncatedTo(ChronoUnit.SECONDS));
+                                    : Instant.ofEpochMilli(expiry).truncatedTo(ChronoUnit.SECONDS),
+                            Json.encode(email),
+                            permissions);
             return 0;
         }
     }

@@ -85,6 +85,8 @@ public final class Usher implements Runnable, CommandContext.Provider {
                 new QuickstartCommand(),
                 new StartupCacheTrainingCommand(Usher::main),
                 new ValidateCommand(),
+                new CertificateCommand(),
+                new StoreExportCommand(),
                 new TokenCommand(),
                 new HashPasswordCommand(context),
                 new VersionCommand());

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.gateway.app.cli.CommandContext;
 import dev.usher.gateway.app.cli.Terminal;
 import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.core.config.PemCertificates;
+import dev.usher.gateway.core.config.StoreSettings;
+import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.core.model.Permission;
 import dev.usher.gateway.core.model.TokenValue;
 import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.membership.time.Ticker;
@@ -13,6 +17,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Map;
@@ -188,22 +193,6 @@ class UsherTest {
     }
 
     @Test
-    void thePrintedApiTokenEntryIsValidConfiguration() throws IOException {
-        usher("token", "new", "--name", "ci");
-        var entry =
-                out.toString().lines().reduce((_, last) -> last).orElseThrow().strip();
-
-        var text = Files.readString(MINIMAL) + "\nadmin: {api_tokens: [" + entry.substring(2) + "]}\n";
-        var configuration = GatewayConfiguration.parse("pasted.yaml", text, folder, name -> null)
-                .value();
-
-        assertThat(configuration.admin().apiTokens())
-                .singleElement()
-                .satisfies(token -> assertThat(token.digest())
-                        .isEqualTo(TokenValue.generate(new Random(7)).digest()));
-    }
-
-    @Test
     void printsTheHashOfAPipedPassword() {
         assertThat(usherWith("correct horse battery\n", "password")).isZero();
 
@@ -231,6 +220,82 @@ class UsherTest {
         assertThat(usher("token", "new", "--name", "a b")).isEqualTo(2);
         assertThat(usher("token", "new", "--name", "a", "--expires", "never")).isEqualTo(2);
         assertThat(err.toString()).contains("never (expected: 1_month, 3_months, 1_year, unlimited)");
+    }
+
+    @Test
+    void thePrintedApiTokenEntryIsValidConfiguration() throws IOException {
+        usher("token", "new", "--name", "ci", "--api", "ci@example.com", "--permission", "CLUSTER_UPDATE");
+
+        var text = Files.readString(MINIMAL)
+                + out.toString().substring(out.toString().indexOf("admin:"));
+        var admin = GatewayConfiguration.parse("pasted.yaml", text, folder, _ -> null)
+                .value()
+                .admin();
+        assertThat(admin.apiTokens()).singleElement().satisfies(token -> {
+            assertThat(token.digest())
+                    .isEqualTo(TokenValue.generate(new Random(7)).digest());
+            assertThat(token.permissions()).containsExactly(Permission.CLUSTER_UPDATE);
+        });
+        assertThat(usher("token", "new", "--name", "ci", "--api", "a@b.c", "--expires", "1_year"))
+                .isEqualTo(2);
+    }
+
+    @Test
+    void anEmptyStoreSectionIsASqliteFile() throws IOException {
+        var text = Files.readString(MINIMAL).replace("cluster: local", "cluster: later") + "store:\n";
+
+        assertThat(GatewayConfiguration.parse("gateway.yaml", text, folder, _ -> null)
+                        .value()
+                        .store())
+                .isEqualTo(new StoreSettings(new DatabaseLocation.Sqlite(folder.resolve("data/usher.db")), null));
+    }
+
+    @Test
+    void aServerCertificateIsSignedByTheAuthorityAndDoesNotOutliveIt() throws Exception {
+        var dir = "--dir=" + folder;
+        assertThat(usher("certificate", "server", "edge", "--host", "a.example", dir))
+                .isOne();
+        assertThat(err.toString()).contains("usher certificate authority");
+
+        assertThat(usher("certificate", "authority", "--days", "30", dir)).isZero();
+        assertThat(usher("certificate", "server", "edge", "--host", "a.example", "10.0.0.1", dir))
+                .isZero();
+
+        var authority = PemCertificates.parse(Files.readString(folder.resolve("ca.crt")))
+                .getFirst();
+        var chain = PemCertificates.parse(Files.readString(folder.resolve("edge.crt")));
+        chain.getFirst().verify(authority.getPublicKey());
+        assertThat(chain).endsWith(authority);
+        assertThat(chain.getFirst().getNotAfter()).isEqualTo(authority.getNotAfter());
+        assertThat(chain.getFirst().getSubjectAlternativeNames()).hasToString("[[2, a.example], [7, 10.0.0.1]]");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve("edge.key"))))
+                .isEqualTo("rw-------");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"eu.crt,eu.key", "eu.key,eu.crt"})
+    void noCertificateOrKeyIsOverwritten(String existing, String other) throws IOException {
+        Files.writeString(folder.resolve(existing), "mine");
+
+        assertThat(usher("certificate", "cluster", "eu", "--dir=" + folder)).isOne();
+
+        assertThat(folder.resolve(existing)).hasContent("mine");
+        assertThat(folder.resolve(other)).doesNotExist();
+    }
+
+    @Test
+    void aStoreIsNotCopiedToOneWithAnotherKeyOrOverABackup() throws IOException {
+        Files.createFile(folder.resolve("usher.db"));
+        var text = Files.readString(MINIMAL);
+        var from = Files.writeString(folder.resolve("from.yaml"), text + "store: {url: 'sqlite:usher.db'}");
+        var to = Files.writeString(
+                folder.resolve("to.yaml"),
+                text + "store: {url: 'postgresql://u@127.0.0.1:1/u', secret_key: " + "ab".repeat(32) + "}");
+
+        assertThat(usher("store", "copy", from.toString(), to.toString())).isEqualTo(78);
+        assertThat(usher("store", "backup", from.toString(), folder.toString())).isOne();
+
+        assertThat(err.toString()).contains("store.secret_key: another key", "usher.db.key}", "expected: a new name");
     }
 
     @Test

@@ -3,14 +3,16 @@ package dev.usher.membership.app;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /// Data folder of one sidecar, readable by its owner only. A file lock keeps other sidecars out; the
-/// operating system releases it when the process ends. *Immutable.*
+/// operating system releases it when the process ends. The locked file has the id of that process. *Immutable.*
 final class SidecarDataFolder implements AutoCloseable {
 
     private static final String LOCK_FILE_NAME = "lock";
@@ -34,7 +36,26 @@ final class SidecarDataFolder implements AutoCloseable {
             channel.close();
             throw new IOException("a sidecar uses it already (expected: one sidecar beside each Director)");
         }
+        writePid(channel);
         return new SidecarDataFolder(path, channel);
+    }
+
+    /// Whether a sidecar uses the folder. Not for that sidecar's process, which would lose its lock.
+    static boolean isLocked(Path path) throws IOException {
+        try (var channel = FileChannel.open(path.resolve(LOCK_FILE_NAME), StandardOpenOption.WRITE)) {
+            return !tryLock(channel);
+        } catch (NoSuchFileException _) {
+            return false;
+        }
+    }
+
+    /// The process that locked the folder last; -1 if unknown. Not for that process, which would lose its lock.
+    static long lastPid(Path path) throws IOException {
+        try {
+            return Long.parseLong(Files.readString(path.resolve(LOCK_FILE_NAME)).strip());
+        } catch (NoSuchFileException | NumberFormatException _) {
+            return -1;
+        }
     }
 
     Path path() {
@@ -44,6 +65,16 @@ final class SidecarDataFolder implements AutoCloseable {
     @Override
     public void close() throws IOException {
         lock.close();
+    }
+
+    private static void writePid(FileChannel channel) {
+        try {
+            channel.truncate(0)
+                    .write(StandardCharsets.US_ASCII.encode(
+                            ProcessHandle.current().pid() + "\n"));
+        } catch (IOException _) {
+            // A sidecar also runs on a full disk.
+        }
     }
 
     private static void createFolder(Path path) throws IOException {

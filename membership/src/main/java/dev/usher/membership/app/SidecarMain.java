@@ -132,7 +132,7 @@ public final class SidecarMain {
         };
     }
 
-    private static boolean isLocalAddress(String address) {
+    static boolean isLocalAddress(String address) {
         try {
             var resolved = InetAddress.getByName(address);
             return resolved.isLoopbackAddress() || NetworkInterface.getByInetAddress(resolved) != null;

@@ -25,7 +25,8 @@ final class ApiOperationTable {
         operations.addAll(new DirectorApiHandlers(
                         inventoryReader,
                         storeHandlers,
-                        () -> dependencies.controlChannel().get() != null)
+                        () -> dependencies.controlChannel().get() != null,
+                        () -> SidecarSetup.read(dependencies))
                 .operations());
         operations.addAll(
                 new TokenApiHandlers(inventoryReader, storeHandlers, dependencies.storeDependencies()).operations());

@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// API handlers that list, show, create, change and delete Directors, renew their enrolment keys, and list
@@ -44,13 +45,19 @@ final class DirectorApiHandlers {
     private final InventoryReader inventoryReader;
     private final StoreApiHandlerFactory storeHandlers;
     private final BooleanSupplier controlChannelOpen;
+    private final Supplier<SidecarSetup> setup;
 
     /// @param controlChannelOpen whether sidecars can connect to this gateway
+    /// @param setup may block
     DirectorApiHandlers(
-            InventoryReader inventoryReader, StoreApiHandlerFactory storeHandlers, BooleanSupplier controlChannelOpen) {
+            InventoryReader inventoryReader,
+            StoreApiHandlerFactory storeHandlers,
+            BooleanSupplier controlChannelOpen,
+            Supplier<SidecarSetup> setup) {
         this.inventoryReader = inventoryReader;
         this.storeHandlers = storeHandlers;
         this.controlChannelOpen = controlChannelOpen;
+        this.setup = setup;
     }
 
     /// Starts a change of one Director.
@@ -184,7 +191,9 @@ final class DirectorApiHandlers {
                 (_, created) -> new JsonResponse(
                                 201,
                                 withEnrolmentKey(
-                                        inventoryReader.jsonAfterChange(created.director()), created.enrolmentKey()))
+                                        inventoryReader.jsonAfterChange(created.director()),
+                                        created.director().name(),
+                                        created.enrolmentKey()))
                         .withHeader(
                                 "ETag", IfMatchRevision.etag(created.director().revision()))
                         .withHeader(
@@ -201,6 +210,7 @@ final class DirectorApiHandlers {
                         withEnrolmentKey(
                                 new JsonObject()
                                         .put("director", renewed.director().value()),
+                                renewed.director(),
                                 renewed.enrolmentKey())));
         return request -> controlChannelOpen.getAsBoolean()
                 ? renewal.handle(request)
@@ -210,8 +220,12 @@ final class DirectorApiHandlers {
                         "This gateway has no control channel (expected: control in its configuration)."));
     }
 
-    private static JsonObject withEnrolmentKey(JsonObject json, @Nullable String key) {
-        return key == null ? json : json.put("enrolment_key", key).put("note", SHOWN_ONCE);
+    private JsonObject withEnrolmentKey(JsonObject json, DirectorName director, @Nullable String key) {
+        return key == null
+                ? json
+                : json.put("enrolment_key", key)
+                        .put("note", SHOWN_ONCE)
+                        .put("setup", setup.get().json(director, key));
     }
 
     private <T> ApiOperation.RequestHandler change(

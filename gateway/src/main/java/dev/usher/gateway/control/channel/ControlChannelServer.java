@@ -24,6 +24,7 @@ import io.vertx.grpc.server.GrpcProtocol;
 import io.vertx.grpc.server.GrpcServer;
 import io.vertx.grpc.server.GrpcServerOptions;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -65,6 +66,7 @@ public final class ControlChannelServer {
 
     private final ControlChannelDependencies dependencies;
     private final DeclaredClusterAssigner declaredClusters;
+    private final Path certificateFile;
     private final Vertx vertx;
     private final Context eventLoop;
     private final ControlStreamHandler streamHandler;
@@ -83,6 +85,7 @@ public final class ControlChannelServer {
     ControlChannelServer(ControlChannelSettings settings, ControlChannelDependencies dependencies, int streamsMax)
             throws IOException, GeneralSecurityException {
         this.dependencies = dependencies;
+        this.certificateFile = settings.tls().certificate();
         var authority = dependencies.authority();
         this.declaredClusters = new DeclaredClusterAssigner(authority);
         var configurations =
@@ -119,6 +122,11 @@ public final class ControlChannelServer {
             vertx.close().await();
             throw new IOException("control: " + settings.address() + " (" + problem.getMessage() + ")", problem);
         }
+    }
+
+    /// The file with the certificate chain that sidecars verify.
+    public Path certificateFile() {
+        return certificateFile;
     }
 
     public int port() {

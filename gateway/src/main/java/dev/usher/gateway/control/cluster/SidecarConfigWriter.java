@@ -35,14 +35,15 @@ final class SidecarConfigWriter {
         var body = clusterSection() + gatewaysSection() + probeSection();
         var header = """
                 # Configuration of cluster %s, revision %d: one file for the sidecars of all its Directors.
-                # Start the sidecar beside each Director with
+                # Save it as sidecar.yaml in the folder that each Director's setup commands made, sidecars/NAME,
+                # whose data_dir has the sidecar's enrolment. There, restart the sidecar:
                 #
-                #   usher sidecar %s.yaml --director NAME
+                #   usher sidecar sidecar.yaml --director NAME --detach
                 #
-                # Put these files beside it, readable by the sidecar only:
-                """.formatted(cluster.name(), cluster.revision(), cluster.name());
+                # It needs these files beside it, readable by the sidecar only:
+                """.formatted(cluster.name(), cluster.revision());
         var files = requiredFiles.isEmpty() ? "#   none\n" : String.join("", requiredFiles);
-        return header + files + "version: 1\n" + "data_dir: /var/lib/usher\n" + body;
+        return header + files + "version: 1\n" + "data_dir: data\n" + body;
     }
 
     private String clusterSection() {
@@ -95,13 +96,13 @@ final class SidecarConfigWriter {
         if (gateways.isEmpty()) {
             return "";
         }
-        requireFile("gateway-ca.crt", "CA certificate of the gateways, in PEM");
-        requireFile("enrolment.key", "the Director's own enrolment key, valid once");
+        requireFile("gateway-ca.crt", "CA certificate of the gateways, in PEM; the setup commands wrote it");
         return "gateways:\n"
                 + gateways.stream()
                         .map(address -> "  - {address: " + quoted(address) + ", ca_file: gateway-ca.crt}\n")
                         .collect(Collectors.joining())
-                + "enrolment_key: " + fileReference("enrolment.key") + "\n";
+                + "enrolment_key: " + fileReference("enrolment.key")
+                + " # only to enrol again; the file may be absent\n";
     }
 
     /// Clamps interval and timeout, as sidecars have narrower limits for them than gateways.

@@ -56,13 +56,14 @@ public record GatewayConfiguration(
     }
 
     private static GatewayConfiguration read(ConfigSection root) {
-        var registry = new ConfigUniquenessChecker(root.hasValue("store"));
+        boolean hasStore = root.containsKey("store");
+        var registry = new ConfigUniquenessChecker(hasStore);
         root.integer("version", VERSION, VERSION);
         var gateway = root.section("gateway", GatewayProcessSettings::read);
         var admin = root.section("admin", section -> AdminSettings.read(section, registry));
         var metrics = root.optionalSection("metrics", section -> metricsAddress(section, registry));
         var control = root.optionalSection("control", section -> ControlChannelSettings.read(section, registry));
-        var store = root.optionalSection("store", StoreSettings::read);
+        var store = hasStore ? root.section("store", StoreSettings::read).orNull() : null;
         var log = root.section("log", LogSettings::read);
         var listeners = root.list("listeners", section -> ListenerSettings.read(section, registry));
         var clusters = root.list("clusters", section -> ClusterSettings.read(section, registry));
@@ -80,7 +81,7 @@ public record GatewayConfiguration(
                             "missing (expected: control and store, for the rolling updates of cluster " + cluster.name()
                                     + ")"));
         }
-        if (root.hasValue("control") && !root.hasValue("store")) {
+        if (root.hasValue("control") && !hasStore) {
             root.addMistake("store", "missing (expected: store, which holds the certificate authority of control)");
         }
         if (root.count("listeners") == 0) {

@@ -41,7 +41,7 @@ public final class PemCertificates {
     }
 
     /// The certificates without the comments that PEM files often have.
-    static String format(List<X509Certificate> certificates) {
+    public static String format(List<X509Certificate> certificates) {
         var pem = new StringBuilder();
         for (var certificate : certificates) {
             try {

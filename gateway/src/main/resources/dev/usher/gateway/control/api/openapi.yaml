@@ -1511,17 +1511,32 @@ components:
       allOf:
         - $ref: "#/components/schemas/Director"
         - type: object
-          required: [enrolment_key]
+          required: [enrolment_key, setup]
           properties:
             enrolment_key: {type: string}
             note: {type: string}
+            setup: {$ref: "#/components/schemas/SidecarSetup"}
     EnrolmentKey:
       type: object
-      required: [director, enrolment_key]
+      required: [director, enrolment_key, setup]
       properties:
         director: {$ref: "#/components/schemas/Name"}
         enrolment_key: {type: string}
         note: {type: string}
+        setup: {$ref: "#/components/schemas/SidecarSetup"}
+    SidecarSetup:
+      type: object
+      required: [commands, gateways, ca, problem]
+      properties:
+        commands:
+          type: [string, "null"]
+          description: >-
+            For a POSIX shell on the Director's machine, with `usher` on its path; as secret as the key in them. They
+            write the folder `sidecars/NAME`, where an existing `sidecar.yaml` is kept, and start or restart the sidecar
+            in the background.
+        gateways: {type: array, items: {type: string}, description: "Where sidecars connect, as host:port."}
+        ca: {type: [string, "null"], description: "PEM: the last certificate in `control.tls.cert_file`."}
+        problem: {type: [string, "null"], description: Why there are no commands.}
     DirectorUpdate:
       type: object
       additionalProperties: false

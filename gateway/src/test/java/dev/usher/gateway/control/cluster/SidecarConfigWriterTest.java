@@ -46,6 +46,7 @@ class SidecarConfigWriterTest {
         assertThat(cluster.directors()).extracting(each -> each.name()).containsExactly("d-1", "d-2", "d-3");
         assertThat(cluster.directors().getFirst().services()).containsEntry("http", 8080);
         assertThat(settings.gateways()).isEmpty();
+        assertThat(settings.dataDir()).isEqualTo(folder.resolve("data"));
     }
 
     @Test
@@ -56,15 +57,14 @@ class SidecarConfigWriterTest {
         Files.writeString(
                 folder.resolve("gateway-ca.crt"),
                 TestMeshAuthority.pem(keys.chain().getFirst()));
-        Files.writeString(folder.resolve("enrolment.key"), "usher_enrol_x");
 
         editors.store.addGatewayAddress("gateway-1:8482");
 
         var text = download("[::1]:8482");
 
         assertThat(text)
-                .contains("#   eu-west.key: ", "#   gateway-ca.crt: ", "#   enrolment.key: ")
-                .doesNotContain("PRIVATE KEY");
+                .contains("#   eu-west.key: ", "#   gateway-ca.crt: ")
+                .doesNotContain("PRIVATE KEY", "#   enrolment.key: ");
         var settings = read(text);
         assertThat(Objects.requireNonNull(settings.cluster()).security())
                 .isEqualTo(new SidecarToSidecarEncryption.MutualTls(keys));

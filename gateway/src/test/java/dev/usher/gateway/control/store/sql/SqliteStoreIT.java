@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.DriverManager;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,28 @@ class SqliteStoreIT extends AnyStoreIT {
             assertThat(get(reopened.read(ReadTransaction::directors))).containsExactly(director("a"));
             assertThat(reopened.changeCounters().directors()).isEqualTo(1);
         }
+    }
+
+    @Test
+    void aBackupOfAnOpenStoreHasWhatIsOnlyInTheWriteAheadLog() throws Exception {
+        var backup = folder.resolve("backup.db");
+        change(changes -> changes.put(director("a")));
+
+        SqliteExport.backUp(file(), backup);
+        change(changes -> changes.put(director("b")));
+
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(backup)))
+                .isEqualTo("rw-------");
+        try (var restored = SqlStore.open(new DatabaseLocation.Sqlite(backup), Ticker.system())) {
+            assertThat(get(restored.read(ReadTransaction::directors))).containsExactly(director("a"));
+        }
+    }
+
+    @Test
+    void anOpenStoreIsNotCopiedToPostgresql() {
+        var server = new DatabaseLocation.Postgresql("127.0.0.1", 1, "usher", "usher", null, Map.of());
+
+        assertThatThrownBy(() -> SqliteExport.copy(file(), server, null)).hasMessageContaining("has it open");
     }
 
     @Test

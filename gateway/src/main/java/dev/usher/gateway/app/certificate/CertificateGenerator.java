@@ -1,0 +1,142 @@
+package dev.usher.gateway.app.certificate;
+
+import dev.usher.gateway.core.config.PemCertificates;
+import dev.usher.membership.address.HostSyntax;
+import dev.usher.membership.mesh.PemBlocks;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.PrivateKey;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
+import java.security.spec.ECGenParameterSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Date;
+import java.util.List;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x500.X500NameBuilder;
+import org.bouncycastle.asn1.x500.style.BCStyle;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.jspecify.annotations.Nullable;
+
+/// Generates ECDSA P-256 keys with their certificates. *Thread-safe.*
+///
+/// @param now the certificates are valid from one hour before, for clocks that are slow
+public record CertificateGenerator(Instant now, Duration validity, SecureRandom random) {
+    private static final Duration CLOCK_LEEWAY = Duration.ofHours(1);
+    private static final int SERIAL_BITS = 120;
+
+    /// A private key with its certificate, which is followed by those of its authorities.
+    public record KeyAndChain(PrivateKey key, List<X509Certificate> chain) {
+        public KeyAndChain {
+            chain = List.copyOf(chain);
+        }
+
+        public X509Certificate certificate() {
+            return chain.getFirst();
+        }
+
+        public String chainPem() {
+            return PemCertificates.format(chain);
+        }
+
+        public String keyPem() {
+            return PemBlocks.encode(PemBlocks.PRIVATE_KEY, key.getEncoded());
+        }
+    }
+
+    /// An authority that may sign certificates of servers, but not of other authorities.
+    public KeyAndChain authority(String name) throws GeneralSecurityException, IOException {
+        var keys = newKeys();
+        var certificate = certificate(name, keys, null)
+                .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
+                .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
+        return new KeyAndChain(keys.getPrivate(), List.of(sign(certificate, keys.getPrivate())));
+    }
+
+    /// A server's certificate, which does not outlive its authority.
+    ///
+    /// @param hosts host names and IP addresses
+    public KeyAndChain server(String name, List<String> hosts, KeyAndChain authority)
+            throws GeneralSecurityException, IOException {
+        var keys = newKeys();
+        var names = hosts.stream()
+                .map(host -> new GeneralName(
+                        HostSyntax.parseLiteral(host) == null ? GeneralName.dNSName : GeneralName.iPAddress, host))
+                .toArray(GeneralName[]::new);
+        var issuerIdentifier = new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(authority.certificate());
+        var certificate = forTls(certificate(name, keys, authority.certificate()), KeyPurposeId.id_kp_serverAuth)
+                .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names))
+                .addExtension(Extension.authorityKeyIdentifier, false, issuerIdentifier);
+        var chain = new ArrayList<>(authority.chain());
+        chain.addFirst(sign(certificate, authority.key()));
+        return new KeyAndChain(keys.getPrivate(), chain);
+    }
+
+    /// The self-signed certificate that all sidecars and gateways of a self-managed cluster share.
+    public KeyAndChain cluster(String name) throws GeneralSecurityException, IOException {
+        var keys = newKeys();
+        var certificate =
+                forTls(certificate(name, keys, null), KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth);
+        return new KeyAndChain(keys.getPrivate(), List.of(sign(certificate, keys.getPrivate())));
+    }
+
+    private KeyPair newKeys() throws GeneralSecurityException {
+        var generator = KeyPairGenerator.getInstance("EC");
+        generator.initialize(new ECGenParameterSpec("secp256r1"), random);
+        return generator.generateKeyPair();
+    }
+
+    /// @param issuer null for a self-signed certificate
+    private X509v3CertificateBuilder certificate(String name, KeyPair keys, @Nullable X509Certificate issuer)
+            throws GeneralSecurityException, IOException {
+        var subject = new X500NameBuilder().addRDN(BCStyle.CN, name).build();
+        var issuerName = subject;
+        var end = now.plus(validity);
+        if (issuer != null) {
+            issuerName = X500Name.getInstance(issuer.getSubjectX500Principal().getEncoded());
+            end = Collections.min(List.of(end, issuer.getNotAfter().toInstant()));
+        }
+        var serial = new BigInteger(SERIAL_BITS, random).add(BigInteger.ONE);
+        var start = Date.from(now.minus(CLOCK_LEEWAY));
+        var identifier = new JcaX509ExtensionUtils().createSubjectKeyIdentifier(keys.getPublic());
+        return new JcaX509v3CertificateBuilder(issuerName, serial, start, Date.from(end), subject, keys.getPublic())
+                .addExtension(Extension.subjectKeyIdentifier, false, identifier);
+    }
+
+    private static X509v3CertificateBuilder forTls(X509v3CertificateBuilder certificate, KeyPurposeId... purposes)
+            throws IOException {
+        return certificate
+                .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
+                .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
+                .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
+    }
+
+    private static X509Certificate sign(X509v3CertificateBuilder certificate, PrivateKey key)
+            throws GeneralSecurityException {
+        try {
+            var algorithm = key.getAlgorithm().equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA";
+            var signer = new JcaContentSignerBuilder(algorithm).build(key);
+            return new JcaX509CertificateConverter().getCertificate(certificate.build(signer));
+        } catch (OperatorCreationException e) {
+            throw new GeneralSecurityException(e);
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package dev.usher.gateway.control.store.sql;
+
+import dev.usher.gateway.control.store.sql.SqlDatabase.ConnectionUse;
+import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.core.model.PasswordHash;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Copies a SQLite store: into a backup file, or into PostgreSQL. Blocks.
+public final class SqliteExport {
+    private static final int BATCH_ROWS = 500;
+
+    /// The only table that has rows in a new store.
+    private static final String COUNTERS = "counter";
+
+    /// Tables that refer to others come last.
+    private static final String SELECT_TABLES = "select name from sqlite_schema where type = 'table'"
+            + " and name <> 'schema_history' and name not like 'sqlite%'"
+            + " order by exists (select 1 from pragma_foreign_key_list(name)), name";
+
+    private SqliteExport() {}
+
+    /// Writes the state of one moment into the new file `backup`, also while a gateway changes the store.
+    public static void backUp(Path file, Path backup) throws IOException {
+        SqliteLibraryLoader.load(file.resolveSibling("."));
+        var unfinished = Files.createTempFile(backup.resolveSibling("."), "unfinished", "");
+        try (var database = new SqliteDatabase(file);
+                var connection = database.connect(ConnectionUse.WRITING);
+                var statement = connection.prepareStatement("vacuum into ?")) {
+            statement.setString(1, unfinished.toAbsolutePath().toString());
+            statement.execute();
+            Files.move(unfinished, backup);
+        } catch (SQLException e) {
+            throw new IOException(file + ": no backup was made: " + DatabaseErrorText.of(e), e);
+        } finally {
+            Files.deleteIfExists(unfinished);
+        }
+    }
+
+    /// Copies all rows, in one transaction, into a database that has none. Refused while a gateway has the file
+    /// open, as its later changes would be lost.
+    ///
+    /// @param firstUser which is a file beside SQLite, and a row in PostgreSQL
+    public static void copy(Path file, DatabaseLocation.Postgresql server, @Nullable PasswordHash firstUser)
+            throws IOException {
+        try (var source = new SqliteDatabase(file);
+                var target = new PostgresqlDatabase(server, new StoreIdentityCheck(0))) {
+            source.prepare();
+            target.prepare();
+            try (var from = source.connect(ConnectionUse.READING);
+                    var to = target.connect(ConnectionUse.WRITING)) {
+                target.begin(to, ConnectionUse.WRITING);
+                for (var table : tables(from)) {
+                    prepareTable(to, table);
+                    copyRows(from, to, table);
+                }
+                if (firstUser != null) {
+                    insertFirstUser(to, firstUser);
+                }
+                target.commit(to);
+            }
+        } catch (SQLException e) {
+            // The message of a batch has the values of a row.
+            var cause = Objects.requireNonNullElse(e.getNextException(), e);
+            throw new IOException("database " + server.database() + ": " + DatabaseErrorText.of(cause), e);
+        }
+    }
+
+    private static void insertFirstUser(Connection to, PasswordHash hash) throws SQLException {
+        try (var insert = to.prepareStatement("insert into first_user (id, password_hash) values (1, ?)")) {
+            insert.setString(1, hash.reveal());
+            insert.execute();
+        }
+    }
+
+    private static List<String> tables(Connection from) throws SQLException {
+        try (var statement = from.createStatement();
+                var rows = statement.executeQuery(SELECT_TABLES)) {
+            var tables = new ArrayList<String>();
+            while (rows.next()) {
+                tables.add(rows.getString(1));
+            }
+            return tables;
+        }
+    }
+
+    private static void prepareTable(Connection to, String table) throws SQLException {
+        try (var statement = to.createStatement()) {
+            if (table.equals(COUNTERS)) {
+                statement.execute("delete from " + COUNTERS);
+            }
+            try (var rows = statement.executeQuery("select 1 from " + table + " limit 1")) {
+                if (rows.next()) {
+                    throw new SQLException(
+                            "table " + table + " has rows (expected: a database that no gateway has used)");
+                }
+            }
+        }
+    }
+
+    private static void copyRows(Connection from, Connection to, String table) throws SQLException {
+        try (var select = from.createStatement();
+                var rows = select.executeQuery("select * from " + table)) {
+            // The same migrations made both tables, so their columns have the same order.
+            int columns = rows.getMetaData().getColumnCount();
+            try (var insert =
+                    to.prepareStatement("insert into " + table + " values (?" + ", ?".repeat(columns - 1) + ")")) {
+                for (long count = 1; rows.next(); count++) {
+                    for (int column = 1; column <= columns; column++) {
+                        insert.setObject(column, rows.getObject(column));
+                    }
+                    insert.addBatch();
+                    if (count % BATCH_ROWS == 0) {
+                        insert.executeBatch();
+                    }
+                }
+                insert.executeBatch();
+            }
+        }
+    }
+}

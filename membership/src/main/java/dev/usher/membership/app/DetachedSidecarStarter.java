@@ -1,0 +1,62 @@
+package dev.usher.membership.app;
+
+import dev.usher.membership.config.SidecarSettings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/// Starts a sidecar in the background, in place of the one that uses the same data folder.
+public final class DetachedSidecarStarter {
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+    private DetachedSidecarStarter() {}
+
+    /// Returns a sentence for the operator once the new sidecar has its data folder. A file with a mistake stops
+    /// no sidecar.
+    ///
+    /// @param launcher the program `usher`, which must become the sidecar's process
+    /// @param directorName from the command line, or null if it was not given
+    public static String start(String launcher, Path file, @Nullable String directorName)
+            throws IOException, InterruptedException {
+        var settings = SidecarSettings.read(file).value();
+        var director = settings.resolveOwnDirector(file, directorName, SidecarMain::isLocalAddress);
+        var folder = settings.dataDir().resolve(director);
+        stop(folder, settings.drainTimeout().plus(TIMEOUT));
+
+        var path = file.toAbsolutePath();
+        var log = path.resolveSibling(director + ".log");
+        var process = new ProcessBuilder("nohup", launcher, "sidecar", path.toString(), "--director", director)
+                .directory(path.resolveSibling(".").toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
+                .start();
+        for (long polls = TIMEOUT.dividedBy(POLL_INTERVAL); polls > 0 && !process.waitFor(POLL_INTERVAL); polls--) {
+            if (SidecarDataFolder.lastPid(folder) == process.pid()) {
+                return "The sidecar of " + director + " runs as process " + process.pid() + "; its log is " + log;
+            }
+        }
+        process.destroy();
+        throw new IOException("The sidecar of " + director + " did not start; its log is " + log);
+    }
+
+    /// Only while the folder is locked is the process id in it that of its sidecar, and in another container not
+    /// even then.
+    private static void stop(Path folder, Duration timeout) throws IOException, InterruptedException {
+        if (!SidecarDataFolder.isLocked(folder)) {
+            return;
+        }
+        var running = ProcessHandle.of(SidecarDataFolder.lastPid(folder))
+                .filter(each -> !each.equals(ProcessHandle.current()))
+                .filter(each -> each.info().commandLine().orElse("").contains(" sidecar "));
+        boolean signalled = running.isPresent() && running.get().destroy();
+        for (long polls = timeout.dividedBy(POLL_INTERVAL); SidecarDataFolder.isLocked(folder); polls--) {
+            if (!signalled || polls == 0) {
+                throw new IOException(
+                        "data_dir: " + folder + ": in use (expected: free, or a sidecar that can be stopped)");
+            }
+            Thread.sleep(POLL_INTERVAL);
+        }
+    }
+}
