@@ -1,0 +1,184 @@
+package dev.usher.interop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.membership.time.Eventually;
+import dev.usher.membership.time.FreePorts;
+import dev.usher.membership.time.Ticker;
+import io.opentelemetry.exporter.otlp.http.logs.OtlpHttpLogRecordExporter;
+import io.opentelemetry.exporter.otlp.logs.OtlpGrpcLogRecordExporter;
+import io.opentelemetry.sdk.logs.SdkLoggerProvider;
+import io.opentelemetry.sdk.logs.export.LogRecordExporter;
+import io.opentelemetry.sdk.logs.export.SimpleLogRecordProcessor;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Runs the blocks of `gateway/GUIDE.md` in order, with nothing changed but ports: `sh` is pasted into a shell, `text`
+/// is part of what the block before printed, and `yaml` configures an exporter of the OpenTelemetry SDK.
+class GuideIT {
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\n(.*?)^```$");
+
+    /// All digits of a port but the last one, which may be a variable.
+    private static final Pattern PORT = Pattern.compile("\\b(543|[89]\\d\\d)(?=(\\d|\\$n)\\b)");
+
+    private final Map<String, Integer> ports = new HashMap<>();
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    @TempDir
+    private Path databaseFolder = Path.of("");
+
+    @Test
+    void everyBlockOfTheGuideWorks() throws IOException {
+        var guide = withFreePorts(Files.readString(ChildJvm.projectFile("gateway", "GUIDE.md")));
+        assertThat(BLOCK.matcher(guide).replaceAll(""))
+                .as("blocks that would not run")
+                .doesNotContain("```", "~~~", "\n    ");
+
+        try (var postgresql = new GuideShell(databaseFolder, databaseFolder);
+                var shell = new GuideShell(folder, ChildJvm.projectFile("."))) {
+            startPostgresql(postgresql);
+            try {
+                for (var step : guide.split("(?m)^## ", -1)) {
+                    runStep(shell, step);
+                }
+                Eventually.holds(
+                        "the guide stops all that it started",
+                        TIMEOUT,
+                        () -> shell.started().isEmpty());
+                checkResult(shell);
+            } catch (AssertionError failure) {
+                System.err.println(shell.logs());
+                throw failure;
+            } finally {
+                postgresql.run("$owner $bin/pg_ctl -D data stop -m immediate");
+            }
+        }
+    }
+
+    private String withFreePorts(String text) {
+        return PORT.matcher(text)
+                .replaceAll(port -> String.valueOf(
+                        ports.computeIfAbsent(port.group(), _ -> Math.ceilDiv(FreePorts.reserveConsecutive(20), 10))));
+    }
+
+    /// PostgreSQL refuses to run as root.
+    private void startPostgresql(GuideShell shell) throws IOException {
+        shell.run(withFreePorts("""
+                bin=$(ls -d /usr/lib/postgresql/*/bin | tail -1)
+                echo change-me > password
+                if [ $UID = 0 ]; then
+                  chown postgres . password
+                  owner='setpriv --reuid=postgres --regid=postgres --init-groups'
+                fi
+                $owner $bin/initdb -D data -U usher -A scram-sha-256 --pwfile password -E UTF8 --no-locale --no-sync
+                $owner $bin/pg_ctl -D data -l log -o "-h 127.0.0.1 -p 5432 -k '' -F" start
+                """));
+    }
+
+    private void runStep(GuideShell shell, String step) throws IOException {
+        long start = Ticker.system().nanos();
+        var blocks = BLOCK.matcher(step).results().toList();
+        var printed = "";
+        for (var block : blocks) {
+            switch (block.group(1)) {
+                case "sh" -> printed = shell.run(block.group(2));
+                case "text" ->
+                    assertThat(printed)
+                            .containsSubsequence(block.group(2).strip().split("[…\n]+", -1));
+                case "yaml" -> sendLikeAgent(shell, block.group(2));
+                default -> throw new AssertionError(block.group() + " (expected: sh, text or yaml)");
+            }
+        }
+        for (var metric : Pattern.compile("(?m)^\\| `(usher_\\w+)")
+                .matcher(step)
+                .results()
+                .toList()) {
+            assertThat(printed).containsPattern("(?m)^" + metric.group(1) + "\\b");
+        }
+        if (!blocks.isEmpty()) {
+            double seconds = (Ticker.system().nanos() - start) / 1e9;
+            System.out.printf(Locale.ROOT, "%6.1f s  %s%n", seconds, find("(.*)", step));
+        }
+    }
+
+    /// A record arrives at a Director with the configuration's token, and none without it.
+    private void sendLikeAgent(GuideShell shell, String yaml) throws IOException {
+        var authority = Files.readAllBytes(Path.of(shell.variable("PWD"), find("ca_file: ([\\w.]+)", yaml)));
+        var value = find("headers: \\{[-\\w]+: \"(.*)\"", yaml);
+        var token = shell.variable(find("\\$\\{(?:env:)?(\\w+)}", value));
+        long before = receivedRecords(shell);
+
+        sendRecord(yaml, authority, value.replaceFirst("\\$\\{.*}", "wrong"));
+        assertThat(receivedRecords(shell)).as(yaml).isEqualTo(before);
+
+        sendRecord(yaml, authority, value.replaceFirst("\\$\\{.*}", token));
+        assertThat(receivedRecords(shell)).as(yaml).isEqualTo(before + 1);
+    }
+
+    private static void sendRecord(String yaml, byte[] authority, String credential) {
+        var header = find("headers: \\{([-\\w]+):", yaml);
+        LogRecordExporter exporter = yaml.contains("exporters:\n  otlp:")
+                ? OtlpGrpcLogRecordExporter.builder()
+                        .setEndpoint(find("endpoint: (.*)", yaml))
+                        .setCompression("gzip") // As the Collector does by default.
+                        .addHeader(header, credential)
+                        .setTrustedCertificates(authority)
+                        .setTimeout(TIMEOUT)
+                        .build()
+                : OtlpHttpLogRecordExporter.builder()
+                        .setEndpoint(find("uri: (.*)", yaml))
+                        .addHeader(header, credential)
+                        .setTrustedCertificates(authority)
+                        .setTimeout(TIMEOUT)
+                        .build();
+        try (var provider = SdkLoggerProvider.builder()
+                .addLogRecordProcessor(SimpleLogRecordProcessor.create(exporter))
+                .build()) {
+            provider.get("guide").logRecordBuilder().setBody("hello").emit();
+            assertThat(provider.forceFlush()
+                            .join(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                            .isDone())
+                    .isTrue();
+        }
+    }
+
+    private long receivedRecords(GuideShell shell) throws IOException {
+        return shell.run(withFreePorts("for n in 1 2 3; do curl -fsS http://127.0.0.1:900$n/_count; done"))
+                .lines()
+                .mapToLong(line -> Long.parseLong(find("\"log_records\":(\\d+)", line)))
+                .sum();
+    }
+
+    /// What the exit codes of the guide's commands do not show.
+    private void checkResult(GuideShell shell) throws IOException {
+        assertThat(shell.run("cat sidecars/*/version")).isEqualTo("1.1.0\n".repeat(3));
+        assertThat(shell.run("cat gateway*.log")).containsOnlyOnce("First user:");
+        for (int number = 1; number <= 6; number++) {
+            assertThat(shell.run("cat sidecars/director-" + number + "/*.log"))
+                    .containsOnlyOnce("has a new certificate")
+                    .contains(withFreePorts("127.0.0.1:8582: connected"));
+        }
+        assertThat(shell.run("! usher store copy gateway.yaml gateway-1.yaml")).contains("has rows");
+        assertThat(shell.run("psql -Atc \"select object from activity where action = 'CreatedCluster'\" usher_guide")
+                        .lines())
+                .containsExactlyInAnyOrder("main", "lab");
+    }
+
+    private static String find(String regex, String text) {
+        var matcher = Pattern.compile(regex).matcher(text);
+        assertThat(matcher.find()).as("%s in %s", regex, text).isTrue();
+        return matcher.group(1);
+    }
+}
