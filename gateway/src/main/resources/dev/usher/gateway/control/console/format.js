@@ -48,6 +48,13 @@ export const capitalised = (text) =>
 
 export const sentence = (text) => capitalised(text).replace(/[^.?]$/, '$&.');
 
+/** The description of an entry of the activity log, with local times and without the ids of tokens. */
+export const activityText = ({ description }) =>
+  capitalised(description)
+    .replace(/ \([0-9a-f]{32}\)/, '')
+    .replace(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, time)
+    .replaceAll(' -> ', ' → ');
+
 export function address({ address: host, port }) {
   if (!host || !port) return host ?? '–';
   return `${host.includes(':') && !host.startsWith('[') ? `[${host}]` : host}:${port}`;

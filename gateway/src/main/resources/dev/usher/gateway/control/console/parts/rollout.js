@@ -51,7 +51,7 @@ export function rolloutSection(rollout, cluster) {
         <div>
           <h2>Update ${from ? `from ${from} ` : ''}to ${to} ${HEADINGS[state]}</h2>
           <p class="muted">${progress(rollout)} Started at ${time(rollout.started_at)} by ${rollout.started_by}.</p>
-          ${ledger(rollout.ledger)}
+          ${rollout.steps.length ? ledger(rollout.ledger) : nothing}
         </div>
         ${
           can('CLUSTER_UPDATE')
@@ -63,9 +63,16 @@ export function rolloutSection(rollout, cluster) {
             : nothing
         }
       </div>
-      ${reason ? notice(needsSomebody ? 'warn' : 'off', sentence(reason), details) : nothing} ${next}
+      ${reason ? notice(needsSomebody ? 'warn' : 'off', shortReason(reason), details) : nothing} ${next}
     </section>
   `;
+}
+
+/** The API lists a reason for each Director that cannot start; often they differ only in its name. */
+function shortReason(reason) {
+  const parts = reason.split('; ');
+  const alike = new Set(parts.map((part) => part.replace(/sidecar of \S+/, ''))).size === 1;
+  return alike && parts.length > 1 ? `${sentence(parts[0])} The same for ${parts.length - 1} more.` : sentence(reason);
 }
 
 function upcoming(next) {

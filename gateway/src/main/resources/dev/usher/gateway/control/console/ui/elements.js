@@ -130,7 +130,7 @@ export function table(label, rows, allColumns, look = '') {
 /** The SVG path of a line in a box of 100 by 100; a null value leaves a gap. */
 export function linePath(values, maximum) {
   const point = (value, index) =>
-    `${((index / (values.length - 1)) * 100).toFixed(2)},${(100 - (value / maximum) * 100).toFixed(2)}`;
+    `${((index / (values.length - 1 || 1)) * 100).toFixed(2)},${(100 - (value / maximum) * 100).toFixed(2)}`;
   const segment = (value, index) =>
     values[index - 1] == null ? `M${point(value, index)}h0` : `L${point(value, index)}`;
   return values.map((value, index) => (value == null ? '' : segment(value, index))).join('');
@@ -138,6 +138,9 @@ export function linePath(values, maximum) {
 
 export const sparkline = (values) => html`
   <svg class="spark" viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
-    <path class="stroke" d=${linePath(values, Math.max(...values) * 1.3 || 1)} />
+    <path
+      class="stroke"
+      d=${linePath(values.slice(values.findIndex((value) => value != null)), Math.max(...values) * 1.3 || 1)}
+    />
   </svg>
 `;

@@ -1,6 +1,6 @@
 // The activity log: of everything, or as the fourth tab of a cluster.
 import { get } from '../api.js';
-import { capitalised, clock, date, isToday } from '../format.js';
+import { activityText, clock, date, isToday } from '../format.js';
 import { html, nothing } from '../lit.js';
 import { urlWith } from '../page.js';
 import { clusterPage } from '../parts/cluster-header.js';
@@ -66,7 +66,7 @@ function entryTable(entries, cluster) {
     entries,
     [
       ['Created at', createdAt],
-      ['Description', (entry) => capitalised(entry.description), 'grow'],
+      ['Description', (entry) => html`<span title=${entry.description}>${activityText(entry)}</span>`, 'grow'],
       ['Action', filterLink('action'), 'muted line'],
       ['User', filterLink('user'), 'line who'],
       ['User IP', (entry) => entry.user_ip, 'muted wide-only'],

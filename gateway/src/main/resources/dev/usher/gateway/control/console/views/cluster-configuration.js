@@ -7,16 +7,16 @@ import { parseServices, servicesText } from '../parts/director-actions.js';
 import { setting, table } from '../ui/elements.js';
 import { field } from '../ui/form.js';
 
-// By key of `update`: label and hint.
+// By key of `update`: label, hint and default.
 const SCHEDULE = {
   cron: ['Schedule', 'Cron: 0 2 * * 0 is Sundays at 02:00'],
-  time_zone: ['Time zone', 'Such as UTC or Europe/Berlin'],
+  time_zone: ['Time zone', 'Such as UTC or Europe/Berlin', 'UTC'],
 };
 const PACE = {
-  drain_timeout: ['Drain timeout', 'Requests still open by then are cut'],
-  health_timeout: ['Health timeout', 'A Director that is not healthy by then goes back'],
-  soak: ['Soak', 'Healthy this long before the next one starts'],
-  canary: ['Canaries', 'Pauses after this many Directors; 0 for no pause'],
+  drain_timeout: ['Drain timeout', 'Requests still open by then are cut', '60s'],
+  health_timeout: ['Health timeout', 'A Director that is not healthy by then goes back', '5m'],
+  soak: ['Soak', 'Healthy this long before the next one starts', '30s'],
+  canary: ['Canaries', 'Pauses after this many Directors; 0 for no pause', '0'],
 };
 const METHODS = { '': 'Only by hand', immediate: 'Immediately', schedule: 'By schedule' };
 const POLICIES = { least_requests: 'Least requests', round_robin: 'Round robin' };
@@ -100,8 +100,8 @@ function write(form, cluster) {
 function sections(form, cluster) {
   const method = form.get('/update/method');
   const updateFields = (keys) =>
-    Object.entries(keys).map(([key, [label, hint]]) =>
-      field(form, `/update/${key}`, label, { hint, placeholder: key === 'cron' ? '' : 'Default' }),
+    Object.entries(keys).map(([key, [label, hint, placeholder]]) =>
+      field(form, `/update/${key}`, label, { hint, placeholder }),
     );
   const column = (label, key, look) => [
     label,
