@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs every scenario to its end, with windows too short for meaningful numbers.
+/// Runs every scenario to its end, with windows too short for meaningful numbers. That takes five minutes, so
+/// `-Pfull` runs only the first one.
 @Tag("full")
 class ScenariosIT {
 
@@ -30,6 +31,7 @@ class ScenariosIT {
     }
 
     @Test
+    @Tag("soak")
     void http2MeasuresEveryCandidateWithEveryWorkload() throws IOException, InterruptedException {
         Http2.run(options(SHORTEST));
 
@@ -42,6 +44,7 @@ class ScenariosIT {
     }
 
     @Test
+    @Tag("soak")
     void footprintKeepsItsConnectionsOpen() throws IOException, InterruptedException {
         var report = Footprint.run(options(RunLength.QUICK));
 
@@ -55,6 +58,7 @@ class ScenariosIT {
     }
 
     @Test
+    @Tag("soak")
     void connectionsMeasuresEveryCandidateWithEveryLoad() throws IOException, InterruptedException {
         var report = Connections.run(options(SHORTEST));
 
@@ -65,6 +69,7 @@ class ScenariosIT {
     }
 
     @Test
+    @Tag("soak")
     void membershipMeasuresEveryStateChange() throws IOException, InterruptedException {
         var report = Membership.run(options(RunLength.QUICK));
 
