@@ -55,7 +55,7 @@ public final class Usher implements Runnable, CommandContext.Provider {
         System.exit(execute(systemContext(), arguments));
     }
 
-    public static CommandContext systemContext() {
+    static CommandContext systemContext() {
         return new CommandContext(
                 Terminal.system(),
                 System.getenv(),

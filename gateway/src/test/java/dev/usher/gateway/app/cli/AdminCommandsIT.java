@@ -175,11 +175,11 @@ class AdminCommandsIT {
 
         assertThat(usher("get", "directors")).isZero();
 
-        assertThat(out).hasToString("""
-                NAME        CLUSTER  STATE    IN FLIGHT  VERSION  SIDECAR        ADDRESS    REASON
-                director-1  eu-west  healthy  0          -        not_connected  127.0.0.1
-                director-2  eu-west  drained  0          -        not_connected  127.0.0.1
-                director-3  eu-west  healthy  0          -        not_connected  127.0.0.1
+        assertThat(out.toString().replaceAll("  +", "|")).isEqualTo("""
+                NAME|CLUSTER|STATE|IN FLIGHT|VERSION|SIDECAR|ADDRESS|REQ/S|FAILED 15M|REASON
+                director-1|eu-west|healthy|0|-|not_connected|127.0.0.1|-|0
+                director-2|eu-west|drained|0|-|not_connected|127.0.0.1|-|0|Gets no traffic until the drain ends.
+                director-3|eu-west|healthy|0|-|not_connected|127.0.0.1|-|0
                 """);
     }
 
@@ -188,8 +188,8 @@ class AdminCommandsIT {
         assertThat(usher("get", "clusters", "eu-west")).isZero();
 
         assertThat(out).hasToString("""
-                NAME     TYPE          STATUS   UPDATE  DIRECTORS    QUORUM
-                eu-west  self_managed  enabled  idle    3 up 0 down  0 of 2 needed, forming
+                NAME     TYPE          STATE    UPDATE  DIRECTORS    QUORUM                  REQ/S  FAILED 15M  REASON
+                eu-west  self_managed  healthy  idle    3 up 0 down  0 of 2 needed, forming  -      0
                 """);
     }
 

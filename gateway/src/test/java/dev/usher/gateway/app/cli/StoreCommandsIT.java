@@ -2,82 +2,31 @@ package dev.usher.gateway.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.app.Usher;
-import dev.usher.gateway.app.client.AdminApiClient;
-import dev.usher.gateway.control.api.AdminApiDependencies;
-import dev.usher.gateway.control.api.AdminServer;
-import dev.usher.gateway.control.api.AdminServerBinding;
-import dev.usher.gateway.control.api.GatewayInfo;
-import dev.usher.gateway.control.api.StoredTestEstate;
-import dev.usher.gateway.control.api.TestApiDependencies;
-import dev.usher.gateway.control.authentication.ApiTokenAuthenticator;
-import dev.usher.gateway.control.authentication.AuthenticationDependencies;
-import dev.usher.gateway.control.authentication.NoOperators;
-import dev.usher.gateway.control.authentication.TestOperators;
 import dev.usher.gateway.control.change.ChangeAuthor;
-import dev.usher.gateway.control.cluster.ClusterFixtures;
-import dev.usher.gateway.control.cluster.ClusterStateTracker;
-import dev.usher.gateway.core.model.Permission;
 import dev.usher.gateway.core.model.TokenValue;
-import dev.usher.gateway.core.net.IpAllowList;
-import dev.usher.gateway.core.snapshot.SnapshotHolder;
-import dev.usher.membership.time.FakeTicker;
-import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
-import io.vertx.junit5.VertxExtension;
-import io.vertx.junit5.VertxTestContext;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
-import java.time.ZoneOffset;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Random;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Commands for clusters, Devices and tokens in the store, against a management API with a store.
-@ExtendWith(VertxExtension.class)
-class StoreCommandsIT {
+class StoreCommandsIT extends CommandFixture {
 
-    private final FakeTicker time = new FakeTicker();
-    private final Map<String, String> environment = new HashMap<>();
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
-    private final StoredTestEstate estate;
 
     StoreCommandsIT(@TempDir Path folder) {
-        estate = new StoredTestEstate(folder).withSampleCluster();
-    }
-
-    @BeforeEach
-    void serve(Vertx vertx, VertxTestContext started) throws Exception {
-        environment.put(AdminApiClient.TOKEN_VARIABLE, "secret");
-        AdminServer.start(vertx, AdminServerBinding.plainHttp("127.0.0.1", 0), null, apiDependencies())
-                .onSuccess(server -> environment.put(AdminApiClient.URL_VARIABLE, "http://127.0.0.1:" + server.port()))
-                .onComplete(started.succeedingThenComplete());
-    }
-
-    @AfterEach
-    void stop() {
-        estate.close();
+        super(folder);
     }
 
     @Test
     void printsDirectorsWithoutACluster() {
         assertThat(usher("get", "directors", "alone")).isZero();
 
-        assertThat(out).hasToString("""
-                NAME   CLUSTER  STATE    IN FLIGHT  VERSION  SIDECAR        ADDRESS    REASON
-                alone  -        unknown  0          -        not_connected  127.0.0.1
-                """);
+        assertThat(out.toString()).containsPattern("alone +- +never_connected .* Its sidecar has never connected");
         assertThat(usher("get", "directors", "-o", "json")).isZero();
     }
 
@@ -242,26 +191,9 @@ class StoreCommandsIT {
     }
 
     private int usher(String... arguments) {
-        var terminal = Terminal.piped("", new PrintWriter(out, true), new PrintWriter(err, true));
-        var context = new CommandContext(terminal, environment, time, time::advance, ZoneOffset.UTC, new Random(7));
-        return Usher.commandLine(context).execute(arguments);
-    }
-
-    private AdminApiDependencies apiDependencies() throws Exception {
-        var apiToken = TestOperators.apiToken("secret", Set.of(Permission.values()));
-        return TestApiDependencies.of(
-                new GatewayInfo("edge-1", "0.1.0", time.epochMillis()),
-                new ClusterStateTracker(List.of(ClusterFixtures.cluster(3)), time),
-                new SnapshotHolder(),
-                List::of,
-                new AuthenticationDependencies(
-                        new ApiTokenAuthenticator(List.of(apiToken)),
-                        NoOperators.loginAuthenticator(time),
-                        IpAllowList.of(List.of())),
-                estate.storeDependencies(),
-                estate::declarations,
-                () -> "",
-                List.of(),
-                time);
+        var result = run(String.join(" ", arguments));
+        out.write(result.out());
+        err.write(result.err());
+        return result.code();
     }
 }

@@ -1,15 +1,12 @@
-package dev.usher.gateway.app.quickstart;
+package dev.usher.gateway.app;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import dev.usher.gateway.app.Usher;
 import dev.usher.gateway.app.cli.CommandContext;
 import dev.usher.gateway.app.cli.Terminal;
-import dev.usher.membership.time.Ticker;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
@@ -19,14 +16,10 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.KeyStore;
-import java.security.SecureRandom;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
-import java.security.spec.PKCS8EncodedKeySpec;
-import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -35,6 +28,8 @@ import javax.net.ssl.SSLContext;
 /// `gateway/bin/usher` runs this once after a build. A real gateway would fill the cache with classes that every
 /// command then has to load.
 public final class CommandCacheTraining {
+
+    private static final String PASSWORD = "training";
 
     /// Has the keys of all kinds of objects.
     private static final String OBJECT = """
@@ -64,12 +59,15 @@ public final class CommandCacheTraining {
     private CommandCacheTraining() {}
 
     /// @param arguments a folder for its files
-    public static void main(String[] arguments) throws IOException, GeneralSecurityException {
+    public static void main(String[] arguments) throws IOException, GeneralSecurityException, InterruptedException {
         var folder = Files.createDirectories(Path.of(arguments[0]));
-        var certificates = QuickstartCertificates.generate(
-                Instant.ofEpochMilli(Ticker.system().epochMillis()), new SecureRandom());
-        var authority = Files.writeString(folder.resolve("ca.pem"), certificates.authorityPem());
-        var server = serve(certificates);
+        var store = generateKey(folder.resolve("stub.jks"));
+        var certificate = Base64.getMimeEncoder()
+                .encodeToString(store.getCertificate("mykey").getEncoded());
+        var authority = Files.writeString(
+                folder.resolve("ca.pem"),
+                "-----BEGIN CERTIFICATE-----\n" + certificate + "\n-----END CERTIFICATE-----\n");
+        var server = serve(store);
         try {
             var environment = Map.of(
                     "XDG_CONFIG_HOME",
@@ -96,20 +94,29 @@ public final class CommandCacheTraining {
         }
     }
 
-    private static HttpsServer serve(QuickstartCertificates certificates) throws IOException, GeneralSecurityException {
-        var encoded = Base64.getMimeDecoder().decode(certificates.keyPem().replaceAll("-----.*-----", ""));
-        var chain = CertificateFactory.getInstance("X.509")
-                .generateCertificates(
-                        new ByteArrayInputStream(certificates.chainPem().getBytes(UTF_8)));
-        var store = KeyStore.getInstance("JKS");
-        store.load(null, null);
-        store.setKeyEntry(
-                "stub",
-                KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(encoded)),
-                new char[0],
-                chain.toArray(Certificate[]::new));
+    /// In another process: with Bouncy Castle in the cache, each start would verify its signed jars.
+    private static KeyStore generateKey(Path file) throws IOException, GeneralSecurityException, InterruptedException {
+        var command = new ArrayList<>(List.of(
+                System.getProperty("java.home") + "/bin/keytool",
+                "-keystore",
+                file.toString(),
+                "-storepass",
+                PASSWORD,
+                "-keypass",
+                PASSWORD));
+        command.addAll(List.of(
+                "-genkeypair -storetype JKS -keyalg EC -groupname secp256r1 -dname CN=localhost".split(" ", -1)));
+        new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(file.resolveSibling("keytool.log").toFile())
+                .start()
+                .waitFor();
+        return KeyStore.getInstance(file.toFile(), PASSWORD.toCharArray());
+    }
+
+    private static HttpsServer serve(KeyStore store) throws IOException, GeneralSecurityException {
         var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        keys.init(store, new char[0]);
+        keys.init(store, PASSWORD.toCharArray());
         var tls = SSLContext.getInstance("TLS");
         tls.init(keys.getKeyManagers(), null, null);
         var server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);

@@ -1,0 +1,125 @@
+package dev.usher.gateway.app.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.gateway.app.Usher;
+import dev.usher.gateway.control.api.AdminServer;
+import dev.usher.gateway.control.api.AdminServerBinding;
+import dev.usher.gateway.control.api.GatewayInfo;
+import dev.usher.gateway.control.api.StoredTestEstate;
+import dev.usher.gateway.control.api.TestApiDependencies;
+import dev.usher.gateway.control.authentication.ApiTokenAuthenticator;
+import dev.usher.gateway.control.authentication.AuthenticationDependencies;
+import dev.usher.gateway.control.authentication.InMemoryLoginSessions;
+import dev.usher.gateway.control.authentication.LoginAuthenticator;
+import dev.usher.gateway.control.authentication.TestOperators;
+import dev.usher.gateway.control.cluster.ClusterFixtures;
+import dev.usher.gateway.control.cluster.ClusterStateTracker;
+import dev.usher.gateway.control.cluster.SidecarStatusReport;
+import dev.usher.gateway.core.config.LoginSessionSettings;
+import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.model.Permission;
+import dev.usher.gateway.core.net.IpAllowList;
+import dev.usher.gateway.core.snapshot.SnapshotHolder;
+import dev.usher.gateway.core.status.DirectorRosterEntry;
+import dev.usher.membership.protocol.proto.Status;
+import dev.usher.membership.time.FakeTicker;
+import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// Runs commands against a management API with a store, users, and the API token `secret`.
+@ExtendWith(VertxExtension.class)
+abstract class CommandFixture {
+
+    final FakeTicker time = new FakeTicker();
+    final Map<String, String> environment = new HashMap<>();
+    private final ClusterStateTracker states = new ClusterStateTracker(List.of(ClusterFixtures.cluster(3)), time);
+    final Path folder;
+    final StoredTestEstate estate;
+    CommandContext.Sleeper sleeper = time::advance;
+    String url = "";
+
+    record Result(int code, String out, String err) {
+
+        /// Standard output of a command that must have succeeded.
+        String ok() {
+            assertThat(code).as(err).isZero();
+            return out;
+        }
+
+        /// Standard error of a command that must have ended with this code.
+        String failed(int expected) {
+            assertThat(code).as(out + err).isEqualTo(expected);
+            return err;
+        }
+    }
+
+    CommandFixture(Path folder) {
+        this.folder = folder;
+        estate = new StoredTestEstate(folder).withSampleCluster();
+    }
+
+    @BeforeEach
+    void serve(Vertx vertx) throws Exception {
+        var sessions =
+                new InMemoryLoginSessions(new LoginSessionSettings(Duration.ofMinutes(30), Duration.ofHours(12)), time);
+        var dependencies = TestApiDependencies.of(
+                new GatewayInfo("edge-1", "0.1.0", time.epochMillis()),
+                states,
+                new SnapshotHolder(),
+                List::of,
+                new AuthenticationDependencies(
+                        new ApiTokenAuthenticator(
+                                List.of(TestOperators.apiToken("secret", Set.of(Permission.values())))),
+                        new LoginAuthenticator(TestOperators.accounts(), sessions),
+                        IpAllowList.of(List.of())),
+                estate.storeDependencies(),
+                estate::declarations,
+                () -> "",
+                List.of(),
+                time);
+        var server = AdminServer.start(vertx, AdminServerBinding.plainHttp("127.0.0.1", 0), null, dependencies)
+                .await(1, TimeUnit.MINUTES);
+        url = "http://127.0.0.1:" + server.port();
+        environment.putAll(
+                Map.of("USHER_ADMIN_URL", url, "USHER_API_TOKEN", "secret", "XDG_CONFIG_HOME", folder.toString()));
+    }
+
+    @AfterEach
+    void stop() {
+        estate.close();
+    }
+
+    final void connect(String director) {
+        states.putSidecarReport(
+                new DirectorName(director),
+                new SidecarStatusReport(
+                        DirectorRosterEntry.State.HEALTHY, "", 0, 0, 0, Status.getDefaultInstance(), 0));
+    }
+
+    final Result run(String line) {
+        return run(line, "");
+    }
+
+    final Result run(String line, String input) {
+        var out = new StringWriter();
+        var err = new StringWriter();
+        var terminal = Terminal.piped(input, new PrintWriter(out), new PrintWriter(err));
+        var context = new CommandContext(terminal, environment, time, sleeper, ZoneOffset.UTC, new Random(7));
+        return new Result(Usher.execute(context, line.split(" ", -1)), out.toString(), err.toString());
+    }
+}

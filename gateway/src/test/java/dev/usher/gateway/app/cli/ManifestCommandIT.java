@@ -1,0 +1,174 @@
+package dev.usher.gateway.app.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.membership.configreader.YamlDocument;
+import dev.usher.membership.mesh.TestMeshAuthority;
+import dev.usher.membership.time.Eventually;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ManifestCommandIT extends CommandFixture {
+
+    ManifestCommandIT(@TempDir Path folder) {
+        super(folder);
+    }
+
+    @Test
+    void appliesTheDocumentedFileOnceAndShowsNoKey() throws IOException {
+        var keys = TestMeshAuthority.selfSigned("CN=south", "EC");
+        var key = TestMeshAuthority.pem(keys.key());
+        Files.writeString(
+                folder.resolve("south.crt"), TestMeshAuthority.pem(keys.chain().getFirst()));
+        environment.put("SOUTH_KEY", key);
+        var file = Files.writeString(
+                folder.resolve("south.yaml"),
+                Files.readString(Path.of("CLI.md")).replaceFirst("(?s).*```yaml\n(.*?)```.*", "$1"));
+        run("diff -f " + file).failed(1);
+        assertThat(run("get clusters").ok()).doesNotContain("south");
+
+        var first = run("apply -f " + file);
+        assertThat(first.failed(1)).contains("south-1, south-2, south-3 not connected", "--wait");
+        var out = first.out() + run("apply -f " + file).ok();
+
+        assertThat(out)
+                .containsSubsequence(
+                        "+ tls.private_key: (not shown)",
+                        "south-3 created",
+                        "cluster south created",
+                        "router-2 created",
+                        "south/branches created; its value")
+                .doesNotContain(key.lines().toList().get(1));
+        var activity = run("get activity").ok();
+        assertThat(run("apply -f " + file).ok().lines()).hasSize(6).allMatch(line -> line.endsWith(" unchanged"));
+        assertThat(run("get activity").ok()).isEqualTo(activity);
+        run("disable cluster south").ok();
+        var exported = run("export").ok();
+        assertThat(exported).contains("BEGIN CERTIFICATE", "1_year").doesNotContain("PRIVATE", "eu-west");
+        assertThat(run("diff -f -", exported).ok()).isEmpty();
+    }
+
+    @Test
+    void anExportRestoresDeletedObjects() {
+        var exported = run("export").ok();
+        run("delete cluster made --yes").ok();
+        run("delete directors d-1 d-2 d-3 --yes").ok();
+
+        sleeper = _ -> Stream.of("d-1", "d-2", "d-3").forEach(this::connect);
+        run("apply -f - --wait 1m", exported).ok();
+
+        assertThat(run("export").ok()).isEqualTo(exported);
+    }
+
+    @Test
+    void changesInTheOrderOfDependencies() {
+        run("create device fw --type firewall --cluster made").ok();
+        var manifest = """
+    devices: [{name: fw, director: later}]
+    clusters: [{name: made, enabled: false, access: {tokens: {enabled: true}}}]
+    directors: [{name: later, type: managed}]
+    """;
+
+        assertThat(run("apply -f -", manifest).ok())
+                .containsSubsequence(
+                        "- enabled: true\n+ enabled: false",
+                        "- cluster: made\n+ director: later",
+                        "later created",
+                        "made changed",
+                        "fw changed");
+
+        assertThat(run("diff -f -", manifest).ok()).isEmpty();
+        environment.put("USHER_API_TOKEN", "wrong");
+        run("diff -f -", manifest).failed(3);
+    }
+
+    @Test
+    void reportsAllMistakesWithTheirLinesAndChangesNothing() {
+        run("create token old --cluster made").ok();
+
+        var err = run("apply -f -", """
+    directors:
+      - {name: fine, type: managed}
+      - {name: d-1, port: 9}
+    clusters:
+      - {name: made, prot: 1}
+      - {name: few, type: managed, directors: [{name: nobody}]}
+    tokens:
+      - {name: old, cluster: made, sources: [10.0.0.1]}
+      - {name: new, cluster: few, expires: soon}
+    """).failed(78);
+
+        assertThat(err)
+                .containsSubsequence(
+                        "stdin:3:17: directors[1].port: 9 (",
+                        "stdin:5:18: clusters[0].prot: unknown key",
+                        "clusters[1].directors[0].name: nobody",
+                        "stdin:8:",
+                        "cannot be changed",
+                        "stdin:9:");
+        assertThat(run("get directors").ok()).doesNotContain("fine");
+        assertThat(run("apply -f -", "devices: [{name: a}, {name: a}, {name: ../b}]\nkind: x")
+                        .failed(78))
+                .contains("a twice", "../b (", "stdin:2:1: kind");
+        assertThat(run("apply -f -", "devices:\n- name: ${env:NONE}").failed(78))
+                .contains("stdin:2:3:", "variable");
+    }
+
+    @Test
+    void aChangeAfterThePlanIsNotOverwritten() throws IOException {
+        var client = new AdminApiClient(environment);
+        var entries = ManifestEntry.of(
+                List.of(new YamlDocument("", "directors: [{name: alone, port: 9}]", folder, Map.of())));
+        var change =
+                new ManifestPlanner(client, entries, _ -> {}).plan(Map.of()).getFirst();
+
+        run("disable director alone").ok();
+
+        assertThatThrownBy(() -> change.execute(client)).hasMessageContaining("412");
+    }
+
+    @Test
+    void editKeepsARefusedText() throws IOException {
+        environment.put("EDITOR", "sed -i 's/port: 19209/port: many # mine/'");
+
+        var err = run("edit director alone").failed(1);
+
+        var kept = Path.of(err.lines().findFirst().orElseThrow().replaceFirst(".* -f ", ""));
+        var lines = Files.readAllLines(kept);
+        Files.delete(kept);
+        assertThat(lines.get(1)).startsWith("#> line 7: directors[0].port:");
+        assertThat(lines.get(6)).endsWith("port: many # mine");
+    }
+
+    @Test
+    void editShowsAConflictAndKeepsBothChanges() throws Exception {
+        var script = Files.writeString(folder.resolve("editor"), """
+    cd "$(dirname "$0")"
+    cp "$1" shown
+    for i in $(seq 1200); do [ -e go ] || sleep 0.05; done
+    sed -i s/19203/19303/ "$1"
+    """);
+        environment.put("EDITOR", "sh " + script);
+        var edit = CompletableFuture.supplyAsync(() -> run("edit cluster made"), Thread.ofPlatform()::start);
+        Eventually.holds("the editor is open", Duration.ofMinutes(1), () -> Files.exists(folder.resolve("shown")));
+
+        run("apply -f -", run("export cluster made").ok().replace("19205", "19305"))
+                .ok();
+        Files.createFile(folder.resolve("go"));
+
+        assertThat(edit.get(1, TimeUnit.MINUTES).ok()).contains("made changed");
+        assertThat(folder.resolve("shown")).content().contains("#> + directors[d-2].port: 19305", "port: 19303");
+        assertThat(run("export cluster made").ok()).contains("19303", "19305");
+    }
+}

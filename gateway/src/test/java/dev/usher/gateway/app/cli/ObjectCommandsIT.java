@@ -1,0 +1,157 @@
+package dev.usher.gateway.app.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.gateway.app.CommandCacheTraining;
+import dev.usher.gateway.core.model.TokenValue;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ObjectCommandsIT extends CommandFixture {
+
+    ObjectCommandsIT(@TempDir Path folder) {
+        super(folder);
+    }
+
+    @Test
+    void createsFiltersAndDescribes() {
+        IntStream.rangeClosed(1, 3)
+                .forEach(n -> run("create director n-" + n + " --service http=80 --address 10.0.0." + n)
+                        .ok());
+        run("create cluster north --directors n-1,n-2,n-3 --allow 10.0.0.0/8 --require-tokens")
+                .ok();
+        run("create device fw --type firewall --cluster north").ok();
+        assertThat(run("create token branch --cluster north").ok().strip()).matches(TokenValue::wellFormed);
+
+        assertThat(run("describe cluster north").ok())
+                .contains("REASON", "FAILED 15M", "n-3", "branch", "firewall", "10.0.0.0/8", "CreatedCluster")
+                .containsPattern("tls.enabled +true")
+                .containsPattern("tokens.enabled +true");
+        Stream.of("director n-1", "device fw", "token branch")
+                .forEach(object -> assertThat(run("describe " + object).ok()).contains("north"));
+        assertThat(run("get director --cluster north --type managed").ok()).hasLineCount(4);
+        assertThat(run("get directors n-1 alone").ok()).hasLineCount(3);
+        assertThat(run("get activity --user secret@example.com --search fw --since 36500d")
+                        .ok())
+                .hasLineCount(2);
+        assertThat(run("download-config made").ok()).contains("d-3");
+    }
+
+    @Test
+    void mistakesSpeakOfFlags() {
+        assertThat(run("create cluster ab --directors alone,none --allow x --port 0")
+                        .failed(1))
+                .contains("NAME: ab (", "--directors: 2 (", "--directors: none (", "--allow: x", "--port: 0 (");
+        assertThat(run("create device a --type b --director d-1").failed(1)).contains("(expected: --cluster made");
+        assertThat(run("create token a --clustr b").failed(2))
+                .isEqualTo("--clustr: unknown flag\nDid you mean --cluster? See 'usher create token --help'.\n");
+        assertThat(run("get roofs").failed(2)).startsWith("KIND: roofs (");
+        Stream.of("create", "context", "aply", "get devices --attention", "delete device", "edit token a")
+                .forEach(line -> assertThat(run(line).failed(2)).hasLineCount(2));
+    }
+
+    @Test
+    void deleteChecksAllThenAsks() {
+        assertThat(run("delete director alone d-1 --yes").failed(1)).contains("director_in_cluster");
+        assertThat(run("delete director alone").failed(1)).contains("[y/N]", "--yes");
+        assertThat(run("delete director alone", "y\n").ok()).isEqualTo("director alone deleted\n");
+        run("get director alone").failed(1);
+
+        run("create token old --cluster made").ok();
+        assertThat(run("delete token old -y").failed(1)).contains("--cluster");
+        assertThat(run("delete token old -y --cluster made").ok()).startsWith("token made/old is revoked");
+    }
+
+    @Test
+    void watchPrintsOnlyWhatChanges() {
+        var steps = List.of("create device a --type one", "version", "create device b --type two", "delete device a -y")
+                .iterator();
+        sleeper = _ -> {
+            if (!steps.hasNext()) {
+                throw new InterruptedException();
+            }
+            run(steps.next()).ok();
+        };
+
+        var result = run("get devices --watch");
+
+        assertThat(result.out()).hasLineCount(3).containsSubsequence("NAME", "one", "two");
+        assertThat(result.err()).startsWith("device a is no longer listed");
+    }
+
+    @Test
+    void waitEndsWithTheStateOrSaysWhatIsMissing() {
+        assertThat(run("wait cluster eu-west --for connected --timeout 1s").failed(1))
+                .contains("after 1s: director-1 is not_connected");
+        sleeper = _ -> connect("alone");
+        assertThat(run("wait director alone --for connected").failed(0)).isEqualTo("director alone is connected\n");
+    }
+
+    @Test
+    void completesVerbsFlagsAndNames() {
+        assertThat(run("--complete desc").ok()).isEqualTo("describe\n");
+        assertThat(run("--complete create cluster a --req").ok()).isEqualTo("--require-tokens\n");
+        assertThat(run("--complete get -o json clusters ").ok()).isEqualTo("eu-west\nmade\n");
+        assertThat(run("--complete create cluster a --directors=d-1,al").ok()).isEqualTo("--directors=d-1,alone\n");
+        assertThat(run("--complete apply -f ").ok()).isEmpty();
+    }
+
+    /// Types into an interactive shell on a pseudo terminal.
+    @Tag("full")
+    @ParameterizedTest
+    @CsvSource({"bash, bash --norc, true", "zsh, zsh -f, autoload compinit; compinit -uD"})
+    void theTabKeyCompletesInARealShell(String shell, String start, String setup) throws Exception {
+        Files.writeString(
+                folder.resolve("setup"),
+                setup + "\n" + run("completion " + shell).ok() + """
+    usher() {
+      if [ "$1" = --complete ]; then "$JAVA" -XX:TieredStopAtLevel=1 dev.usher.gateway.app.Usher "$@"
+      else echo "$@" >typed; exit; fi
+    }
+    """);
+        var builder = new ProcessBuilder("zsh", "-fc", """
+    zmodload zsh/zpty
+    zpty shell $0
+    zpty -w shell $'source ./setup\\nusher get devices --cluster=ma\\t'
+    zpty -r shell >screen
+    """, start).directory(folder.toFile());
+        builder.environment().putAll(environment);
+        builder.environment()
+                .putAll(Map.of(
+                        "JAVA",
+                        System.getProperty("java.home") + "/bin/java",
+                        "CLASSPATH",
+                        System.getProperty("java.class.path"),
+                        "HOME",
+                        folder.toString(),
+                        "TERM",
+                        "xterm"));
+
+        var process = builder.start();
+
+        try {
+            assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
+        } finally {
+            process.destroy();
+        }
+        assertThat(folder.resolve("typed")).hasContent("get devices --cluster=made");
+    }
+
+    @Tag("full")
+    @Test
+    void theTrainingOfTheCacheRunsAllItsCommands() throws Exception {
+        CommandCacheTraining.main(new String[] {folder.toString()});
+
+        assertThat(run("context list").ok()).contains("https://localhost");
+    }
+}
