@@ -36,6 +36,7 @@ export async function send(method, path, options = {}) {
   try {
     return await request(method, path, options);
   } catch (error) {
+    if (error.status === 401) error.message = 'Nothing was changed, because your session had ended. Try again.';
     if (error.status !== 403) throw error;
     // A login in another tab replaces the cookie, and with it the CSRF token.
     await readSession();

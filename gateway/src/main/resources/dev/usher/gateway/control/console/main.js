@@ -4,7 +4,7 @@ import { frame } from './frame.js';
 import { listenForKeys } from './keys.js';
 import { render } from './lit.js';
 import { startLiveUpdates } from './live-updates.js';
-import { attach, page, showLocation } from './page.js';
+import { attach, page, reload, showLocation } from './page.js';
 import { closeOverlays } from './ui/overlays.js';
 import clusterList from './views/cluster-list.js';
 import { loginPage } from './views/login.js';
@@ -53,7 +53,7 @@ async function onLogin() {
     const [home] = ROUTES.find(([, permission]) => !permission || (permission.endsWith('_READ') && can(permission)));
     history.replaceState(null, '', home);
   }
-  await showLocation();
+  await (page.view?.path === location.pathname ? reload() : showLocation());
   startLiveUpdates();
 }
 

@@ -53,6 +53,12 @@ export async function navigate(url) {
   scrollTo(0, 0);
 }
 
+/** Leaves the page of an object that is gone, without asking about unsaved input. */
+export function leaveFor(url) {
+  page.view.unsaved = null;
+  return navigate(url);
+}
+
 function mayLeaveFor(url) {
   const loss = url.pathname !== shownUrl?.pathname && page.view?.unsaved?.();
   return !loss || confirm(`${loss} Leave this page?`);

@@ -2,10 +2,11 @@
 import { can, get, send } from '../api.js';
 import { count, listing, number, objectUrl, sum } from '../format.js';
 import { html, nothing } from '../lit.js';
-import { navigate, page } from '../page.js';
+import { leaveFor, navigate, page } from '../page.js';
 import { checkbox, field } from '../ui/form.js';
 import { listUrl } from '../ui/list.js';
 import { openDialog, toast } from '../ui/overlays.js';
+import { confirmDeletion } from './object-dialog.js';
 
 const DEVICES_NAMED_MAX = 10;
 
@@ -98,8 +99,9 @@ const askForVersion = (name) =>
     },
   });
 
-async function askToDelete(cluster) {
-  const { name, revision, directors } = cluster;
+async function askToDelete({ name }) {
+  const cluster = await get(`/clusters/${name}`);
+  const { revision, directors } = cluster;
   const devices = can('DEVICE_READ') ? await get('/devices', { cluster: name, limit: DEVICES_NAMED_MAX }) : {};
   if (devices.total) return askToMoveDevices(cluster, devices);
 
@@ -107,24 +109,14 @@ async function askToDelete(cluster) {
   const tokens = (await get(`/clusters/${name}/tokens`, { limit: 1000 })).items.filter(isValidToken);
   const connections = sum(tokens.map((token) => token.connections));
   const listeners = listenersOf(name).map((listener) => listener.name);
-  openDialog({
-    title: `Delete ${name}?`,
-    body: () => html`
-      <p>
-        Its ${directors.length} Directors become standalone.
-        ${tokens.length ? `${count(tokens.length, 'token')} will stop working, which closes ${count(connections, 'connection')}.` : nothing}
-        ${listeners.length ? `Requests for it on ${listing(listeners)} will be refused.` : nothing}
-      </p>
-    `,
-    confirm: `Delete ${name}`,
-    danger: true,
-    async run() {
-      await send('DELETE', `/clusters/${name}`, { revision });
-      page.view.unsaved = null;
-      await navigate(listUrl('/clusters'));
-      toast(`${name} is deleted`);
-    },
-  });
+  const consequences = html`
+    <p>
+      Its ${directors.length} Directors become standalone.
+      ${tokens.length ? `${count(tokens.length, 'token')} will stop working, which closes ${count(connections, 'connection')}.` : nothing}
+      ${listeners.length ? `Requests for it on ${listing(listeners)} will be refused.` : nothing}
+    </p>
+  `;
+  confirmDeletion(`/clusters/${name}`, cluster, consequences, () => leaveFor(listUrl('/clusters')));
 }
 
 async function askToMoveDevices(cluster, { items, total }) {

@@ -5,12 +5,13 @@ import { html, nothing } from '../lit.js';
 import { redraw } from '../page.js';
 import { commandBlock, newTokenNotice } from '../ui/copy.js';
 import { button, notice } from '../ui/elements.js';
-import { Form, otherErrors } from '../ui/form.js';
+import { field, Form, otherErrors, submitButton } from '../ui/form.js';
 import { perform } from '../ui/overlays.js';
 import { downloadConfig, hasDownload, listenersOf } from './cluster-actions.js';
 
 export class ClusterCreated {
   #token;
+  #failed = false;
 
   /** `tokenValues` are false if no token is wanted. */
   constructor(cluster, tokenValues) {
@@ -20,12 +21,18 @@ export class ClusterCreated {
 
   /** A request of its own, which can fail although the cluster exists. */
   async createToken() {
-    if (!this.form) return;
+    if (!this.form) {
+      redraw();
+      return document.querySelector('a.open')?.focus();
+    }
+    if (this.form.busy) return;
     const body = { name: this.form.text('/name'), expires: this.form.get('/expires') };
     await this.form.submit(
       async () => (this.#token = await send('POST', `/clusters/${this.cluster.name}/tokens`, { body })),
     );
-    document.querySelector('.notice button')?.focus();
+    this.#failed = !this.#token;
+    redraw();
+    document.querySelector('.first [aria-invalid=true], .first button')?.focus();
   }
 
   unsaved() {
@@ -68,14 +75,21 @@ export class ClusterCreated {
   }
 
   #tokenStep() {
-    if (this.form.errors.length) {
+    if (this.#failed) {
       const text = html`
         <strong>The cluster requires a token, and you have none yet.</strong> Until then it refuses your Agents.
       `;
-      return [
-        otherErrors(this.form),
-        notice('warn', text, html`<div>${button('Try again', () => this.createToken(), 'primary')}</div>`),
-      ];
+      const hint = 'If only the answer was lost, the name is taken: choose another, and revoke the first token';
+      const retry = (event) => {
+        event.preventDefault();
+        this.createToken();
+      };
+      return html`
+        <form class="stack" novalidate @submit=${retry}>
+          ${notice('warn', text)} ${field(this.form, '/name', 'Token name', { hint })} ${otherErrors(this.form)}
+          <div>${submitButton(this.form, 'Try again')}</div>
+        </form>
+      `;
     }
     const forget = () => {
       this.#token = null;

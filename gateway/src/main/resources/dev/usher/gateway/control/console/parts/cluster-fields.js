@@ -46,7 +46,7 @@ export function tlsBody(form, type) {
   const enabled = form.get('/tls/enabled');
   const certificates = enabled &&
     type !== 'managed' && {
-      certificate: form.text('/tls/certificate'),
+      certificate: form.text('/tls/certificate') ?? '',
       private_key: form.text('/tls/private_key'),
       ca: form.text('/tls/ca') ?? null,
       also_trusted: form.text('/tls/also_trusted') ?? null,
@@ -77,7 +77,8 @@ export const healthBody = (form) => ({
 export function restrictionSection(form) {
   const enabled = form.get('/access/restriction/enabled');
   const sources = form.get(SOURCES);
-  const shown = form.get('showAllSources') || form.errors.length ? sources : sources.slice(0, SOURCES_SHOWN);
+  if (form.errors.length) form.values.showAllSources = true;
+  const shown = form.get('showAllSources') ? sources : sources.slice(0, SOURCES_SHOWN);
   const add = (example) => {
     Object.assign(form.values, { example, showAllSources: true });
     form.set(SOURCES, [...sources, '']);
@@ -108,6 +109,7 @@ export function restrictionSection(form) {
 function sourceRow(form, sources, index) {
   const source = sources[index];
   const replace = (...texts) => form.set(SOURCES, sources.toSpliced(index, 1, ...texts));
+  const onInput = (text) => form.set(SOURCES, sources.with(index, text), `${SOURCES}/${index}`);
   const pasteList = (event) => {
     const texts = event.clipboardData
       .getData('text')
@@ -120,7 +122,7 @@ function sourceRow(form, sources, index) {
   };
   return html`
     <li @paste=${pasteList}>
-      ${field(form, `${SOURCES}/${index}`, `Source ${index + 1}`, { value: source, onInput: replace, hideLabel: true, placeholder: form.get('example') })}
+      ${field(form, `${SOURCES}/${index}`, `Source ${index + 1}`, { value: source, onInput, hideLabel: true, placeholder: form.get('example') })}
       ${
         form.readOnly
           ? nothing

@@ -2,11 +2,12 @@
 import { can, get, send } from '../api.js';
 import { count } from '../format.js';
 import { html, nothing } from '../lit.js';
-import { navigate } from '../page.js';
+import { leaveFor } from '../page.js';
 import { link, muted } from '../ui/elements.js';
 import { checkbox, field, integer } from '../ui/form.js';
 import { listUrl } from '../ui/list.js';
 import { openDialog, toast } from '../ui/overlays.js';
+import { askToEdit, confirmDeletion } from './object-dialog.js';
 
 export function directorActions(director) {
   const { name, enabled, state } = director;
@@ -63,15 +64,19 @@ export const directorBody = (form) => ({
   services: parseServices(form.get('/services')),
 });
 
-const askForChanges = ({ name, address, port, services, revision }) =>
-  openDialog({
-    title: `Edit ${name}`,
-    values: { '/address': address, '/port': port, '/services': servicesText(services) },
-    body: directorFields,
-    confirm: 'Save',
-    async run(form) {
-      await send('PATCH', `/directors/${name}`, { body: directorBody(form), revision });
-      toast(`${name} is saved`);
+const askForChanges = (director) =>
+  askToEdit(`/directors/${director.name}`, director, {
+    read: ({ address, port, services }) => ({
+      '/address': address,
+      '/port': port,
+      '/services': servicesText(services),
+    }),
+    fields: directorFields,
+    write(form) {
+      // The API keeps what a request leaves out, so a field that was emptied is sent empty.
+      const body = directorBody(form);
+      for (const key of ['address', 'port']) if (director[key]) body[key] ??= '';
+      return body;
     },
   });
 
@@ -82,12 +87,15 @@ const askToDrain = ({ name, cluster }) =>
     body: (form) => html`
       <p>It gets no new requests until you end the drain. The other Directors of ${cluster} take over.</p>
       ${field(form, '/timeout', 'Timeout', { hint: 'Requests still open by then are cut' })}
-      ${form.errors.length || form.get('/force') ? checkbox(form, '/force', 'Force', 'Even if less than a majority remains') : nothing}
+      ${'/force' in form.values ? checkbox(form, '/force', 'Force', 'Even if less than a majority remains') : nothing}
     `,
     confirm: `Drain ${name}`,
     async run(form) {
       await send('POST', `/directors/${name}/drain`, {
         body: { timeout: form.text('/timeout'), force: Boolean(form.get('/force')) },
+      }).catch((error) => {
+        if (error.code === 'majority_required') form.values['/force'] ??= false;
+        throw error;
       });
       toast(`${name} gets no new requests`);
     },
@@ -102,15 +110,10 @@ async function askToDelete({ name, revision }) {
         html`<p>First move or delete <a href="/devices?director=${name}">its ${count(total, 'Device')}</a>.</p>`,
     });
   }
-  openDialog({
-    title: `Delete ${name}?`,
-    body: () => html`<p>Its sidecar can no longer connect. The collector itself is not touched.</p>`,
-    confirm: `Delete ${name}`,
-    danger: true,
-    async run() {
-      await send('DELETE', `/directors/${name}`, { revision });
-      await navigate(listUrl('/directors'));
-      toast(`${name} is deleted`);
-    },
-  });
+  confirmDeletion(
+    `/directors/${name}`,
+    { name, revision },
+    html`<p>Its sidecar can no longer connect. The collector itself is not touched.</p>`,
+    () => leaveFor(listUrl('/directors')),
+  );
 }

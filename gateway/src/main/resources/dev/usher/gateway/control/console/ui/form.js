@@ -26,9 +26,10 @@ export class Form {
     return this.values[pointer] ?? '';
   }
 
-  set(pointer, value) {
+  /** Drops the errors of the value, or only of the `part` of it that has changed. */
+  set(pointer, value, part = pointer) {
     this.values[pointer] = value;
-    this.errors = this.errors.filter((error) => !isWithin(error.pointer, pointer));
+    this.errors = this.errors.filter((error) => !isWithin(error.pointer, part));
     this.onChange?.();
     redraw();
   }

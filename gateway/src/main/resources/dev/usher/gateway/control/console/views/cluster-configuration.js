@@ -5,7 +5,7 @@ import { ClusterForm } from '../parts/cluster-form.js';
 import { clusterPage } from '../parts/cluster-header.js';
 import { parseServices, servicesText } from '../parts/director-actions.js';
 import { setting, table } from '../ui/elements.js';
-import { field } from '../ui/form.js';
+import { checkbox, field } from '../ui/form.js';
 
 // By key of `update`: label, hint and default.
 const SCHEDULE = {
@@ -37,7 +37,7 @@ export default function clusterConfiguration(name) {
   };
 }
 
-function read({ tls, plaintext, update, health, balancing, directors }) {
+function read({ port, tls, plaintext, update, health, balancing, directors }) {
   return {
     '/tls/enabled': ['TLS', tls.enabled],
     '/tls/certificate': ['Certificate', tls.certificate],
@@ -55,9 +55,11 @@ function read({ tls, plaintext, update, health, balancing, directors }) {
     '/health/path': ['Path', health.path],
     '/health/interval': ['Check interval', health.interval],
     '/health/timeout': ['Check timeout', health.timeout],
+    '/port': ['Cluster port', port],
     '/balancing/policy': ['Balancing', balancing.policy],
     ...Object.fromEntries(
-      directors.flatMap(({ name, address, port, services }, index) => [
+      directors.flatMap(({ name, address, port, services, enabled }, index) => [
+        [`/directors/${index}/enabled`, [name, enabled]],
         [`/directors/${index}/address`, [`Address of ${name}`, address]],
         [`/directors/${index}/port`, [`Port of ${name}`, port]],
         [`/directors/${index}/services`, [`Services of ${name}`, servicesText(services)]],
@@ -85,12 +87,14 @@ function write(form, cluster) {
   if (form.edited('/health'))
     body.health = { ...cluster.health, ...healthBody(form), ...texts('health', ['interval', 'timeout']) };
   if (form.edited('/balancing')) body.balancing = { ...cluster.balancing, ...texts('balancing', ['policy']) };
+  if (form.edited('/port')) body.port = form.integer('/port') ?? '';
   if (form.edited('/directors')) {
     body.directors = cluster.directors.map(({ name, weight }, index) => ({
       name,
       weight,
       address: form.text(`/directors/${index}/address`) ?? '',
-      port: form.integer(`/directors/${index}/port`) ?? '',
+      port: form.edited(`/directors/${index}/port`) ? (form.integer(`/directors/${index}/port`) ?? '') : undefined,
+      enabled: form.edited(`/directors/${index}/enabled`) || undefined,
       services: parseServices(form.get(`/directors/${index}/services`)),
     }));
   }
@@ -111,6 +115,10 @@ function sections(form, cluster) {
       }),
     look,
   ];
+  const enabler = ({ name, enabled }, index) =>
+    enabled
+      ? nothing
+      : checkbox(form, `/directors/${index}/enabled`, `Enable ${name}`, 'It was disabled when it joined');
   return html`
     ${tlsSection(form, cluster)}
     ${setting(
@@ -140,7 +148,11 @@ function sections(form, cluster) {
           ],
           'inputs',
         )}
-        <div class="fields">${field(form, '/balancing/policy', 'Balancing', { options: POLICIES })}</div>
+        ${cluster.enabled && !form.readOnly ? cluster.directors.map(enabler) : nothing}
+        <div class="fields">
+          ${field(form, '/port', 'Cluster port', { inputmode: 'numeric', hint: 'Directors with this port follow it' })}
+          ${field(form, '/balancing/policy', 'Balancing', { options: POLICIES })}
+        </div>
       `,
     )}
   `;

@@ -216,7 +216,8 @@ function candidateTable(form, rows) {
   const editable = (key, label) => (row) => {
     const index = position(row);
     if (index < 0) return html`<span class="muted wide-only">${row[key] ?? '–'}</span>`;
-    const onInput = (value) => form.set('/directors', chosen.with(index, { ...chosen[index], [key]: value }));
+    const onInput = (value) =>
+      form.set('/directors', chosen.with(index, { ...chosen[index], [key]: value }), `/directors/${index}/${key}`);
     return field(form, `/directors/${index}/${key}`, `${label} of ${row.name}`, {
       value: chosen[index][key] ?? '',
       onInput,
@@ -226,7 +227,9 @@ function candidateTable(form, rows) {
   const availability = (row) => {
     const error = form.claimErrors(`/directors/${position(row)}/name`);
     return html`
-      <div id="availability-${row.name}">${error ? errorText(error) : obstacles(row) || muted('Available')}</div>
+      <div id="availability-${row.name}">
+        ${error ? errorText(obstacles(row) || error) : obstacles(row) || muted('Available')}
+      </div>
     `;
   };
   return table(
@@ -248,7 +251,12 @@ const obstacles = ({ name, type, reasons }) =>
     .map(({ code, detail }) =>
       code === 'director_type'
         ? `${TYPES[type]}, unlike this cluster`
-        : capitalised(detail.replace(`${name} is `, '').replace(/ \(expected: .*/, '')),
+        : capitalised(
+            detail
+              .replace(`${name} is `, '')
+              .replace('not_connected', 'not connected')
+              .replace(/ \(expected: .*/, ''),
+          ),
     )
     .join('. ');
 

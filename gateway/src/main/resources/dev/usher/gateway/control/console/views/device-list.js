@@ -1,6 +1,7 @@
 // All Devices, and where each is assigned.
 import { can, get, send } from '../api.js';
 import { html, nothing } from '../lit.js';
+import { askToEdit, confirmDeletion } from '../parts/object-dialog.js';
 import { button, link, muted, table } from '../ui/elements.js';
 import { field } from '../ui/form.js';
 import { PagedList, searchBox } from '../ui/list.js';
@@ -61,40 +62,35 @@ function assignment({ cluster, director }) {
 /** Without `device`, for a new one. */
 async function askForDevice(device) {
   const clusters = can('CLUSTER_READ') ? (await get('/clusters', { view: 'summary', limit: 1000 })).items : [];
+  const fields = (form) => html`
+    ${device ? nothing : field(form, '/name', 'Name')}
+    ${field(form, '/type', 'Type', { hint: 'Free text, such as firewall' })}
+    ${field(form, '/cluster', 'Cluster', { list: 'cluster-names' })}
+    <datalist id="cluster-names">${clusters.map(({ name }) => html`<option value=${name}></option>`)}</datalist>
+    ${field(form, '/director', 'Director', { hint: 'A standalone Director, in place of a cluster' })}
+  `;
+  const read = ({ type, cluster, director }) => ({ '/type': type, '/cluster': cluster, '/director': director });
+  const write = (form) => ({
+    name: form.text('/name'),
+    type: form.text('/type') ?? '',
+    cluster: form.text('/cluster') ?? null,
+    director: form.text('/director') ?? null,
+  });
+  if (device) return askToEdit(`/devices/${device.name}`, device, { read, fields, write });
   openDialog({
-    title: device ? `Edit ${device.name}` : 'Add Device',
-    values: { '/type': device?.type, '/cluster': device?.cluster, '/director': device?.director },
-    body: (form) => html`
-      ${device ? nothing : field(form, '/name', 'Name')}
-      ${field(form, '/type', 'Type', { hint: 'Free text, such as firewall' })}
-      ${field(form, '/cluster', 'Cluster', { list: 'cluster-names' })}
-      <datalist id="cluster-names">${clusters.map(({ name }) => html`<option value=${name}></option>`)}</datalist>
-      ${field(form, '/director', 'Director', { hint: 'A standalone Director, in place of a cluster' })}
-    `,
-    confirm: device ? 'Save' : 'Add Device',
+    title: 'Add Device',
+    body: fields,
+    confirm: 'Add Device',
     async run(form) {
-      const body = {
-        name: form.text('/name'),
-        type: form.text('/type') ?? '',
-        cluster: form.text('/cluster') ?? null,
-        director: form.text('/director') ?? null,
-      };
-      const saved = await (device
-        ? send('PATCH', `/devices/${device.name}`, { body, revision: device.revision })
-        : send('POST', '/devices', { body }));
-      toast(`${saved.name} is saved`);
+      const { name } = await send('POST', '/devices', { body: write(form) });
+      toast(`${name} is saved`);
     },
   });
 }
 
-const askToDelete = ({ name, revision }) =>
-  openDialog({
-    title: `Delete ${name}?`,
-    body: () => html`<p>Only its entry here is deleted. Allow-lists and tokens decide whether it can still send.</p>`,
-    confirm: `Delete ${name}`,
-    danger: true,
-    async run() {
-      await send('DELETE', `/devices/${name}`, { revision });
-      toast(`${name} is deleted`);
-    },
-  });
+const askToDelete = (device) =>
+  confirmDeletion(
+    `/devices/${device.name}`,
+    device,
+    html`<p>Only its entry here is deleted. Allow-lists and tokens decide whether it can still send.</p>`,
+  );
