@@ -64,6 +64,19 @@ public record Condition(
         return new Condition(state, severity, reason, null);
     }
 
+    /// Fills in a missing time with that at which this gateway saw the state change. What it finds after waiting
+    /// for a start may be much older, and gets none.
+    Condition following(@Nullable Condition previous, long now) {
+        if (sinceEpochMillis != null || state == State.HEALTHY || previous == null) {
+            return this;
+        }
+        if (previous.state == state) {
+            return new Condition(state, severity, reason, previous.sinceEpochMillis);
+        }
+        boolean waited = previous.state == State.STARTING || previous.state == State.FORMING;
+        return waited ? this : new Condition(state, severity, reason, now);
+    }
+
     /// As in `Is down: refused.`; of a long detail only the beginning.
     static String sentence(String fact, String detail) {
         var line = detail.lines().findFirst().orElse("").strip();

@@ -44,12 +44,14 @@ public final class InventoryConditions {
     private final DirectorInventory inventory;
     private final ValidationContext context;
 
+    /// @param previous those of a moment ago, which tell since when a state lasts
     /// @param now milliseconds since the epoch
     public InventoryConditions(
             StoreCopy copy,
             DeclaredClustersAndListeners declared,
             ClusterStateTracker tracker,
             Collection<DirectorStatus> statuses,
+            @Nullable InventoryConditions previous,
             long now) {
         this.enrolled = copy.enrolled();
         this.times = tracker.transitionTimes();
@@ -74,6 +76,10 @@ public final class InventoryConditions {
                         director.name(),
                         standalone(director, tracker.isChannelOpen()).condition());
             }
+        }
+        if (previous != null) {
+            clusters.replaceAll((name, condition) -> condition.following(previous.clusters.get(name), now));
+            directors.replaceAll((name, condition) -> condition.following(previous.directors.get(name), now));
         }
     }
 

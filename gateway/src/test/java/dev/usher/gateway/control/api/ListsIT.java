@@ -96,6 +96,18 @@ class ListsIT {
     }
 
     @Test
+    void aStateWithoutATimeOfItsOwnGetsThatOfItsChange() throws Exception {
+        server.events().start(server.time);
+        server.call("POST", "/directors/director-1/drain", "all", "{}");
+        var drained = Instant.ofEpochMilli(server.time.epochMillis());
+        server.time.advance(Duration.ofSeconds(20));
+
+        var condition = get("/directors/director-1").getJsonObject("condition");
+        assertThat(condition.getString("state")).startsWith("drain");
+        assertThat(condition.getInstant("since")).isBetween(drained, drained.plusSeconds(1));
+    }
+
+    @Test
     void revokingTheLastTokenShowsAtOnce() throws Exception {
         server.call("DELETE", "/clusters/eu-west/tokens/" + "ab".repeat(16), "all", null);
 

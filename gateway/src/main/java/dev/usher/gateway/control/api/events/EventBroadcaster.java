@@ -41,6 +41,7 @@ public final class EventBroadcaster implements AutoCloseable {
     private final Semaphore freeStreams = new Semaphore(STREAMS_MAX);
     private final AtomicBoolean checkRequested = new AtomicBoolean();
     private ClusterStateForChangeEvents lastState = ClusterStateForChangeEvents.EMPTY;
+    private volatile @Nullable InventoryConditions lastConditions;
     private int intervals;
     private volatile boolean closed;
 
@@ -83,6 +84,11 @@ public final class EventBroadcaster implements AutoCloseable {
             activityLog.start();
             timers.every(RETRY_INTERVAL, activityLog::retryIfFailed);
         }
+    }
+
+    /// The conditions at the last comparison; null before the start.
+    public @Nullable InventoryConditions lastConditions() {
+        return lastConditions;
     }
 
     /// Schedules a comparison within 200 ms, as something may have changed.
@@ -133,7 +139,9 @@ public final class EventBroadcaster implements AutoCloseable {
                 dependencies.declarations().get(),
                 dependencies.clusterStates(),
                 statuses,
+                lastConditions,
                 dependencies.ticker().epochMillis());
+        lastConditions = conditions;
         return ClusterStateForChangeEvents.of(
                 dependencies.clusterStates().clusters(),
                 statuses,
