@@ -13,8 +13,8 @@ version: 1                            # of this file's format; required
 # director: director-1
 
 # Folder for the sidecar's persistent state; required, relative to this file. In it, each sidecar has a folder named like its
-# Director, which no other sidecar can use at the same time. Keep it over restarts and upgrades.
-data_dir: /var/lib/usher
+# Director, which no other sidecar can use at the same time. Keep it over restarts and upgrades: it has the enrolment.
+data_dir: data
 
 # The cluster. For a managed sidecar leave it out; `probe` is then optional. A gateway sends the settings of both, and
 # `director` and `gateways` are required. A self-managed sidecar also enrols without it, before its cluster is created.

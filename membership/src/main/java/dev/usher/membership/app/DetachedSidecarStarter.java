@@ -1,9 +1,11 @@
 package dev.usher.membership.app;
 
 import dev.usher.membership.config.SidecarSettings;
+import dev.usher.membership.update.ProcessSessions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Starts a sidecar in the background, in place of the one that uses the same data folder.
@@ -27,7 +29,8 @@ public final class DetachedSidecarStarter {
 
         var path = file.toAbsolutePath();
         var log = path.resolveSibling(director + ".log");
-        var process = new ProcessBuilder("nohup", launcher, "sidecar", path.toString(), "--director", director)
+        var command = List.of("nohup", launcher, "sidecar", path.toString(), "--director", director);
+        var process = new ProcessBuilder(ProcessSessions.inNewSession(command))
                 .directory(path.resolveSibling(".").toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))

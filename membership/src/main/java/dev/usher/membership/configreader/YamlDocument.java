@@ -43,6 +43,11 @@ public final class YamlDocument {
         }
     }
 
+    /// Writes `${` as `$${`, which is read as text and not as a reference.
+    public static String escapeReferences(String text) {
+        return text.replace("${", "$${");
+    }
+
     public Map<String, @Nullable Object> values() {
         return values;
     }
@@ -100,7 +105,7 @@ public final class YamlDocument {
         if (node.isPlain() && text.matches("0|-?[1-9]\\d{0,8}")) {
             return Integer.valueOf(text);
         }
-        return text.contains("${") ? secrets.resolve(text).reveal() : text;
+        return text.replace("$${", "").contains("${") ? secrets.resolve(text).reveal() : text.replace("$${", "${");
     }
 
     private static String path(String pointer) {

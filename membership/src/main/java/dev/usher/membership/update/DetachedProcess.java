@@ -5,8 +5,6 @@ import dev.usher.membership.time.Ticker;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -33,19 +31,12 @@ record DetachedProcess(
     private static final String MARKER_VARIABLE = "USHER_PROCESS_MARKER";
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
 
-    /// In a session of its own, the process gets no Ctrl-C from the sidecar's terminal.
-    private static final List<String> NEW_SESSION = Stream.of("/usr/bin/setsid", "/bin/setsid")
-            .filter(program -> Files.isExecutable(Path.of(program)))
-            .limit(1)
-            .toList();
-
     static DetachedProcess start(ProcessBuilder builder, String version, DurableFile pidFile, ProcessOutputFile output)
             throws IOException {
         var marker = ProcessHandle.current().pid() + "-" + Ticker.system().nanos();
         write(pidFile, "", "", marker, version);
         builder.environment().put(MARKER_VARIABLE, marker);
-        var child = builder.command(Stream.concat(NEW_SESSION.stream(), builder.command().stream())
-                        .toList())
+        var child = builder.command(ProcessSessions.inNewSession(builder.command()))
                 .redirectInput(new File("/dev/null"))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(output.path().toFile()))

@@ -46,7 +46,7 @@ class SidecarSettingsTest {
         assertThat(cluster.name()).isEqualTo("eu-west");
         assertThat(cluster.revision()).isEqualTo(7);
         assertThat(cluster.directors()).hasSize(3);
-        assertThat(settings.dataDir()).isEqualTo(Path.of("/var/lib/usher"));
+        assertThat(settings.dataDir()).endsWithRaw(Path.of("config/data"));
         assertThat(settings.drainTimeout()).isZero();
         assertThat(settings.gateways()).isEmpty();
         assertThat(cluster.directors().getFirst())

@@ -62,8 +62,9 @@ public abstract class ApiCommand extends OutputCommand {
         if (!contextName.isEmpty()) {
             ContextCommand.existing(this, saved, contextName);
         }
-        var target = target(saved);
         var token = contextName.isEmpty() ? variable(AdminApiClient.TOKEN_VARIABLE) : "";
+        // A token from the environment was not given for whichever context is current.
+        var target = token.isEmpty() ? target(saved) : target(saved, "");
         if (!token.isEmpty()) {
             return client(target, checked(() -> AdminApiClient.bearer(AdminApiClient.TOKEN_VARIABLE, token)));
         }
@@ -76,13 +77,13 @@ public abstract class ApiCommand extends OutputCommand {
 
     /// The gateway to call. It has the name and credential of a context only if that has the same URL.
     final Login target(SavedContexts saved) {
+        return target(saved, saved.current().url());
+    }
+
+    private Login target(SavedContexts saved, String currentUrl) {
         var named = saved.named(contextName);
-        var text = first(
-                url,
-                named.url(),
-                variable(AdminApiClient.URL_VARIABLE),
-                saved.current().url(),
-                AdminApiClient.URL_DEFAULT);
+        var text =
+                first(url, named.url(), variable(AdminApiClient.URL_VARIABLE), currentUrl, AdminApiClient.URL_DEFAULT);
         var address = checked(() -> AdminApiClient.parseUrl(url.isEmpty() ? AdminApiClient.URL_VARIABLE : "URL", text))
                 .toString();
         var login = contextName.isEmpty() ? saved.at(address) : named.url().equals(address) ? named : Login.NONE;

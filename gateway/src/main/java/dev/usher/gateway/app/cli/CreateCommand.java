@@ -1,5 +1,6 @@
 package dev.usher.gateway.app.cli;
 
+import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.usher.gateway.app.client.AdminApiClient;
@@ -41,9 +42,15 @@ final class CreateCommand {
                     "Run these commands on the machine of " + director.getString("name") + "; their key works once.");
             return commands.stripTrailing() + "\n";
         }
-        command.note(setup.getString("problem", "The gateway has no commands for its machine."));
+        command.note(setupProblem(director));
         command.note("Its enrolment key, shown this once: " + director.getString("enrolment_key"));
         return "";
+    }
+
+    private static String setupProblem(JsonObject director) {
+        return Objects.toString(
+                director.getJsonObject("setup", JsonObject.of()).getValue("problem"),
+                "The gateway has no commands for its machine.");
     }
 
     abstract static class Creation extends ApiCommand {
@@ -88,7 +95,15 @@ final class CreateCommand {
                     .put("address", address)
                     .put("port", port)
                     .put("services", services.isEmpty() ? null : services);
-            return print(create(ResourceKind.DIRECTOR, body), director -> setupCommands(this, director));
+            return print(
+                    create(ResourceKind.DIRECTOR, body),
+                    director -> first(setupCommands(this, director), failingCommands(director)));
+        }
+
+        /// Makes `| sh` fail with the reason why there are no setup commands.
+        static String failingCommands(JsonObject director) {
+            var reason = escapeLine(setupProblem(director)).replace("'", "'\\''");
+            return "printf '%s\\n' 'No sidecar was started: " + reason + "' >&2; false\n";
         }
     }
 

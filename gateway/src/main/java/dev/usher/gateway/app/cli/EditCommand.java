@@ -48,7 +48,7 @@ final class EditCommand extends NamedObjectsCommand {
                         JsonObject.of(),
                         Objects.requireNonNullElse(object.getLong("revision"), 1L));
         var original =
-                JsonToYaml.convert(JsonObject.of(kind.plural(), JsonArray.of(ResourceSettings.of(kind, object))));
+                JsonToYaml.convert(JsonObject.of(kind.plural(), JsonArray.of(ResourceSettings.exported(kind, object))));
         var file = Files.createTempFile("usher-" + names.getFirst() + "-", ".yaml");
         try {
             edit(reader.client(), object, original, file);
@@ -117,12 +117,19 @@ final class EditCommand extends NamedObjectsCommand {
             throw new ConfigException(List.of(document.mistake("", entries + " (expected: only " + label + ")")));
         }
         var typed = entries.getFirst();
+        var base = ResourceSettings.editable(kind, opened);
+        var deleted = ResourceSettings.omitted("", base, typed.settings()).stream()
+                .map(pointer ->
+                        typed.mistake(pointer, "deleted (expected: a value; null or [] clears an optional one)"))
+                .toList();
+        if (!deleted.isEmpty()) {
+            throw new ConfigException(deleted);
+        }
         var settings = opened.equals(latest)
                 ? typed.settings()
-                : ResourceSettings.merge(
-                        ResourceSettings.of(kind, opened), typed.settings(), ResourceSettings.of(kind, latest));
+                : ResourceSettings.merge(base, typed.settings(), ResourceSettings.editable(kind, latest));
         var entry = new ManifestEntry(kind, settings, document, typed.pointer());
-        var change = new ManifestPlanner(client, List.of(entry), this::note)
+        var change = new ManifestPlanner(client, List.of(entry), context().ticker(), this::note)
                 .plan(Map.of(label, latest))
                 .getFirst();
         print(change.execute(client), _ -> change.describe() + label + " " + change.result() + "\n");
@@ -145,7 +152,8 @@ final class EditCommand extends NamedObjectsCommand {
             if (edited.length() > YamlDocument.CHARACTERS_MAX) {
                 throw new IOException(file + ": too large (expected: at most 1MiB)");
             }
-            return edited.replaceAll("(?m)^" + NOTE + ".*\\R?", "");
+            // Only a line feed ends a note: text from the gateway may have other line separators.
+            return edited.replaceAll("(?md)^" + NOTE + ".*\n?", "");
         }
     }
 }

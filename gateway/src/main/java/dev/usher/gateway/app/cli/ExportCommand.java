@@ -47,10 +47,12 @@ final class ExportCommand extends ApiCommand {
                     ? reader.all(kind).stream()
                             .filter(object ->
                                     !"yaml".equals(object.getValue("source")) && object.getValue("revoked_at") == null)
+                            .filter(object -> !ResourceSettings.hasExpired(
+                                    object, context().ticker()))
                     : reader.named(kind, names).stream();
             manifest.put(
                     kind.plural(),
-                    new JsonArray(objects.map(object -> ResourceSettings.of(kind, object))
+                    new JsonArray(objects.map(object -> ResourceSettings.exported(kind, object))
                             .toList()));
         }
         return print(manifest, JsonToYaml::convert);

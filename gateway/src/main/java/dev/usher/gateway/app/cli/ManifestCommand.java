@@ -40,7 +40,9 @@ abstract class ManifestCommand extends ApiCommand {
                 throw wrongUsage("--file: " + file + " (expected: a readable YAML file in UTF-8)");
             }
         }
-        return new ManifestPlanner(client, ManifestEntry.of(documents), this::note).plan(Map.of());
+        return new ManifestPlanner(
+                        client, ManifestEntry.of(documents), context().ticker(), this::note)
+                .plan(Map.of());
     }
 
     static String difference(List<PlannedChange> changes) {

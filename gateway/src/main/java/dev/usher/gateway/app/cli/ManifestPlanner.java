@@ -6,6 +6,7 @@ import dev.usher.gateway.core.config.AccessTokenRequestBody;
 import dev.usher.membership.configreader.ConfigException;
 import dev.usher.membership.configreader.ConfigMistake;
 import dev.usher.membership.configreader.ConfigReader;
+import dev.usher.membership.time.Ticker;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.pointer.JsonPointer;
 import java.io.IOException;
@@ -26,12 +27,14 @@ final class ManifestPlanner {
     private static final String DRY_RUN = "?dry_run=true";
 
     private final AdminApiClient client;
+    private final Ticker ticker;
     private final Consumer<String> notes;
     private final Map<String, ManifestEntry> entries = new LinkedHashMap<>();
     private final List<ConfigMistake> mistakes = new ArrayList<>();
 
-    ManifestPlanner(AdminApiClient client, List<ManifestEntry> manifest, Consumer<String> notes) {
+    ManifestPlanner(AdminApiClient client, List<ManifestEntry> manifest, Ticker ticker, Consumer<String> notes) {
         this.client = client;
+        this.ticker = ticker;
         this.notes = notes;
         manifest.forEach(entry -> entries.put(entry.toString(), entry));
     }
@@ -135,6 +138,10 @@ final class ManifestPlanner {
     private PlannedChange change(ManifestEntry entry, JsonObject current) throws IOException {
         var kind = entry.kind();
         var before = ResourceSettings.of(kind, current);
+        if (ResourceSettings.hasExpired(current, ticker)) {
+            mistakes.add(entry.mistake(
+                    "/name", entry.name() + " has expired (expected: a new name, or usher delete token first)"));
+        }
         if (kind == ResourceKind.TOKEN || (kind == ResourceKind.DIRECTOR && current.getValue("cluster") != null)) {
             checkUnchanged(
                     entry, before.mergeIn(ResourceSettings.pick(current, "enabled")), current.getString("cluster"));

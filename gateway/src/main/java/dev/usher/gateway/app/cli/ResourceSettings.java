@@ -1,10 +1,13 @@
 package dev.usher.gateway.app.cli;
 
 import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.membership.configreader.YamlDocument;
+import dev.usher.membership.time.Ticker;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -14,7 +17,7 @@ final class ResourceSettings {
 
     private ResourceSettings() {}
 
-    /// The manifest entry for an object that the API returned.
+    /// The settings of an object that the API returned.
     static JsonObject of(ResourceKind kind, JsonObject object) {
         return switch (kind) {
             case DIRECTOR -> {
@@ -41,6 +44,49 @@ final class ResourceSettings {
         };
     }
 
+    /// The settings without the ports that Directors have from their cluster, so that they follow a change of it.
+    static JsonObject editable(ResourceKind kind, JsonObject object) {
+        var settings = of(kind, object);
+        if (kind == ResourceKind.DIRECTOR && object.getValue("cluster") != null) {
+            settings.remove("port");
+        }
+        AdminApiClient.objects(settings, "directors")
+                .forEach(director -> director.getMap().remove("port", settings.getValue("port")));
+        return settings;
+    }
+
+    /// The manifest entry for an object. No text from the gateway becomes a reference to a local file or variable.
+    static JsonObject exported(ResourceKind kind, JsonObject object) {
+        return new JsonObject(
+                YamlDocument.escapeReferences(editable(kind, object).encode()));
+    }
+
+    /// JSON pointers to the values that `after` leaves out, and that the API would therefore keep.
+    static List<String> omitted(String pointer, JsonObject before, JsonObject after) {
+        var pointers = new ArrayList<String>();
+        for (var key : before.fieldNames()) {
+            var inner = pointer + "/" + key;
+            if (before.getValue(key) != null && !after.containsKey(key)) {
+                pointers.add(inner);
+            } else if (before.getValue(key) instanceof JsonObject old && inner.matches("/tls|/access.*")) {
+                pointers.addAll(
+                        omitted(inner, old, after.getValue(key) instanceof JsonObject next ? next : JsonObject.of()));
+            }
+        }
+        var members = AdminApiClient.objects(after, "directors");
+        for (int i = 0; i < members.size(); i++) {
+            var old = directors(before)
+                    .getJsonObject(String.valueOf(members.get(i).getValue("name")), JsonObject.of());
+            pointers.addAll(omitted("/directors/" + i, old, members.get(i)));
+        }
+        return pointers;
+    }
+
+    static boolean hasExpired(JsonObject token, Ticker ticker) {
+        return token.getValue("expires_at") instanceof String end
+                && Instant.parse(end).toEpochMilli() <= ticker.epochMillis();
+    }
+
     /// `theirs` with the changes that lead from `base` to `mine`. Where both changed a value, mine stays.
     static JsonObject merge(JsonObject base, JsonObject mine, JsonObject theirs) {
         var merged = theirs.copy();
@@ -54,6 +100,14 @@ final class ResourceSettings {
                     && base.getValue(key) instanceof JsonObject old
                     && theirs.getValue(key) instanceof JsonObject their) {
                 value = merge(old, my, their);
+            } else if (key.equals("sources")
+                    && Objects.requireNonNullElse(value, JsonArray.of()) instanceof JsonArray my
+                    && base.getValue(key) instanceof JsonArray old
+                    && theirs.getValue(key) instanceof JsonArray their) {
+                value = new JsonArray(Stream.concat(their.stream(), my.stream())
+                        .filter(source -> !old.contains(source) || (my.contains(source) && their.contains(source)))
+                        .distinct()
+                        .toList());
             } else if (key.equals("directors")
                     && value instanceof JsonArray list
                     && list.size() == directors(mine).size()) {

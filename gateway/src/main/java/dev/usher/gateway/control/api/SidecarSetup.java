@@ -111,6 +111,9 @@ record SidecarSetup(
                 cat > enrolment.key <<'EOF'
                 %3$s
                 EOF
+                test ! -e sidecar.yaml || cat >&2 <<'EOF'
+                sidecar.yaml is kept. Check that it has the current gateways: %5$s
+                EOF
                 test -e sidecar.yaml || cat > sidecar.yaml <<'EOF'
                 version: 1
                 director: "%1$s"
@@ -119,7 +122,7 @@ record SidecarSetup(
                 gateways:
                 %4$sEOF
                 usher sidecar sidecar.yaml --director %1$s --detach)
-                """.formatted(director.value(), ca, enrolmentKey, entries);
+                """.formatted(director.value(), ca, enrolmentKey, entries, Json.encode(gateways));
     }
 
     private static SidecarSetup failed(String problem) {

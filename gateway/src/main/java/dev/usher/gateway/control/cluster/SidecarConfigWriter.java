@@ -36,7 +36,8 @@ final class SidecarConfigWriter {
         var header = """
                 # Configuration of cluster %s, revision %d: one file for the sidecars of all its Directors.
                 # Save it as sidecar.yaml in the folder that each Director's setup commands made, sidecars/NAME,
-                # whose data_dir has the sidecar's enrolment. There, restart the sidecar:
+                # whose data_dir has the sidecar's enrolment. If it enrolled with another data_dir, such as
+                # /var/lib/usher, keep that one in place of the one below. Then restart the sidecar:
                 #
                 #   usher sidecar sidecar.yaml --director NAME --detach
                 #

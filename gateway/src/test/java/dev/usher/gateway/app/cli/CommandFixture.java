@@ -51,6 +51,7 @@ abstract class CommandFixture {
     final Path folder;
     final StoredTestEstate estate;
     CommandContext.Sleeper sleeper = time::advance;
+    FakeTicker commandTime = time;
     String url = "";
 
     record Result(int code, String out, String err) {
@@ -119,7 +120,7 @@ abstract class CommandFixture {
         var out = new StringWriter();
         var err = new StringWriter();
         var terminal = Terminal.piped(input, new PrintWriter(out), new PrintWriter(err));
-        var context = new CommandContext(terminal, environment, time, sleeper, ZoneOffset.UTC, new Random(7));
+        var context = new CommandContext(terminal, environment, commandTime, sleeper, ZoneOffset.UTC, new Random(7));
         return new Result(Usher.execute(context, line.split(" ", -1)), out.toString(), err.toString());
     }
 }

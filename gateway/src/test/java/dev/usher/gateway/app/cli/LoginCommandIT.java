@@ -99,4 +99,14 @@ class LoginCommandIT extends CommandFixture {
             server.stop(0);
         }
     }
+
+    @Test
+    void aTokenFromTheEnvironmentIsNotSentToTheCurrentContext() {
+        environment.put("USHER_API_TOKEN", "secret");
+
+        run("get cluster made").failed(1);
+
+        run("get cluster made --url " + url).ok();
+        run("logout").ok();
+    }
 }

@@ -7,6 +7,9 @@ import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.membership.configreader.YamlDocument;
 import dev.usher.membership.mesh.TestMeshAuthority;
 import dev.usher.membership.time.Eventually;
+import dev.usher.membership.time.FakeTicker;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,8 +133,9 @@ class ManifestCommandIT extends CommandFixture {
         var client = new AdminApiClient(environment);
         var entries = ManifestEntry.of(
                 List.of(new YamlDocument("", "directors: [{name: alone, port: 9}]", folder, Map.of())));
-        var change =
-                new ManifestPlanner(client, entries, _ -> {}).plan(Map.of()).getFirst();
+        var change = new ManifestPlanner(client, entries, time, _ -> {})
+                .plan(Map.of())
+                .getFirst();
 
         run("disable director alone").ok();
 
@@ -170,5 +174,72 @@ class ManifestCommandIT extends CommandFixture {
         assertThat(edit.get(1, TimeUnit.MINUTES).ok()).contains("made changed");
         assertThat(folder.resolve("shown")).content().contains("#> + directors[d-2].port: 19305", "port: 19303");
         assertThat(run("export cluster made").ok()).contains("19303", "19305");
+    }
+
+    @Test
+    void directorsFollowThePortOfTheirCluster() {
+        run("apply -f -", "clusters: [{name: made, port: 19203}]").ok();
+        var moved = run("export").ok().replaceFirst("(?s)(clusters:.*?)19203", "$119303");
+
+        assertThat(run("apply -f -", moved).ok())
+                .contains("+ directors[d-1].port: 19303")
+                .doesNotContain("[d-2]");
+        assertThat(run("diff -f -", moved).ok()).isEmpty();
+
+        environment.put("EDITOR", "sed -i 's/^    port: 19303/    port: 19403/'");
+        assertThat(run("edit cluster made").ok()).contains("+ directors[d-1].port: 19403");
+    }
+
+    @Test
+    void editNamesDeletedKeysWhoseValuesWouldStay() throws IOException {
+        run("apply -f -", "clusters: [{name: made, plaintext: accepted}]").ok();
+        environment.put("EDITOR", "sed -i '/plaintext:/d; /enabled: false/d; /19205/d; / path:/d; / ca:/d'");
+
+        var err = run("edit cluster made").failed(1);
+
+        Files.delete(Path.of(err.lines().findFirst().orElseThrow().replaceFirst(".* -f ", "")));
+        assertThat(err)
+                .contains("plaintext: deleted", "tls.enabled: deleted", "directors[1].port: deleted")
+                .doesNotContain("health.path", "tls.ca");
+    }
+
+    @Test
+    void textFromTheGatewayIsNoReference() {
+        var hostile = JsonObject.of("type", "${env:PRIVATE}");
+        var text = JsonToYaml.convert(ResourceSettings.exported(ResourceKind.DEVICE, hostile));
+        var document = new YamlDocument("", text, folder, Map.of("PRIVATE", "leaked"));
+        assertThat(document.values()).containsEntry("type", "${env:PRIVATE}");
+
+        var manifest = "clusters: [{name: made, health: {path: '/$${x}$$${y}'}}]";
+        assertThat(run("apply -f -", manifest).ok()).contains("+ health.path: /${x}$${y}");
+        assertThat(run("diff -f -", run("export").ok()).ok()).isEmpty();
+        environment.put("EDITOR", "sed -i s/19203/19303/");
+        assertThat(run("edit cluster made").ok()).contains("made changed").doesNotContain("health");
+    }
+
+    @Test
+    void anExpiredTokenIsAMistakeAndIsNotExported() {
+        var manifest = "tokens: [{name: brief, cluster: made, expires: 1_month}]";
+        run("apply -f -", manifest).ok();
+
+        commandTime = new FakeTicker();
+        commandTime.advance(Duration.ofDays(36_500));
+
+        assertThat(run("diff -f -", manifest).failed(78)).contains("brief has expired");
+        assertThat(run("export").ok()).doesNotContain("brief");
+    }
+
+    @Test
+    void aMergeKeepsTheAdditionsAndRemovalsOfBoth() {
+        var base = sources("a", "b", "c");
+        var theirs = sources("b", "c", "d");
+
+        assertThat(ResourceSettings.merge(base, sources("a", "c", "e"), theirs)).isEqualTo(sources("c", "d", "e"));
+        assertThat(ResourceSettings.merge(base, new JsonObject().putNull("sources"), theirs))
+                .isEqualTo(sources("d"));
+    }
+
+    private static JsonObject sources(String... sources) {
+        return JsonObject.of("sources", new JsonArray(List.of(sources)));
     }
 }

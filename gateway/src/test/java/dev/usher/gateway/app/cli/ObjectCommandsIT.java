@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.app.CommandCacheTraining;
 import dev.usher.gateway.core.model.TokenValue;
+import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -153,5 +154,19 @@ class ObjectCommandsIT extends CommandFixture {
         CommandCacheTraining.main(new String[] {folder.toString()});
 
         assertThat(run("context list").ok()).contains("https://localhost");
+    }
+
+    @Test
+    void withoutSetupCommandsTheShellFailsWithTheReason() throws Exception {
+        var hostile = JsonObject.of("setup", JsonObject.of("problem", "it's $(exit)"));
+        var script = run("create director new").ok() + CreateCommand.NewDirector.failingCommands(hostile);
+        var errors = folder.resolve("errors");
+
+        var shell = new ProcessBuilder("sh", "-c", script)
+                .redirectError(errors.toFile())
+                .start();
+
+        assertThat(shell.waitFor()).isOne();
+        assertThat(errors).content().contains("no control channel", "it's $(exit)");
     }
 }

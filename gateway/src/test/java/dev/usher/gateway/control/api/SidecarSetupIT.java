@@ -59,7 +59,8 @@ class SidecarSetupIT {
         run(setup, "first");
         Files.writeString(file("sidecar.yaml"), "edited");
 
-        run(setup, "second");
+        assertThat(run(setup("b.example.com:8482", server.chainPem()), "second"))
+                .contains("sidecar.yaml is kept", "b.example.com:8482");
 
         assertThat(file("sidecar.yaml")).hasContent("edited");
         assertThat(file("enrolment.key")).hasContent("second");

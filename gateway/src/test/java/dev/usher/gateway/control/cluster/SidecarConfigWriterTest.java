@@ -47,6 +47,7 @@ class SidecarConfigWriterTest {
         assertThat(cluster.directors().getFirst().services()).containsEntry("http", 8080);
         assertThat(settings.gateways()).isEmpty();
         assertThat(settings.dataDir()).isEqualTo(folder.resolve("data"));
+        assertThat(download("")).contains("If it enrolled with another data_dir");
     }
 
     @Test

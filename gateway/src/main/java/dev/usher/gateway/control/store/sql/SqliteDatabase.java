@@ -1,6 +1,7 @@
 package dev.usher.gateway.control.store.sql;
 
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -26,6 +27,8 @@ import org.sqlite.SQLiteOpenMode;
 /// pragmas for that, because SQLite silently ignores unknown ones. *Thread-safe:* connections share only
 /// the file lock, which is acquired and released under the monitor.
 final class SqliteDatabase implements SqlDatabase {
+
+    private static final System.Logger LOG = System.getLogger(SqliteDatabase.class.getName());
 
     private static final int BUSY_MILLIS = 5_000;
 
@@ -72,6 +75,27 @@ final class SqliteDatabase implements SqlDatabase {
         }
         SqlSchemaMigrator.migrate(source(), "sqlite", 0);
         prepared = true;
+        if (Files.exists(copiedMarker())) {
+            LOG.log(
+                    Level.WARNING,
+                    "{0} was copied to PostgreSQL and lacks all changes made there: revoked tokens may be accepted"
+                            + " (expected: store.url of PostgreSQL; to stay with SQLite, remove {1})",
+                    file,
+                    copiedMarker());
+        }
+    }
+
+    /// From now on, opening the file logs a warning.
+    void markCopied() throws IOException {
+        try {
+            Files.writeString(copiedMarker(), "This store was copied to PostgreSQL.\n");
+        } catch (IOException e) {
+            throw new IOException("The store is copied, but " + copiedMarker() + " could not be written.", e);
+        }
+    }
+
+    private Path copiedMarker() {
+        return file.resolveSibling(file.getFileName() + ".copied");
     }
 
     /// Locks a file beside the database, so that no second process opens it.

@@ -65,6 +65,7 @@ public final class SqliteExport {
                     insertFirstUser(to, firstUser);
                 }
                 target.commit(to);
+                source.markCopied();
             }
         } catch (SQLException e) {
             // The message of a batch has the values of a row.

@@ -13,6 +13,8 @@ import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
 import dev.usher.membership.time.Eventually;
 import dev.usher.membership.time.Ticker;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -20,6 +22,9 @@ import java.sql.DriverManager;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
+import java.util.logging.StreamHandler;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +75,25 @@ class SqliteStoreIT extends AnyStoreIT {
         var server = new DatabaseLocation.Postgresql("127.0.0.1", 1, "usher", "usher", null, Map.of());
 
         assertThatThrownBy(() -> SqliteExport.copy(file(), server, null)).hasMessageContaining("has it open");
+        assertThat(file().resolveSibling("usher.db.copied")).doesNotExist();
+    }
+
+    @Test
+    void openingACopiedStoreLogsAWarning() throws Exception {
+        store().close();
+        var log = new ByteArrayOutputStream();
+        var handler = new StreamHandler(log, new SimpleFormatter());
+        var logger = Logger.getLogger(SqliteDatabase.class.getName());
+        logger.addHandler(handler);
+        try (var database = new SqliteDatabase(file())) {
+            database.markCopied();
+            open().close();
+        } finally {
+            logger.removeHandler(handler);
+            handler.close();
+        }
+
+        assertThat(log.toString(StandardCharsets.UTF_8)).contains("was copied to PostgreSQL", "usher.db.copied");
     }
 
     @Test
