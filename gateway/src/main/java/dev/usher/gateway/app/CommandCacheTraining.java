@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import dev.usher.gateway.app.cli.CommandContext;
+import dev.usher.gateway.app.cli.CommandEnvironment;
 import dev.usher.gateway.app.cli.Terminal;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -87,7 +87,7 @@ public final class CommandCacheTraining {
         var log = new StringWriter();
         var terminal =
                 Terminal.piped("clusters: [{name: a, enabled: false}]", new PrintWriter(log), new PrintWriter(log));
-        var context = new CommandContext(
+        var context = new CommandEnvironment(
                 terminal, environment, system.ticker(), system.sleeper(), system.zone(), system.random());
         if (Usher.execute(context, command.split(" ", -1)) != 0) {
             throw new IllegalStateException(command + ": " + log);

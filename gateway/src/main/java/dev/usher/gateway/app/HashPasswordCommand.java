@@ -1,6 +1,6 @@
 package dev.usher.gateway.app;
 
-import dev.usher.gateway.app.cli.CommandContext;
+import dev.usher.gateway.app.cli.CommandEnvironment;
 import dev.usher.gateway.control.authentication.Argon2;
 import java.io.IOException;
 import java.util.Objects;
@@ -17,9 +17,9 @@ final class HashPasswordCommand implements Callable<Integer> {
     private static final int LENGTH_MIN = 12;
     private static final int LENGTH_MAX = 1024;
 
-    private final CommandContext context;
+    private final CommandEnvironment context;
 
-    HashPasswordCommand(CommandContext context) {
+    HashPasswordCommand(CommandEnvironment context) {
         this.context = context;
     }
 

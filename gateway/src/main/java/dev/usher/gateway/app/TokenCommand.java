@@ -1,7 +1,7 @@
 package dev.usher.gateway.app;
 
 import dev.usher.gateway.app.cli.OutputCommand;
-import dev.usher.gateway.app.cli.TokenApiCommands;
+import dev.usher.gateway.app.cli.AccessTokenCommands;
 import dev.usher.gateway.control.token.AccessTokenRules;
 import dev.usher.gateway.core.config.AccessTokenRequestBody.Validity;
 import dev.usher.gateway.core.model.Permission;
@@ -25,9 +25,9 @@ import picocli.CommandLine.Spec;
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             TokenCommand.Generate.class,
-            TokenApiCommands.Create.class,
-            TokenApiCommands.ListAll.class,
-            TokenApiCommands.Revoke.class
+            AccessTokenCommands.Create.class,
+            AccessTokenCommands.ListAll.class,
+            AccessTokenCommands.Revoke.class
         })
 final class TokenCommand implements Runnable {
 
@@ -45,7 +45,7 @@ final class TokenCommand implements Runnable {
         @Option(
                 names = "--expires",
                 paramLabel = "TIME",
-                converter = TokenApiCommands.ValidityConverter.class,
+                converter = AccessTokenCommands.ValidityConverter.class,
                 description = "1_month, 3_months (default), 1_year or unlimited.")
         protected Validity expires = Validity.THREE_MONTHS;
     }

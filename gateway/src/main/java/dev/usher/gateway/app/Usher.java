@@ -1,7 +1,7 @@
 package dev.usher.gateway.app;
 
 import dev.usher.gateway.app.cli.ApiCommand;
-import dev.usher.gateway.app.cli.CommandContext;
+import dev.usher.gateway.app.cli.CommandEnvironment;
 import dev.usher.gateway.app.cli.CommandErrors;
 import dev.usher.gateway.app.cli.CompletionCandidates;
 import dev.usher.gateway.app.cli.Terminal;
@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
         commandListHeading = "%nCommands:%n",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:fine", "1:failed", "2:wrong usage", "78:bad configuration"})
-public final class Usher implements Runnable, CommandContext.Provider {
+public final class Usher implements Runnable, CommandEnvironment.Provider {
 
     static final int FAILED = 1;
     static final int BAD_CONFIGURATION = 78;
@@ -41,9 +41,9 @@ public final class Usher implements Runnable, CommandContext.Provider {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    private final CommandContext context;
+    private final CommandEnvironment context;
 
-    private Usher(CommandContext context) {
+    private Usher(CommandEnvironment context) {
         this.context = context;
     }
 
@@ -55,8 +55,8 @@ public final class Usher implements Runnable, CommandContext.Provider {
         System.exit(execute(systemContext(), arguments));
     }
 
-    static CommandContext systemContext() {
-        return new CommandContext(
+    static CommandEnvironment systemContext() {
+        return new CommandEnvironment(
                 Terminal.system(),
                 System.getenv(),
                 Ticker.system(),
@@ -66,7 +66,7 @@ public final class Usher implements Runnable, CommandContext.Provider {
     }
 
     /// Runs a command, or with `--complete` lists what a shell can put for its last word. Returns the exit code.
-    public static int execute(CommandContext context, String... arguments) {
+    public static int execute(CommandEnvironment context, String... arguments) {
         if (arguments.length > 1 && arguments[0].equals("--complete")) {
             var words = List.of(arguments).subList(1, arguments.length);
             return CompletionCandidates.print(commandLine(context, words.getFirst()), words);
@@ -76,7 +76,7 @@ public final class Usher implements Runnable, CommandContext.Provider {
 
     /// Creates the command with its verbs, in the order of the help text. Inspecting all of them takes longer than
     /// a call of the API, so it gets only the one that `arguments` begin with, if there is one.
-    public static CommandLine commandLine(CommandContext context, String... arguments) {
+    public static CommandLine commandLine(CommandEnvironment context, String... arguments) {
         var terminal = context.terminal();
         var commandLine = new CommandLine(new Usher(context));
         var local = List.of(
@@ -109,7 +109,7 @@ public final class Usher implements Runnable, CommandContext.Provider {
     }
 
     @Override
-    public CommandContext context() {
+    public CommandEnvironment context() {
         return context;
     }
 

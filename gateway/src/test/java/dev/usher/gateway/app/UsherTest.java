@@ -2,7 +2,7 @@ package dev.usher.gateway.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.app.cli.CommandContext;
+import dev.usher.gateway.app.cli.CommandEnvironment;
 import dev.usher.gateway.app.cli.Terminal;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.PemCertificates;
@@ -330,7 +330,7 @@ class UsherTest {
                 return now.toEpochMilli();
             }
         };
-        var context = new CommandContext(terminal, Map.of(), ticker, _ -> {}, ZoneOffset.UTC, new Random(7));
+        var context = new CommandEnvironment(terminal, Map.of(), ticker, _ -> {}, ZoneOffset.UTC, new Random(7));
         return Usher.commandLine(context).execute(arguments);
     }
 }

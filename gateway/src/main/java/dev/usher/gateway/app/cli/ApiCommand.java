@@ -75,7 +75,7 @@ public abstract class ApiCommand extends OutputCommand {
         return client(target, target.credential());
     }
 
-    /// The gateway to call. It has the name and credential of a context only if that has the same URL.
+    /// The gateway to call. A saved context gives its name and credential only if its URL matches.
     final Login target(SavedContexts saved) {
         return target(saved, saved.current().url());
     }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
-/// Words wrong usage and refusals of the API in terms of the command that was typed.
+/// Formats wrong usage and refusals of the API in terms of the command that was typed.
 public final class CommandErrors {
 
     /// Flags that are not named like their key of the API, by the start of the JSON pointer.

@@ -98,7 +98,7 @@ public final class CompletionCandidates {
             return Stream.of(argument.type().getEnumConstants())
                     .map(value -> value.toString().toLowerCase(Locale.ROOT));
         }
-        var context = ((CommandContext.Provider) command.root().userObject()).context();
+        var context = ((CommandEnvironment.Provider) command.root().userObject()).context();
         return switch (argument.paramLabel()) {
             case "CONTEXT" ->
                 SavedContexts.read(context.environment()).all().stream().map(SavedContexts.Login::name);

@@ -228,7 +228,7 @@ final class CreateCommand {
             name = "token",
             description = "Creates an access token and prints its value, once.",
             mixinStandardHelpOptions = true)
-    static final class NewToken extends TokenApiCommands.TokenCreation {
+    static final class NewToken extends AccessTokenCommands.TokenCreation {
 
         @Parameters(paramLabel = "NAME", converter = NameConverter.class, description = "Unique in its cluster.")
         private String name = "";

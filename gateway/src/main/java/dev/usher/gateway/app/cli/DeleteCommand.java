@@ -39,7 +39,7 @@ final class DeleteCommand extends NamedObjectsCommand {
             print(
                     response.put("deleted", label),
                     _ -> kind == ResourceKind.TOKEN
-                            ? TokenApiCommands.Revoke.sentence(label, response)
+                            ? AccessTokenCommands.Revoke.sentence(label, response)
                             : label + " deleted\n");
         }
         return 0;

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `usher apply|diff -f FILE`: compares manifests with the gateway's objects, and brings those to them.
+/// `usher apply|diff -f FILE`: compares manifests with the gateway's objects, and changes the objects to match.
 abstract class ManifestCommand extends ApiCommand {
 
     @Option(

@@ -33,8 +33,8 @@ public abstract class OutputCommand implements Callable<Integer> {
             description = "table (default), json or yaml.")
     protected Format format = Format.TABLE;
 
-    protected final CommandContext context() {
-        return ((CommandContext.Provider) spec.root().userObject()).context();
+    protected final CommandEnvironment context() {
+        return ((CommandEnvironment.Provider) spec.root().userObject()).context();
     }
 
     /// Prints a line for people on standard error, so that scripts get only the result.

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /// What brings one object to its manifest entry.
 ///
-/// @param current the object as it was read; null if it is new. A change fails if its revision is another one by then.
+/// @param current the object as it was read; null if it is new. A change fails if its revision has changed by then.
 /// @param body what to send; null if at most `enabled` changes
 /// @param difference empty if nothing changes
 /// @param awaited Directors that must connect before this cluster can be created

@@ -20,7 +20,7 @@ import java.util.function.Function;
 record RolloutWatcher(
         AdminApiClient client,
         String path,
-        CommandContext context,
+        CommandEnvironment context,
         ProgressPrinter progress,
         Function<JsonObject, List<String>> lines) {
 

@@ -96,7 +96,7 @@ public final class AdminServer {
             Vertx vertx, AdminServerBinding binding, Function<AdminConnectionLimiter, Router> routerFactory) {
         var connections = new AdminConnectionLimiter();
         var router = routerFactory.apply(connections);
-        var options = options(binding).setSslEngineOptions(new HandshakeReportingTlsEngine(connections::add));
+        var options = options(binding).setSslEngineOptions(new HandshakeReportingTlsOptions(connections::add));
         return vertx.createHttpServer(options)
                 .connectionHandler(connection -> connections.add(AdminConnectionLimiter.channel(connection)))
                 .requestHandler(request -> {

@@ -8,8 +8,8 @@ import dev.usher.gateway.control.cluster.DirectorInventory.InventoryDirector;
 import dev.usher.gateway.control.cluster.DirectorWithCurrentState;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.control.cluster.rules.ValidationContext;
-import dev.usher.gateway.control.condition.ClusterFacts.Quorum;
-import dev.usher.gateway.control.condition.DirectorFacts.SidecarLink;
+import dev.usher.gateway.control.condition.ClusterConditionRules.Quorum;
+import dev.usher.gateway.control.condition.DirectorConditionRules.SidecarLink;
 import dev.usher.gateway.control.store.StoreCopy;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
@@ -134,7 +134,7 @@ public final class InventoryConditions {
         }
         clusters.put(
                 name,
-                new ClusterFacts(
+                new ClusterConditionRules(
                                 view.settings().enabled(),
                                 members,
                                 serving,
@@ -175,7 +175,7 @@ public final class InventoryConditions {
         return director.channelOpen() && (enrolled.containsKey(name) || times.disconnected(name) != null);
     }
 
-    private DirectorFacts member(
+    private DirectorConditionRules member(
             DirectorWithCurrentState director,
             InventoryCluster cluster,
             Quorum quorum,
@@ -193,7 +193,7 @@ public final class InventoryConditions {
         boolean delivering = cluster.view().settings().type() == ManagementMode.MANAGED
                 && isRecent(times.revised(director.cluster()));
         boolean drift = !forming && !delivering && Objects.equals(cluster.view().hasDrift(director), true);
-        return new DirectorFacts(
+        return new DirectorConditionRules(
                 director.eligibility(),
                 link(director, quorum),
                 times.disconnected(name),
@@ -231,7 +231,7 @@ public final class InventoryConditions {
         };
     }
 
-    private DirectorFacts standalone(InventoryDirector director, boolean channelOpen) {
+    private DirectorConditionRules standalone(InventoryDirector director, boolean channelOpen) {
         long created = Objects.requireNonNull(director.row()).createdEpochMillis();
         var report = director.sidecarReport();
         var enrolledAt = enrolled.get(director.name());
@@ -252,7 +252,7 @@ public final class InventoryConditions {
         } else {
             link = SidecarLink.NO_CHANNEL;
         }
-        return new DirectorFacts(
+        return new DirectorConditionRules(
                 director.enabled() ? Eligibility.ELIGIBLE : Eligibility.DISABLED,
                 link,
                 since,

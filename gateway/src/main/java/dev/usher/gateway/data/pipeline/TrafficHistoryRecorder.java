@@ -76,7 +76,7 @@ public final class TrafficHistoryRecorder {
                 var measured = measure(directorStates.of(director), sample);
                 var name = director.name().value();
                 directors.put(name, history.director(name).advance(elapsedSteps, measured.toStep()));
-                total.addLoad(measured);
+                total.takeLoadFrom(measured);
             }
             var name = cluster.name().value();
             clusters.put(name, history.cluster(name).advance(elapsedSteps, total.toStep()));

@@ -21,14 +21,14 @@ final class TrafficSample {
         int inFlight;
 
         /// Takes over all but requests and failures: those of a cluster are not the sum of its Directors' attempts.
-        void addLoad(Measurements other) {
+        void takeLoadFrom(Measurements other) {
             other.latency.moveTo(latency);
             connections += other.connections;
             inFlight += other.inFlight;
         }
 
         private void add(Measurements other) {
-            addLoad(other);
+            takeLoadFrom(other);
             requests += other.requests;
             failures += other.failures;
         }

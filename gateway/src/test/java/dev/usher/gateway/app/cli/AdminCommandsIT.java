@@ -55,7 +55,7 @@ class AdminCommandsIT {
     private final Map<String, String> environment = new HashMap<>();
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
-    private CommandContext.Sleeper sleeper = time::advance;
+    private CommandEnvironment.Sleeper sleeper = time::advance;
 
     @BeforeEach
     void serve(Vertx vertx, VertxTestContext started) throws Exception {
@@ -257,7 +257,7 @@ class AdminCommandsIT {
 
     private int usher(String... arguments) {
         var terminal = Terminal.piped("", new PrintWriter(out, true), new PrintWriter(err, true));
-        var context = new CommandContext(
+        var context = new CommandEnvironment(
                 terminal, environment, time, duration -> sleeper.sleep(duration), ZoneOffset.UTC, new Random(7));
         return Usher.commandLine(context).execute(arguments);
     }

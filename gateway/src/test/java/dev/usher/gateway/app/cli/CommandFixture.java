@@ -50,7 +50,7 @@ abstract class CommandFixture {
     private final ClusterStateTracker states = new ClusterStateTracker(List.of(ClusterFixtures.cluster(3)), time);
     final Path folder;
     final StoredTestEstate estate;
-    CommandContext.Sleeper sleeper = time::advance;
+    CommandEnvironment.Sleeper sleeper = time::advance;
     FakeTicker commandTime = time;
     String url = "";
 
@@ -120,7 +120,7 @@ abstract class CommandFixture {
         var out = new StringWriter();
         var err = new StringWriter();
         var terminal = Terminal.piped(input, new PrintWriter(out), new PrintWriter(err));
-        var context = new CommandContext(terminal, environment, commandTime, sleeper, ZoneOffset.UTC, new Random(7));
+        var context = new CommandEnvironment(terminal, environment, commandTime, sleeper, ZoneOffset.UTC, new Random(7));
         return new Result(Usher.execute(context, line.split(" ", -1)), out.toString(), err.toString());
     }
 }

@@ -225,7 +225,7 @@ class RolloutCommandIT {
         server.start();
         try {
             var url = "http://127.0.0.1:" + server.getAddress().getPort();
-            var context = new CommandContext(
+            var context = new CommandEnvironment(
                     terminal,
                     Map.of("USHER_ADMIN_URL", url, "USHER_API_TOKEN", "token"),
                     time,

@@ -67,7 +67,7 @@ class ConditionTest {
             drift | REACHED | outdated_configuration warning | d-1 does not run the current configuration.
             """)
     void ofAClusterByItsDirectors(
-            String directors, ClusterFacts.Quorum quorum, String expected, @Nullable String reason) {
+            String directors, ClusterConditionRules.Quorum quorum, String expected, @Nullable String reason) {
         var condition = cluster(directors, quorum, null, NEVER);
 
         assertThat(text(condition)).isEqualTo(expected);
@@ -89,7 +89,7 @@ class ConditionTest {
             String first, ClusterUpdateStatus.State state, long minutes, String expected, String reason) {
         var rollout = new RolloutProgress(state, "2.5.0", 2, 5, "why", 0, NOW - minutes * 60_000, Long.MAX_VALUE, null);
 
-        var condition = cluster(first + ",up,up,up,up", ClusterFacts.Quorum.REACHED, rollout, NEVER);
+        var condition = cluster(first + ",up,up,up,up", ClusterConditionRules.Quorum.REACHED, rollout, NEVER);
 
         assertThat(text(condition)).isEqualTo(expected);
         assertThat(condition.reason()).isEqualTo(reason);
@@ -108,19 +108,19 @@ class ConditionTest {
         var token = new CredentialExpiry.ValidToken(new TokenName("agents"), NOW + tokenDays * 86_400_000);
         var expiry = new CredentialExpiry(NOW + certificateDays * 86_400_000, required, token);
 
-        assertThat(text(cluster("up", ClusterFacts.Quorum.REACHED, null, expiry)))
+        assertThat(text(cluster("up", ClusterConditionRules.Quorum.REACHED, null, expiry)))
                 .isEqualTo(expected);
     }
 
     private static Condition cluster(
-            String directors, ClusterFacts.Quorum quorum, @Nullable RolloutProgress rollout, CredentialExpiry expiry) {
+            String directors, ClusterConditionRules.Quorum quorum, @Nullable RolloutProgress rollout, CredentialExpiry expiry) {
         var members = new LinkedHashMap<DirectorName, Condition>();
         int serving = 0;
         for (var facts : directors.split(",", -1)) {
             members.put(new DirectorName("d-" + (members.size() + 1)), director(facts));
             serving += facts.contains("down") || facts.contains("draining") ? 0 : 1;
         }
-        return new ClusterFacts(true, members, serving, quorum, null, rollout, expiry).condition(NOW);
+        return new ClusterConditionRules(true, members, serving, quorum, null, rollout, expiry).condition(NOW);
     }
 
     private static Condition director(String facts) {
@@ -138,9 +138,9 @@ class ConditionTest {
                 0,
                 2);
         var step = new RolloutProgress.Step(name, words.contains("step"), "", 3);
-        return new DirectorFacts(
+        return new DirectorConditionRules(
                         named(words, Eligibility.ELIGIBLE),
-                        named(words, DirectorFacts.SidecarLink.CONNECTED),
+                        named(words, DirectorConditionRules.SidecarLink.CONNECTED),
                         1L,
                         named(words, DirectorRosterEntry.State.HEALTHY),
                         words.contains("standalone") ? null : status,

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param starting whether it is too early to judge its health
 /// @param drift whether its sidecar runs another configuration than it should by now
 /// @param step its open step of a rollout, or a failed one that still matters
-record DirectorFacts(
+record DirectorConditionRules(
         Eligibility eligibility,
         SidecarLink link,
         @Nullable Long linkSinceEpochMillis,

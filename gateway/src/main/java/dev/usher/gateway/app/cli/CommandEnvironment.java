@@ -11,7 +11,7 @@ import java.util.random.RandomGenerator;
 /// @param environment the environment variables
 /// @param zone time zone of printed times
 /// @param random for secrets
-public record CommandContext(
+public record CommandEnvironment(
         Terminal terminal,
         Map<String, String> environment,
         Ticker ticker,
@@ -21,7 +21,7 @@ public record CommandContext(
 
     /// Implemented by the top command, from which the others get the context.
     public interface Provider {
-        CommandContext context();
+        CommandEnvironment context();
     }
 
     public interface Sleeper {

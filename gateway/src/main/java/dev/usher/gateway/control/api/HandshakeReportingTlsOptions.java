@@ -14,18 +14,18 @@ import javax.net.ssl.SSLException;
 
 /// The JDK's TLS, which reports each connection when its handshake is complete. Vert.x reports an HTTP/2 connection
 /// only after the client's SETTINGS frame, so clients that never send one would escape the [AdminConnectionLimiter].
-final class HandshakeReportingTlsEngine extends JdkSSLEngineOptions {
+final class HandshakeReportingTlsOptions extends JdkSSLEngineOptions {
 
     private final Consumer<Channel> onHandshake;
 
     /// @param onHandshake called on the connection's event loop
-    HandshakeReportingTlsEngine(Consumer<Channel> onHandshake) {
+    HandshakeReportingTlsOptions(Consumer<Channel> onHandshake) {
         this.onHandshake = onHandshake;
     }
 
     @Override
     public JdkSSLEngineOptions copy() {
-        return new HandshakeReportingTlsEngine(onHandshake);
+        return new HandshakeReportingTlsOptions(onHandshake);
     }
 
     @Override

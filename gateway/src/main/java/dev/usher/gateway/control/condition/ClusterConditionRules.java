@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param directors their conditions, in the cluster's order
 /// @param serving how many of them get new requests
 /// @param rollout one that runs, or a failed one that still matters
-record ClusterFacts(
+record ClusterConditionRules(
         boolean enabled,
         Map<DirectorName, Condition> directors,
         int serving,

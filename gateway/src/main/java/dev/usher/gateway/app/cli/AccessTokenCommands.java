@@ -18,9 +18,9 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
 
 /// The subcommands of `usher token` that call the management API.
-public final class TokenApiCommands {
+public final class AccessTokenCommands {
 
-    private TokenApiCommands() {}
+    private AccessTokenCommands() {}
 
     /// Parses the option `--expires`.
     public static final class ValidityConverter implements ITypeConverter<Validity> {
