@@ -9,16 +9,15 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/// Checks that each rule in `RULES.md` names existing tests, or the later feature to which it belongs.
+/// Checks that each rule in `RULES.md` names existing tests.
 class RulesDocumentTest {
 
     private static final Pattern METHOD = Pattern.compile("`(\\w+(?:Test|IT))\\.(\\w+)`");
-    private static final List<String> LATER_FEATURES = List.of("later: rolling updates", "later: console");
 
     private final List<Path> sources = SourceFileRules.sources(SourceFileRules.projectDirectory());
 
     @Test
-    void eachRuleNamesATestOrALaterFeature() throws IOException {
+    void eachRuleNamesATest() throws IOException {
         var rows =
                 lines().stream().filter(line -> line.startsWith("| ")).skip(2).toList();
 
@@ -26,10 +25,7 @@ class RulesDocumentTest {
         for (var row : rows) {
             var cells = row.split("\\|", -1);
             assertThat(cells).as(row).hasSize(4);
-            assertThat(LATER_FEATURES.contains(cells[2].strip())
-                            || METHOD.matcher(cells[2]).find())
-                    .as(row)
-                    .isTrue();
+            assertThat(cells[2]).as(row).containsPattern(METHOD);
         }
     }
 

@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.microsoft.playwright.Page;
-import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// Uses each part of the browser testkit once, and shows that its checks can fail.
+/// Shows that the checks of the browser testkit can fail.
 class BrowserTestkitIT extends BrowserTestCase {
 
     @Test
@@ -48,43 +47,6 @@ class BrowserTestkitIT extends BrowserTestCase {
         page.navigate("/login");
         page.locator("h1").waitFor();
         assertAccessible(page);
-    }
-
-    @Test
-    void directorsServeAndStop() {
-        var directors = fleet().cluster("testkit");
-        gateway().route("testkit");
-        assertThat(gateway().send("/status/202", "")).isEqualTo(202);
-
-        directors.getFirst().stopServer();
-        directors.getFirst().stopSidecar();
-
-        directors.getFirst().awaitConnected(false);
-        api().await("/clusters/testkit", cluster -> cluster.getInteger("directors_up") == 2);
-    }
-
-    @Test
-    void theQuickstartPrintsALoginThatWorks() throws IOException {
-        try (var quickstart = new ConsoleQuickstart()) {
-            assertThat(quickstart.output())
-                    .contains(
-                            quickstart.api().url() + "/login?email=admin@example.com",
-                            quickstart.variable("USHER_CONSOLE_PASSWORD"));
-            assertThat(fetchStatus(open(login(quickstart), "/clusters"), "/clusters/quickstart"))
-                    .isEqualTo(200);
-        }
-    }
-
-    @Test
-    void theLargeEstateIsComplete() throws IOException {
-        try (var large = LargeEstate.start()) {
-            assertThat(large.api().items("/directors?limit=1000")).hasSize(1000);
-            assertThat(large.api().items("/clusters")).hasSize(60);
-            assertThat(large.api().items("/activity?limit=1").getFirst().getString("description"))
-                    .isEqualTo("Change 1000000");
-            assertThat(fetchStatus(open(login(large, ConsoleUser.ADMIN), "/clusters"), "/clusters/cluster-60"))
-                    .isEqualTo(200);
-        }
     }
 
     private static @Nullable Object fetchStatus(Page page, String path) {

@@ -40,7 +40,7 @@ export function frame() {
         </button>
       </div>
     </header>
-    <main tabindex="-1">
+    <main tabindex="-1" aria-busy=${page.navigating}>
       ${gatewayProblems(page.status ?? {})}
       ${page.data && page.error?.status ? notice('warn', sentence(page.error.message)) : nothing}
       ${keyed(page.view.group ?? page.view, page.data ? page.view.render(page.data) : failure(home))}
@@ -99,9 +99,12 @@ function gatewayProblems({ store, configuration }) {
   ];
 }
 
+const failureText = ({ message }) =>
+  sentence(message.replace(/^(\S+) \(expected: the name of an? (\w+)\)$/, 'There is no $2 called $1'));
+
 const failure = (home) => html`
   <div class="head"><h1>${page.error.status === 404 ? 'Not found' : page.view.title}</h1></div>
-  <p class="empty" role="alert">${sentence(page.error.message)} <a href=${home}>Go to the overview</a></p>
+  <p class="empty" role="alert">${failureText(page.error)} <a href=${home}>Go to the overview</a></p>
 `;
 
 async function logOut() {

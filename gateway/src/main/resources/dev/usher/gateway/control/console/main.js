@@ -65,7 +65,9 @@ function draw() {
   }
   if (session.user && !page.view) return;
   document.title = `${session.user ? page.view.title : 'Log in'} – Usher`;
+  const loginAppears = !session.user && !document.querySelector('main.login');
   render(session.user ? frame() : loginPage(email, onLogin), document.body);
+  if (loginAppears) document.querySelector('[autofocus]').focus();
   document.querySelector('dialog:not([open])')?.showModal();
 }
 

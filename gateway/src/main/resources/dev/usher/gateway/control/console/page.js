@@ -69,6 +69,7 @@ export async function showLocation() {
   const navigation = ++navigations;
   const path = location.pathname;
   shownUrl = new URL(location);
+  page.navigating = true;
   host.closeOverlays();
   if (page.view?.path === path) {
     redraw();
@@ -115,7 +116,7 @@ async function load(view, withStatus) {
   const temporary = [0, 401].includes(error?.status) || error?.status >= 500;
   if (!error) Object.assign(page, { data: data.value, dataUrl: url, loadedAt: new Date() });
   else if (view !== page.view || !((temporary && url === page.dataUrl) || view.unsaved?.())) page.data = null;
-  Object.assign(page, { view, error, status: status.value ?? page.status });
+  Object.assign(page, { view, error, navigating: false, status: status.value ?? page.status });
   loading = false;
   redraw();
   if (refreshWanted) refresh();

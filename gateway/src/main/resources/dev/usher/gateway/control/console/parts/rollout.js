@@ -143,7 +143,7 @@ function choices(rollout) {
   };
   return [
     state === 'paused'
-      ? atOnce('resume', 'The next Director starts.')
+      ? atOnce('resume', `The next Director starts${current ? ` after ${current.director}` : ''}.`)
       : isRunning(rollout)
         ? atOnce('pause', pause)
         : nothing,

@@ -2,7 +2,7 @@
 import { get } from '../api.js';
 import { count, number } from '../format.js';
 import { html, live, nothing } from '../lit.js';
-import { query, redraw, reload, setQuery, urlWith } from '../page.js';
+import { page, query, redraw, reload, setQuery, urlWith } from '../page.js';
 import { button, icon, sparkline } from './elements.js';
 import { optionList } from './form.js';
 
@@ -72,10 +72,12 @@ export class PagedList {
   }
 
   nothingFound() {
-    const text = query().search ?? query().text;
+    // The URL may already name a newer search than the one that found nothing.
+    const { search, text = search, cursor } = Object.fromEntries(new URL(page.dataUrl).searchParams);
     return html`
       <p class="empty">
-        No ${this.noun} matches ${text ? `“${text}”` : 'these filters'}. <a href=${location.pathname}>Clear filters</a>
+        No ${cursor ? 'further ' : ''}${this.noun} matches ${text ? `“${text}”` : 'these filters'}.
+        <a href=${location.pathname}>Clear filters</a>
       </p>
     `;
   }
