@@ -112,7 +112,11 @@ async function askToDelete({ name }) {
   const consequences = html`
     <p>
       Its ${directors.length} Directors become standalone.
-      ${tokens.length ? `${count(tokens.length, 'token')} will stop working, which closes ${count(connections, 'connection')}.` : nothing}
+      ${
+        tokens.length
+          ? `${count(tokens.length, 'token')} will stop working, which closes ${count(connections, 'connection')}.`
+          : nothing
+      }
       ${listeners.length ? `Requests for it on ${listing(listeners)} will be refused.` : nothing}
     </p>
   `;

@@ -107,10 +107,10 @@ function firstRequest({ name, access, health }) {
   if (!listener) {
     return html`
       <p class="muted">
-        No listener of this gateway sends to ${name} yet. Give one this target in the gateway's file; this page notices
-        it.
+        No listener of this gateway sends to ${name} yet. In the gateway's file, make this the <code>target</code> of a
+        listener or of one of its <code>routes</code>. This page notices it.
       </p>
-      ${commandBlock(`target: {cluster: ${name}, service: ${health.service}}`, 'Copy line')}
+      ${commandBlock(`{cluster: ${name}, service: ${health.service}}`, 'Copy target')}
     `;
   }
   const host = /^[0.:[\]]*$/.test(listener.host) ? location.hostname : listener.host;
@@ -120,8 +120,8 @@ function firstRequest({ name, access, health }) {
     <p class="muted">
       Agents connect to the listener ${listener.name}.
       ${token ? html`Set <code>USHER_TOKEN</code> to the token.` : nothing}
-      ${listener.tls ? html`For a private certificate authority, add <code>--cacert</code>.` : nothing}
+      ${listener.tls ? html`<code>ca.crt</code> is your private authority; leave it out for a public one.` : nothing}
     </p>
-    ${commandBlock(`curl -i${token} --json '{}' ${url}`)}
+    ${commandBlock(`curl -i${listener.tls ? ' --cacert ca.crt' : ''}${token} --json '{}' ${url}`)}
   `;
 }

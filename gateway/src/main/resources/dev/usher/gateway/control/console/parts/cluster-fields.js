@@ -16,16 +16,36 @@ export function tlsSection(form, { type, name, tls }) {
   const create = html`PEM. <code>usher certificate cluster ${name}</code> makes a certificate and its key`;
   const certificates = () => html`
     ${pem('certificate', 'Certificate', tls?.not_after ? `Valid until ${date(tls.not_after)}` : create)}
-    ${pem('private_key', 'Private key', tls?.private_key_set ? 'Set, and never shown. Paste another one to replace it' : 'PEM. Stored encrypted, and never shown again')}
+    ${pem(
+      'private_key',
+      'Private key',
+      tls?.private_key_set
+        ? 'Set, and never shown. Paste another one to replace it'
+        : 'PEM. Stored encrypted, and never shown again',
+    )}
     ${pem('ca', 'Certificate authority', 'Optional. Without it, Directors trust only this certificate', 2)}
-    ${tls ? pem('also_trusted', 'Also trusted', 'Optional. To change the key without a gap, trust the new certificate first', 2) : nothing}
+    ${
+      tls
+        ? pem(
+            'also_trusted',
+            'Also trusted',
+            'Optional. To change the key without a gap, trust the new certificate first',
+            2,
+          )
+        : nothing
+    }
   `;
   const managed = type === 'managed';
   return setting(
     'TLS',
     'Encrypts what the Directors of this cluster tell each other and the gateways.',
     html`
-      ${checkbox(form, '/tls/enabled', 'Enable TLS', managed ? 'Usher issues and renews the certificates of a managed cluster' : '')}
+      ${checkbox(
+        form,
+        '/tls/enabled',
+        'Enable TLS',
+        managed ? 'Usher issues and renews the certificates of a managed cluster' : '',
+      )}
       ${
         !form.get('/tls/enabled')
           ? checkbox(
@@ -62,7 +82,11 @@ export const healthSection = (form, more) =>
       <div class="fields">
         ${field(form, '/health/check', 'Check', { options: { http: 'HTTP', tcp: 'TCP', grpc: 'gRPC' } })}
         ${field(form, '/health/service', 'Service', { hint: 'Its port is checked' })}
-        ${form.get('/health/check') === 'http' ? field(form, '/health/path', 'Path', { hint: 'Status 2xx or 3xx is healthy' }) : nothing}
+        ${
+          form.get('/health/check') === 'http'
+            ? field(form, '/health/path', 'Path', { hint: 'Status 2xx or 3xx is healthy' })
+            : nothing
+        }
         ${more}
       </div>
     `,
@@ -89,7 +113,12 @@ export function restrictionSection(form) {
     'Access restriction',
     'Which addresses may connect. A change applies to open connections too.',
     html`
-      ${checkbox(form, '/access/restriction/enabled', 'Enable access restriction', enabled ? 'Only these sources can connect' : 'Every address can connect')}
+      ${checkbox(
+        form,
+        '/access/restriction/enabled',
+        'Enable access restriction',
+        enabled ? 'Only these sources can connect' : 'Every address can connect',
+      )}
       ${
         sources.length
           ? html`
@@ -99,7 +128,11 @@ export function restrictionSection(form) {
             `
           : nothing
       }
-      ${shown.length < sources.length ? button(`Show all ${number(sources.length)}`, () => form.set('showAllSources', true)) : nothing}
+      ${
+        shown.length < sources.length
+          ? button(`Show all ${number(sources.length)}`, () => form.set('showAllSources', true))
+          : nothing
+      }
       ${enabled && !form.readOnly ? html`<div class="row">${adders}</div>` : nothing}
       ${enabled && !sources.some(Boolean) ? notice('warn', 'Without a source, nobody can connect.') : nothing}
     `,
@@ -122,7 +155,12 @@ function sourceRow(form, sources, index) {
   };
   return html`
     <li @paste=${pasteList}>
-      ${field(form, `${SOURCES}/${index}`, `Source ${index + 1}`, { value: source, onInput, hideLabel: true, placeholder: form.get('example') })}
+      ${field(form, `${SOURCES}/${index}`, `Source ${index + 1}`, {
+        value: source,
+        onInput,
+        hideLabel: true,
+        placeholder: form.get('example'),
+      })}
       ${
         form.readOnly
           ? nothing

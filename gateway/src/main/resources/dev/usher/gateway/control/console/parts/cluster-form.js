@@ -52,7 +52,11 @@ export class ClusterForm extends Form {
     if (!this.#edits().length && this.#base?.key !== this.#latest.key) this.#reset();
     return html`
       <form novalidate @submit=${onSubmit(this, () => this.#save())}>
-        ${cluster.source === 'yaml' ? notice('off', "This cluster is declared in the gateway's file. Change it there.") : nothing}
+        ${
+          cluster.source === 'yaml'
+            ? notice('off', "This cluster is declared in the gateway's file. Change it there.")
+            : nothing
+        }
         ${fields()} ${this.#edits().length ? this.#saveBar() : nothing}
       </form>
     `;
@@ -148,7 +152,9 @@ export class ClusterForm extends Form {
       `,
       html`
         <ul>
-          ${entries.map((entry) => html`<li>${entry.user} at ${time(entry.created_at)}: ${capitalised(entry.description)}</li>`)}
+          ${entries.map(
+            (entry) => html`<li>${entry.user} at ${time(entry.created_at)}: ${capitalised(entry.description)}</li>`,
+          )}
         </ul>
         ${table('Changes', rows, [
           ['Setting', ({ id }) => labels[id]],

@@ -1,7 +1,7 @@
 // What the four tabs of a cluster have in common.
 import { objectUrl, TYPES } from '../format.js';
 import { html, nothing } from '../lit.js';
-import { button, conditionNotice, conditionStatus, facts } from '../ui/elements.js';
+import { button, conditionNotice, conditionStatus, facts, status } from '../ui/elements.js';
 import { listUrl } from '../ui/list.js';
 import { actionsMenu, perform } from '../ui/overlays.js';
 import { clusterActions, downloadConfig, hasDownload, listenersOf } from './cluster-actions.js';
@@ -44,7 +44,7 @@ export function clusterPage(cluster, currentTab, content) {
         Listeners:
           listenersOf(name)
             .map((listener) => listener.name)
-            .join(', ') || 'None on this gateway',
+            .join(', ') || status('warning', 'None on this gateway'),
       })}
     </div>
     <nav class="tabs" aria-label="Cluster ${name}">${Object.entries(TABS).map(tab)}</nav>

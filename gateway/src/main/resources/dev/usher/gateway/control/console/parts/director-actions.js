@@ -54,7 +54,10 @@ export const parseServices = (text) =>
 
 export const directorFields = (form) => html`
   ${field(form, '/address', 'Address', { hint: 'Where gateways and other Directors reach its machine' })}
-  ${field(form, '/port', 'Port', { inputmode: 'numeric', hint: 'For coordination. The sidecar uses the next port too' })}
+  ${field(form, '/port', 'Port', {
+    inputmode: 'numeric',
+    hint: 'For coordination between sidecars. On one machine, each needs its own',
+  })}
   ${field(form, '/services', 'Services', { hint: "The collector's ports by name, such as http=4318, otlp_grpc=4317" })}
 `;
 

@@ -88,7 +88,11 @@ export class PagedList {
     const to = (label, target) => html`<a class="button" href=${urlWith({ cursor: target })}>${label}</a>`;
     return html`
       <nav class="actions" aria-label="Pages">
-        ${cursor ? to(this.#previousCursors.has(cursor) ? back : 'First page', this.#previousCursors.get(cursor)) : nothing}
+        ${
+          cursor
+            ? to(this.#previousCursors.has(cursor) ? back : 'First page', this.#previousCursors.get(cursor))
+            : nothing
+        }
         ${next ? to(forward, next) : nothing}
       </nav>
     `;

@@ -107,7 +107,11 @@ function chart(plot) {
           <g class="grid">${levels.map((level) => svg`<line x2="100%" y1=${y(level)} y2=${y(level)}/>`)}</g>
           <svg class="layers" y=${PLOT.top} height=${PLOT.height} viewBox="0 0 100 100" preserveAspectRatio="none">
             ${layers.map((layer) => svg`<path class="layer" d="${linePath(layer.tops, maximum)}V100H0Z"/>`)}
-            ${plot.lines ? parts.map((part) => svg`<path class="stroke" d=${linePath(part.values, maximum)}/>`) : nothing}
+            ${
+              plot.lines
+                ? parts.map((part) => svg`<path class="stroke" d=${linePath(part.values, maximum)}/>`)
+                : nothing
+            }
             <path class="stroke total" d=${linePath(total, maximum)} />
           </svg>
           ${layers
@@ -118,7 +122,9 @@ function chart(plot) {
             )}
           ${highest ? nothing : svg`<text x="50%" y=${y(maximum * 0.72)} text-anchor="middle">${plot.empty}</text>`}
           ${plot.spans.map((span) => spanMark(span, x(span.from), x(span.until ?? end)))}
-          ${ticks(start, end).map((tick) => svg`<text x="${x(tick)}%" y=${y(0) + 18} text-anchor="middle">${clock(tick)}</text>`)}
+          ${ticks(start, end).map(
+            (tick) => svg`<text x="${x(tick)}%" y=${y(0) + 18} text-anchor="middle">${clock(tick)}</text>`,
+          )}
         </svg>
         <div aria-live="polite">${inspected === null || inspected > last ? nothing : readout(plot, inspected)}</div>
       </div>

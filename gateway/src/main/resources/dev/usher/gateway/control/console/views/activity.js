@@ -36,8 +36,16 @@ export default function activity(name) {
   const log = (result) => html`
     <div class="filters" role="search">
       ${searchBox('Search activity', 'text')}
-      ${name ? filterSelect('Action', 'action', options(CLUSTER_ACTIONS)) : filterSelect('Object type', 'object_type', options(['Cluster', 'Director', 'Device']))}
-      ${result.filtered && result.items.length ? html`<a class="count" href=${location.pathname}>Clear filters</a>` : nothing}
+      ${
+        name
+          ? filterSelect('Action', 'action', options(CLUSTER_ACTIONS))
+          : filterSelect('Object type', 'object_type', options(['Cluster', 'Director', 'Device']))
+      }
+      ${
+        result.filtered && result.items.length
+          ? html`<a class="count" href=${location.pathname}>Clear filters</a>`
+          : nothing
+      }
     </div>
     ${result.items.length ? entryTable(result.items, name) : empty(result)}
     ${list.pager(result, ['Show newer', 'Show older'])}

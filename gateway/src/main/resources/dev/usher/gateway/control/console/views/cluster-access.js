@@ -41,7 +41,13 @@ export default function clusterAccess(name) {
               ${tokens.items.length > 10 || tokens.filtered ? searchBox('Search tokens') : nothing}
               ${form.readOnly ? nothing : button('Create token', () => askForToken(path, created))}
             </div>
-            ${tokens.items.length ? tokenTable(path, tokens.items) : tokens.filtered ? list.nothingFound() : muted('There is no token yet.')}
+            ${
+              tokens.items.length
+                ? tokenTable(path, tokens.items)
+                : tokens.filtered
+                  ? list.nothingFound()
+                  : muted('There is no token yet.')
+            }
             ${list.pager(tokens)}
           `
     }
@@ -108,7 +114,9 @@ const askForToken = (path, created) =>
     body: (form) => html`
       ${field(form, '/name', 'Token name', { hint: 'Shown in the access log, such as branch-offices' })}
       ${field(form, '/expires', 'Expiration', { options: EXPIRIES })}
-      ${field(form, '/sources', 'Only from these sources', { hint: 'Optional. Addresses, ranges or CIDR blocks, with commas' })}
+      ${field(form, '/sources', 'Only from these sources', {
+        hint: 'Optional. Addresses, ranges or CIDR blocks, with commas',
+      })}
       ${field(form, '/listeners', 'Only on these listeners', { hint: 'Optional. Names, with commas' })}
     `,
     confirm: 'Create token',

@@ -127,12 +127,21 @@ function sections(form, cluster) {
       html`
         <div class="fields">
           ${field(form, '/update/method', 'Start', { options: METHODS })}
-          ${method ? field(form, '/update/version', 'Version', { hint: method === 'immediate' ? 'Saving starts the update to this version' : '' }) : nothing}
+          ${
+            method
+              ? field(form, '/update/version', 'Version', {
+                  hint: method === 'immediate' ? 'Saving starts the update to this version' : '',
+                })
+              : nothing
+          }
           ${method === 'schedule' ? updateFields(SCHEDULE) : nothing} ${method ? updateFields(PACE) : nothing}
         </div>
       `,
     )}
-    ${healthSection(form, [field(form, '/health/interval', 'Check interval'), field(form, '/health/timeout', 'Check timeout')])}
+    ${healthSection(form, [
+      field(form, '/health/interval', 'Check interval'),
+      field(form, '/health/timeout', 'Check timeout'),
+    ])}
     ${setting(
       'Directors',
       'Where the gateways reach them. To add or remove one, create a new cluster.',

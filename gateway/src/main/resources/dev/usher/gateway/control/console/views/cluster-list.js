@@ -77,7 +77,9 @@ function versions({ directors }) {
   const running = new Set(
     directors.map((director) => director.version).filter((version) => version && version !== target),
   );
-  return [[...running].sort().join(', '), target].filter(Boolean).join(' → ') || '–';
+  const pending = target && directors.some((director) => director.version !== target);
+  const current = [...running].sort().join(', ') || '–';
+  return pending ? `${current} → ${target}` : (target ?? current);
 }
 
 function firstSteps(directors) {
@@ -109,11 +111,19 @@ function firstSteps(directors) {
           ${ready ? nothing : `${count(missing, 'Director')} to go.`}
         </p>
         ${directors.length ? table('Directors', directors, columns) : nothing}
-        ${can('DIRECTOR_CREATE') ? html`<a class="button ${ready ? '' : 'primary'}" href="/directors/new">Add Director</a>` : nothing}
+        ${
+          can('DIRECTOR_CREATE')
+            ? html`<a class="button ${ready ? '' : 'primary'}" href="/directors/new">Add Director</a>`
+            : nothing
+        }
       </li>
       <li aria-current=${ready ? 'step' : nothing}>
         <h2>Create the cluster</h2>
-        ${ready ? createButton() : html`<p class="muted">Possible as soon as three Directors of one type are connected.</p>`}
+        ${
+          ready
+            ? createButton()
+            : html`<p class="muted">Possible as soon as three Directors of one type are connected.</p>`
+        }
       </li>
       <li>
         <h2>Send a first request</h2>

@@ -2,7 +2,7 @@
 import { ApiError, can, get, send } from '../api.js';
 import { capitalised, number, TYPES } from '../format.js';
 import { html, live, nothing } from '../lit.js';
-import { navigate, query, reload } from '../page.js';
+import { navigate, page, query, reload } from '../page.js';
 import { ClusterCreated } from '../parts/cluster-created.js';
 import {
   accessBody,
@@ -140,7 +140,9 @@ function wizard(form, candidates, next) {
       <h1><a href=${listUrl('/clusters')}>Clusters /</a> Create cluster</h1>
     </div>
     <ol class="tabs steps" aria-label="Steps">
-      ${STEPS.map((label, index) => html`<li aria-current=${index + 1 === step ? 'step' : nothing}>${index + 1}. ${label}</li>`)}
+      ${STEPS.map(
+        (label, index) => html`<li aria-current=${index + 1 === step ? 'step' : nothing}>${index + 1}. ${label}</li>`,
+      )}
     </ol>
     <form novalidate @submit=${onSubmit(form, next)}>
       ${[detailsStep, configurationStep, accessStep][step - 1](form, candidates)}
@@ -161,18 +163,22 @@ function detailsStep(form, { items, total }) {
   const tolerance =
     chosen.length >= 3
       ? `${chosen.length} chosen: quorum holds with ${Math.floor((chosen.length - 1) / 2)} down.`
-      : 'An odd number, 3 to 15.';
+      : 'An odd number, 3 to 15. None can be added or removed later.';
   const changeType = () => {
     form.set('/directors', []);
     reload();
   };
+  const [awaited] = page.status?.routes_to_unknown_clusters ?? [];
   const tooFew = !query().search && items.filter((item) => item.selectable).length < 3;
   const add = can('DIRECTOR_CREATE')
     ? html`<a href="/directors/new">Add a Director</a>; this form keeps what you typed.`
     : nothing;
   return html`
     <section class="fields basics" aria-label="Basics">
-      ${field(form, '/name', 'Cluster name', { autofocus: true })}
+      ${field(form, '/name', 'Cluster name', {
+        autofocus: true,
+        hint: awaited && `The listener ${awaited.listener} expects a cluster ${awaited.cluster}`,
+      })}
       ${field(form, '/port', 'Port', { inputmode: 'numeric', hint: 'For coordination' })}
       ${typeChoice(form, changeType)}
     </section>
@@ -192,7 +198,11 @@ function detailsStep(form, { items, total }) {
             `
           : nothing
       }
-      ${total > items.length ? html`<p class="empty muted">Search to find the other ${number(total - items.length)}.</p>` : nothing}
+      ${
+        total > items.length
+          ? html`<p class="empty muted">Search to find the other ${number(total - items.length)}.</p>`
+          : nothing
+      }
     </section>
   `;
 }

@@ -65,7 +65,11 @@ export default function directorDetails(name) {
       }
       ${cluster ? trafficSection(traffic) : nothing}
       <p class="empty muted">
-        ${cluster ? html`It is changed, updated and disabled only through its cluster, ${clusterOf(director)}.` : 'It gets traffic once it is in a cluster.'}
+        ${
+          cluster
+            ? html`It is changed, updated and disabled only through its cluster, ${clusterOf(director)}.`
+            : 'It gets traffic once it is in a cluster.'
+        }
         <a href="/activity?object_type=Director&object=${name}">Show its activity</a>
       </p>
     `;

@@ -48,7 +48,11 @@ export default function directorList() {
         <h1>Directors</h1>
         ${can('DIRECTOR_CREATE') ? html`<a class="button primary end" href="/directors/new">Add Director</a>` : nothing}
       </div>
-      ${result.total_unfiltered ? rows(result) : html`<p class="empty">There is no Director yet. Add one for each of your collectors.</p>`}
+      ${
+        result.total_unfiltered
+          ? rows(result)
+          : html`<p class="empty">There is no Director yet. Add one for each of your collectors.</p>`
+      }
     `,
   };
 }

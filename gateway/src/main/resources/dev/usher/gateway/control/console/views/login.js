@@ -25,7 +25,11 @@ export function loginPage(previousEmail, onLogin) {
       ${previousEmail ? html`<p>Your session has ended. Log in to go on where you were.</p>` : nothing}
       <form class="stack" novalidate @submit=${submit}>
         ${field(form, '/email', 'E-mail', { type: 'email', autocomplete: 'username', autofocus: !known })}
-        ${field(form, '/password', 'Password', { type: 'password', autocomplete: 'current-password', autofocus: known })}
+        ${field(form, '/password', 'Password', {
+          type: 'password',
+          autocomplete: 'current-password',
+          autofocus: known,
+        })}
         ${otherErrors(form)} ${submitButton(form, 'Log in')}
       </form>
       <p class="hint">
