@@ -74,7 +74,7 @@ public record ClusterUpdateRecord(
         }
         var suspension = automatic.whySuspended(cluster);
         if (!suspension.isEmpty()) {
-            return new UpcomingRollout(request, suspension + " (until update changes)", Long.MAX_VALUE);
+            return new UpcomingRollout(request, suspension + " (until the update settings change)", Long.MAX_VALUE);
         }
         if (versionsUnknown) {
             return new UpcomingRollout(request, "no connected sidecar reports a version", Long.MAX_VALUE);

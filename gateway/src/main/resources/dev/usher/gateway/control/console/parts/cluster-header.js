@@ -55,5 +55,6 @@ export function clusterPage(cluster, currentTab, content) {
 function configuration({ source, config_revision: revision, directors }) {
   if (source === 'yaml' || revision === null) return source === 'yaml' ? "In the gateway's file" : '–';
   const current = directors.filter((director) => director.drift === false).length;
-  return `Revision ${revision} on ${current === directors.length ? 'all' : `${current} of ${directors.length}`} Directors`;
+  const share = current === directors.length ? 'all' : `${current} of ${directors.length}`;
+  return `Revision ${revision} on ${share} Directors`;
 }

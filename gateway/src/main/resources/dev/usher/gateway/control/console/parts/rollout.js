@@ -79,7 +79,7 @@ function upcoming(next) {
   if (!next) return nothing;
   const text = next.starts_at
     ? `The update to ${next.version} starts at ${time(next.starts_at)}.`
-    : `${next.queued ? 'Next' : 'Configured'} version: ${next.version}. ${sentence(next.reason)}`;
+    : sentence(`${next.queued ? 'The next' : 'The automatic'} update to ${next.version} waits: ${next.reason}`);
   return html`<p class="upcoming muted">${text}</p>`;
 }
 
@@ -116,9 +116,8 @@ function choices(rollout) {
   const updated = done.length > 2 ? `${done.length} Directors` : listing(done);
   const forward = isRunning(rollout) && state !== 'rolling_back';
 
-  const pause = !current
-    ? 'No other Director starts.'
-    : `${current.director} ${current.state === 'draining' ? 'gets requests again' : 'finishes'}; no other Director starts.`;
+  const afterPause = current?.state === 'draining' ? 'gets requests again' : 'finishes';
+  const pause = !current ? 'No other Director starts.' : `${current.director} ${afterPause}; no other Director starts.`;
   const abort =
     [
       current && `${current.director} ${current.state === 'draining' ? 'stays at' : 'goes back to'} ${current.from}`,
