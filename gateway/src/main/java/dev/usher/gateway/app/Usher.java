@@ -1,5 +1,7 @@
 package dev.usher.gateway.app;
 
+import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeText;
+
 import dev.usher.gateway.app.cli.ApiCommand;
 import dev.usher.gateway.app.cli.CommandEnvironment;
 import dev.usher.gateway.app.cli.CommandErrors;
@@ -135,8 +137,12 @@ public final class Usher implements Runnable, CommandEnvironment.Provider {
             }
             case AdminApiException refusal ->
                 err.println(CommandErrors.describe(refusal, commandLine.getCommandSpec()));
-            case IOException io -> err.println(io.getMessage());
+            case IOException io -> err.println(escapeText(String.valueOf(io.getMessage())));
             case UncheckedIOException io -> err.println(io.getMessage());
+            // These commands read responses without checking each key.
+            case RuntimeException _
+            when commandLine.getCommand() instanceof ApiCommand ->
+                err.println(CommandErrors.describeUnreadable(problem));
             default -> problem.printStackTrace(err);
         }
         return commandLine.getCommandSpec().exitCodeOnExecutionException();

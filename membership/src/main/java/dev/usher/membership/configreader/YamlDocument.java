@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -15,10 +16,14 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
 
 /// YAML as maps, lists and scalars, for documents that another process validates. References to files and variables
-/// are resolved, and the position of each value is kept. *Confined to one thread.*
+/// are resolved only to the PEM text of a cluster's `tls`, so that somebody else's document cannot disclose other
+/// secrets. The position of each value is kept. *Confined to one thread.*
 public final class YamlDocument {
 
     public static final int CHARACTERS_MAX = YamlNodeParser.BYTES_MAX;
+
+    private static final Pattern PEM_POINTER =
+            Pattern.compile("/clusters/\\d+/tls/(certificate|private_key|ca|also_trusted)");
 
     private final String name;
     private final SecretResolver secrets;
@@ -86,7 +91,7 @@ public final class YamlDocument {
             return list;
         }
         try {
-            return node instanceof MappingNode mapping ? map(mapping, pointer) : scalar((ScalarNode) node);
+            return node instanceof MappingNode mapping ? map(mapping, pointer) : scalar((ScalarNode) node, pointer);
         } catch (ScalarParser.MistakeException e) {
             mistakes.add(position, String.valueOf(e.getMessage()));
             return null;
@@ -94,7 +99,7 @@ public final class YamlDocument {
     }
 
     /// Decimals stay text, so that the version 2.10 does not become 2.1.
-    private @Nullable Object scalar(ScalarNode node) {
+    private @Nullable Object scalar(ScalarNode node, String pointer) {
         var text = node.getValue();
         if (node.getTag().equals(Tag.NULL)) {
             return null;
@@ -105,7 +110,19 @@ public final class YamlDocument {
         if (node.isPlain() && text.matches("0|-?[1-9]\\d{0,8}")) {
             return Integer.valueOf(text);
         }
-        return text.replace("$${", "").contains("${") ? secrets.resolve(text).reveal() : text.replace("$${", "${");
+        return text.replace("$${", "").contains("${") ? resolve(text, pointer) : text.replace("$${", "${");
+    }
+
+    private String resolve(String reference, String pointer) {
+        if (!PEM_POINTER.matcher(pointer).matches()) {
+            throw new ScalarParser.MistakeException(
+                    "a reference (expected: only for the certificates and key of a cluster's tls; $${ is the text ${)");
+        }
+        var value = secrets.resolve(reference).reveal();
+        if (!value.contains("-----BEGIN")) {
+            throw new ScalarParser.MistakeException("(not shown) (expected: a reference to PEM text)");
+        }
+        return value;
     }
 
     private static String path(String pointer) {

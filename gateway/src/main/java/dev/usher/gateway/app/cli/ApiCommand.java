@@ -84,8 +84,12 @@ public abstract class ApiCommand extends OutputCommand {
         var named = saved.named(contextName);
         var text =
                 first(url, named.url(), variable(AdminApiClient.URL_VARIABLE), currentUrl, AdminApiClient.URL_DEFAULT);
-        var address = checked(() -> AdminApiClient.parseUrl(url.isEmpty() ? AdminApiClient.URL_VARIABLE : "URL", text))
-                .toString();
+        var setting = url.isEmpty() ? AdminApiClient.URL_VARIABLE : "URL";
+        var uri = checked(() -> AdminApiClient.parseUrl(setting, text));
+        if (uri.getScheme().equals("http") && !uri.getHost().matches("localhost|127(\\.\\d+){3}|\\[::1]")) {
+            throw wrongUsage(setting + ": " + uri + " (expected: https://, or a loopback address)");
+        }
+        var address = uri.toString();
         var login = contextName.isEmpty() ? saved.at(address) : named.url().equals(address) ? named : Login.NONE;
         var fromEnvironment = named.url().equals(address) ? "" : variable(AdminApiClient.CA_VARIABLE);
         var authorities = address.startsWith("https:") ? first(caFile, fromEnvironment, login.caFile()) : "";
@@ -97,6 +101,21 @@ public abstract class ApiCommand extends OutputCommand {
         var setting = file.equals(variable(AdminApiClient.CA_VARIABLE)) ? AdminApiClient.CA_VARIABLE : "--ca-file";
         return checked(() -> new AdminApiClient(
                 URI.create(target.url()), credential, file.isEmpty() ? null : AdminApiClient.trustOnly(setting, file)));
+    }
+
+    /// Remarks on each cluster that Agents cannot reach through this gateway.
+    final void noteUnrouted(AdminApiClient client, List<String> clusters) {
+        try {
+            var routed = AdminApiClient.objects(client.get("/status"), "listeners").stream()
+                    .flatMap(listener -> listener.getJsonArray("clusters").stream())
+                    .toList();
+            clusters.stream()
+                    .filter(name -> !routed.contains(name))
+                    .forEach(name -> note("No listener of this gateway routes to cluster " + name
+                            + ": name it in a listener's target or routes, in the configuration file."));
+        } catch (IOException _) {
+            // The command has succeeded without the remark.
+        }
     }
 
     final <T> T checked(Supplier<T> setting) {

@@ -63,6 +63,11 @@ public final class CommandErrors {
         return CommandLine.ExitCode.USAGE;
     }
 
+    public static String describeUnreadable(Exception problem) {
+        return "a response that this command cannot read (expected: the management API of a gateway) ["
+                + problem.getClass().getSimpleName() + "]";
+    }
+
     public static String describe(AdminApiException refusal, CommandSpec command) {
         return refusal.describe(reason -> describe(reason, command))
                 + (refusal.code().equals("session_unknown") ? "\nLog in again with 'usher login'." : "");
@@ -81,6 +86,10 @@ public final class CommandErrors {
             case "plaintext_not_accepted" ->
                 "--plaintext: " + text.replace("tls,", "--tls-certificate with --tls-key,");
             case "address_missing" -> "--directors: an address is " + text + "; set it with 'usher edit director'";
+            case "cluster_not_found", "cluster_unknown" ->
+                text.replaceFirst("^(\\S+) \\(expected: the name of a cluster\\)", "There is no cluster named $1.");
+            case "director_in_cluster" ->
+                text.replaceFirst("by editing cluster ([^)]+)", "with 'usher edit cluster $1'");
             default -> argument == null ? text : argument + ": " + text;
         };
     }

@@ -189,7 +189,9 @@ final class CreateCommand {
                     .put("plaintext", plaintext ? "accepted" : null)
                     .put("access", access)
                     .put("health", healthService == null ? null : JsonObject.of("service", healthService));
-            return print(create(ResourceKind.CLUSTER, body), _ -> "");
+            var created = create(ResourceKind.CLUSTER, body);
+            noteUnrouted(apiClient(), List.of(body.getString("name")));
+            return print(created, _ -> "");
         }
 
         private @Nullable String read(String flag, @Nullable Path file) {

@@ -26,6 +26,9 @@ final class DescribeCommand extends NamedObjectsCommand {
         for (var object : format == Format.TABLE ? objects : List.<JsonObject>of()) {
             texts.add(describe(reader, object));
         }
+        if (kind == ResourceKind.CLUSTER) {
+            noteUnrouted(reader.client(), ResourceReader.names(objects));
+        }
         return print(
                 names.size() == 1 ? objects.getFirst() : JsonObject.of("items", objects),
                 _ -> String.join("\n\n", texts));

@@ -1,5 +1,7 @@
 package dev.usher.gateway.app.cli;
 
+import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeText;
+
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import picocli.CommandLine.Command;
@@ -18,6 +20,9 @@ final class DownloadConfigCommand extends ApiCommand {
     @Override
     public Integer call() throws IOException {
         var text = apiClient().getText("/clusters/" + cluster + "/config");
+        if (!escapeText(text).equals(text)) {
+            throw new IOException(cluster + ": a file with control characters (expected: printable text)");
+        }
         format = format == Format.YAML ? Format.TABLE : format;
         return print(JsonObject.of("cluster", cluster, "config", text), _ -> text);
     }

@@ -5,7 +5,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -23,8 +26,8 @@ final class DrainCommand extends ApiCommand {
     /// How long after its deadline a drain may still have requests in flight.
     private static final Duration GRACE = Duration.ofSeconds(10);
 
-    @Parameters(paramLabel = "DIRECTOR", converter = NameConverter.class, description = "Its name.")
-    private String director = "";
+    @Mixin
+    private DirectorArgument argument = new DirectorArgument();
 
     @Option(
             names = "--timeout",
@@ -41,6 +44,7 @@ final class DrainCommand extends ApiCommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        var director = argument.name(this);
         var client = apiClient();
         var path = "/directors/" + director;
         var body = new JsonObject().put("timeout", timeout.toMillis() + "ms").put("force", force);
@@ -69,6 +73,7 @@ final class DrainCommand extends ApiCommand {
     }
 
     private String sentence(JsonObject response) {
+        var director = argument.name(this);
         var state = director + " is drained: nothing in flight at this gateway.";
         if (!isDrained(response)) {
             int inFlight = response.getInteger("in_flight");
@@ -92,6 +97,26 @@ final class DrainCommand extends ApiCommand {
         return (" " + response.getString("note", "")).stripTrailing();
     }
 
+    /// `NAME`, or `director NAME` as other commands have it.
+    static final class DirectorArgument {
+
+        @Parameters(
+                index = "0..1",
+                arity = "1..2",
+                hideParamSyntax = true,
+                paramLabel = "DIRECTOR",
+                converter = NameConverter.class,
+                description = "Its name, alone or after the word director.")
+        private List<String> words = new ArrayList<>();
+
+        String name(OutputCommand command) {
+            if (words.size() > 1 && !words.getFirst().equalsIgnoreCase("director")) {
+                throw command.wrongUsage(String.join(" ", words) + " (expected: NAME, or director NAME)");
+            }
+            return words.getLast();
+        }
+    }
+
     /// `usher undrain DIRECTOR`: ends a drain.
     @Command(
             name = "undrain",
@@ -99,22 +124,27 @@ final class DrainCommand extends ApiCommand {
             mixinStandardHelpOptions = true)
     static final class Undrain extends ApiCommand {
 
-        @Parameters(paramLabel = "DIRECTOR", converter = NameConverter.class, description = "Its name.")
-        private String director = "";
+        @Mixin
+        private DirectorArgument argument = new DirectorArgument();
 
         @Override
         public Integer call() throws IOException, InterruptedException {
+            var director = argument.name(this);
             return print(apiClient().post("/directors/" + director + "/undrain", new JsonObject()), this::sentence);
         }
 
         private String sentence(JsonObject response) {
+            var director = argument.name(this);
             var state = response.getString("state");
+            // The response usually comes before the sidecar's next report.
+            if (state.equals("withdrawn")) {
+                return director + " is no longer drained; it takes requests as soon as its sidecar reports it healthy."
+                        + noteOf(response) + "\n";
+            }
             var outcome = switch (state) {
                 case "healthy" -> "takes requests again";
                 // The Director's own sidecar may drain it as well.
                 case "draining", "drained" -> "is still drained by its own sidecar";
-                case "withdrawn" ->
-                    "is no longer drained, but takes no requests until its own sidecar says that it can";
                 default -> "is no longer drained, but takes no requests";
             };
             return director + " " + outcome + "; it is " + state + "." + noteOf(response) + "\n";

@@ -1,5 +1,7 @@
 package dev.usher.gateway.app.cli;
 
+import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeText;
+
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.membership.address.NameSyntax;
 import io.vertx.core.json.JsonObject;
@@ -31,7 +33,8 @@ final class GetCommand extends ApiCommand {
             index = "0",
             paramLabel = "KIND",
             converter = ResourceKind.Converter.class,
-            description = "directors, clusters, devices, tokens, activity or status; singular or plural.")
+            description =
+                    "directors, clusters, devices, tokens, activity or gateway (also: status); singular or plural.")
     private ResourceKind kind = ResourceKind.STATUS;
 
     @Parameters(index = "1..*", paramLabel = "NAME", description = "Only these.")
@@ -71,7 +74,8 @@ final class GetCommand extends ApiCommand {
         }
         var reader = new ResourceReader(apiClient(), filters.cluster());
         if (kind == ResourceKind.STATUS) {
-            return print(reader.client().get("/status"), TextTable::format);
+            return print(
+                    reader.client().get("/status"), status -> TextTable.format(SettingsDifference.flatten(status)));
         }
         return watch ? watch(reader, query) : printOnce(reader, read(reader, query));
     }
@@ -132,12 +136,12 @@ final class GetCommand extends ApiCommand {
             var row = ResourceTable.row(kind, item).put("revision", item.getValue("revision"));
             rows.put(key, row);
             if (!row.equals(before.get(key))) {
-                out.println(
+                out.println(escapeText(
                         switch (format) {
                             case TABLE -> lines.get(i + 1);
                             case JSON -> item.encode();
                             case YAML -> "---\n" + JsonToYaml.convert(item).stripTrailing();
-                        });
+                        }));
             }
         }
         before.keySet().stream()

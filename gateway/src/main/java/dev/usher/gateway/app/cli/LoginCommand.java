@@ -37,9 +37,6 @@ final class LoginCommand extends ApiCommand {
         var saved = SavedContexts.read(context().environment());
         var target = target(saved);
         var uri = URI.create(target.url());
-        if (uri.getScheme().equals("http") && !uri.getHost().matches("localhost|127(\\.\\d+){3}|\\[::1]")) {
-            throw wrongUsage("URL: " + uri + " (expected: https://, or a loopback address)");
-        }
         if (passwordFromInput && tokenFromInput) {
             throw wrongUsage("--password-stdin and --token-stdin (expected: only one of them)");
         }

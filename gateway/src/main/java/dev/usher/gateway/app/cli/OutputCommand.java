@@ -1,6 +1,7 @@
 package dev.usher.gateway.app.cli;
 
 import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
+import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeText;
 
 import dev.usher.membership.address.NameSyntax;
 import dev.usher.membership.configreader.DurationAndSizeFormat;
@@ -51,12 +52,12 @@ public abstract class OutputCommand implements Callable<Integer> {
     /// @param table formats it as text for people
     protected final int print(JsonObject response, Function<JsonObject, String> table) {
         var out = context().terminal().out();
-        out.print(
+        out.print(escapeText(
                 switch (format) {
                     case JSON -> response.encodePrettily() + "\n";
                     case YAML -> JsonToYaml.convert(response);
                     case TABLE -> table.apply(response);
-                });
+                }));
         out.flush();
         return 0;
     }

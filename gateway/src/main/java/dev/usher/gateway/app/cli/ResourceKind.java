@@ -23,9 +23,9 @@ enum ResourceKind {
     static final class Converter implements ITypeConverter<ResourceKind> {
         @Override
         public ResourceKind convert(String value) {
-            return parse(value)
+            return parse(value.equalsIgnoreCase("gateway") ? "status" : value)
                     .orElseThrow(() -> new TypeConversionException(
-                            value + " (expected: director, cluster, device, token, activity or status)"));
+                            value + " (expected: director, cluster, device, token, activity or gateway)"));
         }
     }
 

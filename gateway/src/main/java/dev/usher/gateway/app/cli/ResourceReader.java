@@ -1,6 +1,9 @@
 package dev.usher.gateway.app.cli;
 
+import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
+
 import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.membership.address.NameSyntax;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -22,7 +25,9 @@ record ResourceReader(AdminApiClient client, String cluster) {
     /// @param query empty, or with its question mark
     JsonObject list(ResourceKind kind, String query, int limit) throws IOException {
         if (kind != ResourceKind.TOKEN) {
-            return client.getList("/" + kind.plural() + query, limit);
+            var page = client.getList("/" + kind.plural() + query, limit);
+            checkNames(kind, AdminApiClient.items(page));
+            return page;
         }
         var tokens = new JsonArray();
         for (var name : cluster.isEmpty() ? names(all(ResourceKind.CLUSTER)) : List.of(cluster)) {
@@ -39,6 +44,7 @@ record ResourceReader(AdminApiClient client, String cluster) {
         for (var name : new LinkedHashSet<>(names)) {
             objects.add(kind == ResourceKind.TOKEN ? token(name) : client.get("/" + kind.plural() + "/" + name));
         }
+        checkNames(kind, objects);
         return objects;
     }
 
@@ -59,6 +65,16 @@ record ResourceReader(AdminApiClient client, String cluster) {
 
     static List<String> names(List<JsonObject> objects) {
         return objects.stream().map(object -> object.getString("name")).toList();
+    }
+
+    /// These names become parts of URLs.
+    private static void checkNames(ResourceKind kind, List<JsonObject> objects) throws IOException {
+        for (var name : kind.hasTraffic() || kind == ResourceKind.DEVICE ? names(objects) : List.<String>of()) {
+            if (name == null || !NameSyntax.isValid(name)) {
+                throw new IOException("name of a " + kind + " in the response: "
+                        + (name == null ? "missing" : escapeLine(name)) + " (expected: " + NameSyntax.EXPECTED + ")");
+            }
+        }
     }
 
     private JsonObject token(String name) throws IOException {

@@ -1,8 +1,10 @@
 package dev.usher.gateway.app.cli;
 
+import dev.usher.gateway.app.client.AdminApiClient;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -76,13 +78,33 @@ final class ResourceTable {
         return cells(cluster, "name", "type")
                 .put("STATE", condition(cluster).getString("state"))
                 .put("UPDATE", Objects.toString(cluster.getValue("cluster_update_status"), "idle"))
-                .put(
-                        "DIRECTORS",
-                        cluster.getInteger("directors_up") + " up " + cluster.getInteger("directors_down") + " down")
+                .put("DIRECTORS", directorCounts(cluster))
                 .put(
                         "QUORUM",
                         quorum.getInteger("have") + " of " + quorum.getInteger("need") + " needed"
                                 + (quorum.getBoolean("ok") ? "" : missing));
+    }
+
+    /// As in the console: `2 up 1 drained`.
+    private static String directorCounts(JsonObject cluster) {
+        var states = AdminApiClient.objects(cluster, "directors").stream()
+                .map(ResourceTable::countedState)
+                .toList();
+        return Stream.of("up", "draining", "drained", "updating", "starting", "disabled", "down")
+                .filter(states::contains)
+                .map(state -> Collections.frequency(states, state) + " " + state)
+                .collect(Collectors.joining(" "));
+    }
+
+    private static String countedState(JsonObject director) {
+        var state =
+                "updating".equals(condition(director).getString("state")) ? "updating" : director.getString("state");
+        return switch (state) {
+            case "healthy" -> "up";
+            case "unknown" -> "starting";
+            case "draining", "drained", "updating", "disabled" -> state;
+            case null, default -> "down";
+        };
     }
 
     private static JsonObject withTrafficAndReason(JsonObject row, JsonObject object) {

@@ -157,7 +157,9 @@ public final class AdminApiClient {
     public JsonObject getList(String path, int limit) throws IOException {
         var query = path + (path.contains("?") ? "&" : "?") + "limit=";
         var list = get(query + Math.min(limit, PAGE_MAX));
-        var items = list.getJsonArray("items");
+        if (!(list.getValue("items") instanceof JsonArray items)) {
+            throw new IOException(baseUrl + ": a list without items (expected: the management API of a gateway)");
+        }
         var previous = "";
         while (list.getString("next_cursor") != null && items.size() < limit) {
             var cursor = list.getString("next_cursor");

@@ -2,6 +2,7 @@ package dev.usher.gateway.app.client;
 
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Escapes untrusted text for log lines. A character that could end a line, move the cursor or reverse the
 /// writing direction becomes a backslash, `u` and its hexadecimal code, so that nobody can forge lines.
@@ -17,6 +18,13 @@ public final class ControlCharacterEscaper {
         return UNPRINTABLE
                 .matcher(text)
                 .replaceAll(match -> "\\\\u%04x".formatted((int) match.group().charAt(0)));
+    }
+
+    /// Keeps line feeds. In a quoted string of JSON or YAML, an escape stands for the character that it replaces.
+    public static String escapeText(String text) {
+        return Stream.of(text.split("\n", -1))
+                .map(ControlCharacterEscaper::escapeLine)
+                .collect(Collectors.joining("\n"));
     }
 
     /// Escapes a stack trace. All lines but the first are indented, so that none looks like an event.

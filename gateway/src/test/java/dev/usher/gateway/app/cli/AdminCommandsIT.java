@@ -148,6 +148,22 @@ class AdminCommandsIT {
     }
 
     @Test
+    void drainTakesTheKindAndShowsInTheCluster() {
+        assertThat(usher("drain", "director-2", "director-1")).isEqualTo(2);
+        assertThat(usher("drain")).isEqualTo(2);
+        assertThat(usher("drain", "director", "director-1")).isZero();
+        usher("get", "clusters");
+        assertThat(out.toString()).contains(" 2 up 1 drained ");
+        assertThat(usher("undrain", "director", "director-1")).isZero();
+    }
+
+    @Test
+    void printsTheGatewayWithoutJson() {
+        assertThat(usher("get", "gateway")).isZero();
+        assertThat(out.toString()).containsPattern("checks.bound +true").doesNotContain("{");
+    }
+
+    @Test
     void undrainReturnsADirectorToRotation() {
         usher("drain", "director-1");
 
@@ -157,15 +173,15 @@ class AdminCommandsIT {
     }
 
     @Test
-    void undrainPrintsThatADirectorIsStillWithdrawn() {
+    void undrainPrintsThatTheSidecarHasYetToReport() {
         usher("drain", "director-1");
         clusterStates.updateRoster(ClusterFixtures.roster(3, State.DRAINING, time.nanos()));
 
         assertThat(usher("undrain", "director-1")).isZero();
 
         assertThat(out.toString())
-                .endsWith("director-1 is no longer drained, but takes no requests until its own sidecar says that it"
-                        + " can; it is withdrawn.\n");
+                .endsWith("director-1 is no longer drained; it takes requests as soon as its sidecar reports"
+                        + " it healthy.\n");
     }
 
     @Test
@@ -188,8 +204,8 @@ class AdminCommandsIT {
         assertThat(usher("get", "clusters", "eu-west")).isZero();
 
         assertThat(out).hasToString("""
-                NAME     TYPE          STATE    UPDATE  DIRECTORS    QUORUM                  REQ/S  FAILED 15M  REASON
-                eu-west  self_managed  healthy  idle    3 up 0 down  0 of 2 needed, forming  -      0
+                NAME     TYPE          STATE    UPDATE  DIRECTORS  QUORUM                  REQ/S  FAILED 15M  REASON
+                eu-west  self_managed  healthy  idle    3 up       0 of 2 needed, forming  -      0
                 """);
     }
 

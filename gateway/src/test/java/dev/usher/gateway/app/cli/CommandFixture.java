@@ -120,7 +120,8 @@ abstract class CommandFixture {
         var out = new StringWriter();
         var err = new StringWriter();
         var terminal = Terminal.piped(input, new PrintWriter(out), new PrintWriter(err));
-        var context = new CommandEnvironment(terminal, environment, commandTime, sleeper, ZoneOffset.UTC, new Random(7));
+        var context =
+                new CommandEnvironment(terminal, environment, commandTime, sleeper, ZoneOffset.UTC, new Random(7));
         return new Result(Usher.execute(context, line.split(" ", -1)), out.toString(), err.toString());
     }
 }

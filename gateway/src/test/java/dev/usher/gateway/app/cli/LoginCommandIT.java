@@ -59,6 +59,7 @@ class LoginCommandIT extends CommandFixture {
         run("get status --url " + url).ok();
 
         environment.put("USHER_API_TOKEN", "wrong");
+        assertThat(run("get status --url http://0.0.0.0:1").failed(2)).contains("or a loopback address");
         assertThat(run("get status --url " + url).failed(1)).contains("token_unknown");
         run("get status --context eu").ok();
     }

@@ -124,8 +124,8 @@ class ManifestCommandIT extends CommandFixture {
         assertThat(run("apply -f -", "devices: [{name: a}, {name: a}, {name: ../b}]\nkind: x")
                         .failed(78))
                 .contains("a twice", "../b (", "stdin:2:1: kind");
-        assertThat(run("apply -f -", "devices:\n- name: ${env:NONE}").failed(78))
-                .contains("stdin:2:3:", "variable");
+        assertThat(run("apply -f -", "clusters:\n- tls:\n    ca: ${env:NONE}").failed(78))
+                .contains("stdin:3:5:", "variable");
     }
 
     @Test
@@ -201,6 +201,25 @@ class ManifestCommandIT extends CommandFixture {
         assertThat(err)
                 .contains("plaintext: deleted", "tls.enabled: deleted", "directors[1].port: deleted")
                 .doesNotContain("health.path", "tls.ca");
+    }
+
+    @Test
+    void aReferenceDisclosesNothing() {
+        environment.putAll(Map.of("PLAIN", "hunter2", "PEM", "hunter2\n-----BEGIN hunter2-----"));
+        assertThat(run("diff -f -", "devices: [{name: leak, type: '${env:PEM}'}]")
+                        .failed(78))
+                .contains("devices[0].type: a reference (")
+                .doesNotContain("hunter2");
+        var all = "clusters: [{name: made, tls: {certificate: X, private_key: X, ca: X, also_trusted: X}}]";
+        assertThat(run("diff -f -", all.replace("X", "'${env:PEM}'")).failed(78))
+                .contains("tls.certificate")
+                .doesNotContain("hunter2");
+        for (var key : List.of("certificate", "private_key", "ca", "also_trusted")) {
+            for (var rest : List.of("'${env:PLAIN}'", "'${env:PEM}'", "'${env:PEM}', enabled: true")) {
+                var result = run("diff -f -", "clusters: [{name: made, tls: {" + key + ": " + rest + "}}]");
+                assertThat(result.out() + result.err()).doesNotContain("hunter2", "a reference (");
+            }
+        }
     }
 
     @Test

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.app.CommandCacheTraining;
 import dev.usher.gateway.core.model.TokenValue;
+import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -29,8 +31,12 @@ class ObjectCommandsIT extends CommandFixture {
         IntStream.rangeClosed(1, 3)
                 .forEach(n -> run("create director n-" + n + " --service http=80 --address 10.0.0." + n)
                         .ok());
-        run("create cluster north --directors n-1,n-2,n-3 --allow 10.0.0.0/8 --require-tokens")
-                .ok();
+        assertThat(run("create cluster north --directors n-1,n-2,n-3 --allow 10.0.0.0/8 --require-tokens")
+                        .failed(0))
+                .contains("No listener of this gateway routes to cluster north");
+        assertThat(run("describe clusters").failed(0))
+                .contains("routes to cluster north")
+                .doesNotContain("eu-west");
         run("create device fw --type firewall --cluster north").ok();
         assertThat(run("create token branch --cluster north").ok().strip()).matches(TokenValue::wellFormed);
 
@@ -56,6 +62,8 @@ class ObjectCommandsIT extends CommandFixture {
         assertThat(run("create device a --type b --director d-1").failed(1)).contains("(expected: --cluster made");
         assertThat(run("create token a --clustr b").failed(2))
                 .isEqualTo("--clustr: unknown flag\nDid you mean --cluster? See 'usher create token --help'.\n");
+        assertThat(run("create token x --cluster mian").failed(1)).startsWith("There is no cluster named mian.");
+        assertThat(run("edit director d-1").failed(1)).contains("'usher edit cluster made'");
         assertThat(run("get roofs").failed(2)).startsWith("KIND: roofs (");
         Stream.of("create", "context", "aply", "get devices --attention", "delete device", "edit token a")
                 .forEach(line -> assertThat(run(line).failed(2)).hasLineCount(2));
@@ -168,5 +176,23 @@ class ObjectCommandsIT extends CommandFixture {
 
         assertThat(shell.waitFor()).isOne();
         assertThat(errors).content().contains("no control channel", "it's $(exit)");
+    }
+
+    @Test
+    void aHostileGatewayCausesOnePrintableLine(Vertx vertx) throws Exception {
+        var body = new AtomicReference<>("{}");
+        var server = vertx.createHttpServer()
+                .requestHandler(request -> request.response().end(body.get()))
+                .listen(0, "127.0.0.1")
+                .await(1, TimeUnit.MINUTES);
+        environment.put("USHER_ADMIN_URL", "http://127.0.0.1:" + server.actualPort());
+
+        Stream.of("export", "export device a", "drain a", "undrain a")
+                .forEach(line -> assertThat(run(line).failed(1)).matches("[ -~]+\n"));
+        body.set("{\"items\": [{\"name\": \"\\u001b\2332J\"}]}");
+        Stream.of("get directors", "export", "download-config a")
+                .forEach(line -> assertThat(run(line).failed(1)).matches("[ -~]+\n"));
+        body.set("{\"name\": \"a\", \"type\": \"\2332J\"}");
+        assertThat(run("export device a").ok()).contains("type: \"\\u009b2J\"");
     }
 }

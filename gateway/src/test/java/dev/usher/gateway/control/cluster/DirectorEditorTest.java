@@ -210,7 +210,10 @@ class DirectorEditorTest {
                 " director_in_cluster: d-1 is in cluster eu-west (expected: a standalone Director; only deleting the cluster"
                         + " releases it)";
 
-        assertThat(refused(update("{\"port\": 9000}"))).containsExactly(expected);
+        assertThat(refused(update("{\"port\": 9000}")))
+                .singleElement()
+                .asString()
+                .contains("director_in_cluster", "by editing cluster eu-west");
         assertThat(refused(editors.directors.enable(AUTHOR, D1, null, false))).containsExactly(expected);
         assertThat(refused(editors.directors.disable(AUTHOR, D1, null, false))).containsExactly(expected);
         assertThat(refused(editors.directors.delete(AUTHOR, D1, null, false))).containsExactly(expected);

@@ -113,7 +113,10 @@ class ConditionTest {
     }
 
     private static Condition cluster(
-            String directors, ClusterConditionRules.Quorum quorum, @Nullable RolloutProgress rollout, CredentialExpiry expiry) {
+            String directors,
+            ClusterConditionRules.Quorum quorum,
+            @Nullable RolloutProgress rollout,
+            CredentialExpiry expiry) {
         var members = new LinkedHashMap<DirectorName, Condition>();
         int serving = 0;
         for (var facts : directors.split(",", -1)) {

@@ -75,7 +75,10 @@ public final class DirectorRules {
             DirectorRow before,
             DirectorRequestBody body,
             RuleViolationCollector violations) {
-        violations.addAll(checkStandalone(context, before.name()));
+        violations.addAll(checkStandalone(
+                context,
+                before.name(),
+                "change its address, port and services by editing cluster " + context.clusterOf(before.name())));
         if (body.name() != null && !body.name().equals(before.name())) {
             violations.add(
                     "name",
@@ -115,14 +118,17 @@ public final class DirectorRules {
 
     /// Why a Director cannot be changed individually: it is in a cluster. Empty if it can.
     public static List<RuleViolation> checkStandalone(ValidationContext context, DirectorName name) {
+        return checkStandalone(context, name, "only deleting the cluster releases it");
+    }
+
+    private static List<RuleViolation> checkStandalone(ValidationContext context, DirectorName name, String advice) {
         var cluster = context.clusterOf(name);
         return cluster == null
                 ? List.of()
                 : List.of(new RuleViolation(
                         "",
                         Code.DIRECTOR_IN_CLUSTER,
-                        name + " is in cluster " + cluster
-                                + " (expected: a standalone Director; only deleting the cluster releases it)"));
+                        name + " is in cluster " + cluster + " (expected: a standalone Director; " + advice + ")"));
     }
 
     /// Why a Director cannot be enabled individually; empty if it can. For one that was disabled when it
