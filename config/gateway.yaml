@@ -42,7 +42,7 @@ admin:
     cert_file: certs/gateway.crt
     # Its private key, PEM. Required.
     key_file: certs/gateway.key
-  # Proxies whose X-Forwarded-For is used: IP addresses, ranges or CIDR blocks. Default: none.
+  # Proxies whose X-Forwarded-For and Host are trusted: IP addresses, ranges or CIDR blocks. Default: none.
   trusted_proxies: []
   # Tokens for scripts; `usher token new --name NAME --api EMAIL` generates one with its entry. Default: none.
   api_tokens:

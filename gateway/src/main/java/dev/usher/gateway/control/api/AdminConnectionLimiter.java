@@ -75,7 +75,7 @@ final class AdminConnectionLimiter {
     }
 
     /// Not through the pipeline, where a close waits for open streams and queued writes.
-    private static void close(Channel connection) {
+    static void close(Channel connection) {
         connection.unsafe().close(connection.newPromise());
     }
 

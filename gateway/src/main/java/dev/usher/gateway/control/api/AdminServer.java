@@ -98,7 +98,11 @@ public final class AdminServer {
         var router = routerFactory.apply(connections);
         var options = options(binding).setSslEngineOptions(new HandshakeReportingTlsOptions(connections::add));
         return vertx.createHttpServer(options)
-                .connectionHandler(connection -> connections.add(AdminConnectionLimiter.channel(connection)))
+                .connectionHandler(connection -> {
+                    var channel = AdminConnectionLimiter.channel(connection);
+                    AdminHttp1Guard.addTo(channel);
+                    connections.add(channel);
+                })
                 .requestHandler(request -> {
                     connections.onRequest(request);
                     route(request, router);
@@ -115,19 +119,21 @@ public final class AdminServer {
 
     /// Rejects targets that cannot be decoded: Vert.x would log a stack trace for each. HTTP/2's CONNECT has none.
     private static void route(HttpServerRequest request, Router router) {
-        if (request.uri() != null
-                && request.uri().startsWith("/")
-                && !INVALID_PERCENT.matcher(request.uri()).find()) {
+        int hosts = request.headers().getAll("Host").size();
+        if (hosts > 1) {
+            rejectMalformed(request, "Host: given " + hosts + " times (expected: once)");
+        } else if (request.uri() == null
+                || !request.uri().startsWith("/")
+                || INVALID_PERCENT.matcher(request.uri()).find()) {
+            rejectMalformed(request, "The request target is malformed (expected: a path, with % written as %25).");
+        } else {
             router.handle(request);
-            return;
         }
+    }
+
+    private static void rejectMalformed(HttpServerRequest request, String detail) {
         ApiResponseWriter.addSecurityHeaders(request.response());
-        ApiResponseWriter.send(
-                request,
-                ApiResponseWriter.encode(new Problem(
-                        400,
-                        "bad_request",
-                        "The request target is malformed (expected: a path, with % written as %25).")));
+        ApiResponseWriter.send(request, ApiResponseWriter.encode(new Problem(400, "bad_request", detail)));
     }
 
     private static HttpServerOptions options(AdminServerBinding binding) {

@@ -60,7 +60,9 @@ final class ApiCallerAuthenticator {
     /// Calls `next` without authentication, but rejects requests from pages of other sites.
     void allowAnonymous(RoutingContext context, Consumer<ApiCaller> next) {
         context.request().pause();
-        if (mayBeForged(context.request(), null)) {
+        if (origins.hasForeignHost(context.request())) {
+            AdminRouter.reject(context, foreignHostProblem(context.request()));
+        } else if (mayBeForged(context.request(), null)) {
             AdminRouter.reject(context, csrfProblem());
         } else {
             next.accept(caller(context.request(), ApiUser.ANONYMOUS, null));
@@ -131,6 +133,14 @@ final class ApiCallerAuthenticator {
                         csrfToken.getBytes(StandardCharsets.UTF_8),
                         session.csrf().getBytes(StandardCharsets.UTF_8))
                 || !origins.isSameOrigin(request);
+    }
+
+    private static Problem foreignHostProblem(HttpServerRequest request) {
+        return new Problem(
+                403,
+                "foreign_host",
+                "Host: " + request.authority() + " (expected: localhost or an IP address). To log in by this name,"
+                        + " set admin.tls, or add your proxy's address to admin.trusted_proxies.");
     }
 
     private static Problem csrfProblem() {

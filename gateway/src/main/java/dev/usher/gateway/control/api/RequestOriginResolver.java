@@ -6,6 +6,7 @@ import dev.usher.gateway.core.net.IpRange;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the source address of a request behind proxies, and checks that it is same-origin. *Immutable.*
@@ -35,9 +36,23 @@ record RequestOriginResolver(IpAllowList trustedProxies) {
         if (origin == null || authority == null) {
             return origin == null;
         }
+        return isSameOrigin(origin, authority.toString(), isEncrypted(request), isBehindProxy(request));
+    }
+
+    /// Whether the request names a host that another site may have pointed at this machine (DNS rebinding). Plain
+    /// HTTP is served on loopback only; with TLS the browser checks the name.
+    boolean hasForeignHost(HttpServerRequest request) {
+        var authority = request.authority();
+        if (authority == null || isEncrypted(request) || isBehindProxy(request)) {
+            return false;
+        }
+        var host = authority.host().toLowerCase(Locale.ROOT);
+        return !host.equals("localhost") && !host.endsWith(".localhost") && parse(host) == null;
+    }
+
+    private boolean isBehindProxy(HttpServerRequest request) {
         var peer = parse(String.valueOf(request.remoteAddress().hostAddress()));
-        boolean behindProxy = peer != null && trustedProxies.contains(peer);
-        return isSameOrigin(origin, authority.toString(), isEncrypted(request), behindProxy);
+        return peer != null && trustedProxies.contains(peer);
     }
 
     static boolean isSameOrigin(String origin, String authority, boolean encrypted, boolean behindProxy) {

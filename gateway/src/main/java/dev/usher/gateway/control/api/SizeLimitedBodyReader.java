@@ -5,7 +5,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.HttpVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -58,8 +57,7 @@ final class SizeLimitedBodyReader {
         }
         var read = Promise.<Buffer>promise();
         var body = Buffer.buffer();
-        request.exceptionHandler(failure ->
-                read.tryFail(request.version() == HttpVersion.HTTP_2 ? new BodyIncomplete(failure) : failure));
+        request.exceptionHandler(failure -> read.tryFail(new BodyIncomplete(failure)));
         request.endHandler(_ -> read.tryComplete(body));
         request.handler(chunk -> {
             if (chunk.length() > bytesMax - body.length()) {

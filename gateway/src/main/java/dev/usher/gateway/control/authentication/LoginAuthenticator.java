@@ -11,8 +11,10 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.regex.Pattern;
@@ -35,11 +37,17 @@ public final class LoginAuthenticator implements AutoCloseable {
     private final LoginSessions sessions;
     private final FailedLoginThrottle emailThrottle;
     private final FailedLoginThrottle addressThrottle;
+    private final FailedLoginThrottle knownSourceThrottle;
+
+    /// Pairs of address and account that have logged in, the latest last. Each has its own count of failures instead
+    /// of the account's, so that strangers cannot lock it out. Guarded by `this`.
+    private final SequencedSet<String> knownSources = new LinkedHashSet<>();
 
     public LoginAuthenticator(OperatorAccounts accounts, LoginSessions sessions) {
         this.accounts = accounts;
         this.sessions = sessions;
         this.emailThrottle = new FailedLoginThrottle(sessions.ticker);
+        this.knownSourceThrottle = new FailedLoginThrottle(sessions.ticker);
         this.addressThrottle = new FailedLoginThrottle(sessions.ticker);
     }
 
@@ -52,7 +60,12 @@ public final class LoginAuthenticator implements AutoCloseable {
     ///
     /// @param ip the caller's address
     public CompletableFuture<LoginResult> login(String email, String password, String ip) {
-        var throttleKeys = Map.of(emailThrottle, OperatorAccounts.accountKey(email), addressThrottle, rateLimitKey(ip));
+        var accountKey = OperatorAccounts.accountKey(email);
+        var addressKey = rateLimitKey(ip);
+        var source = addressKey + " " + accountKey;
+        var throttleKeys = isKnownSource(source)
+                ? Map.of(knownSourceThrottle, source, addressThrottle, addressKey)
+                : Map.of(emailThrottle, accountKey, addressThrottle, addressKey);
         var remainingWait = startAttempt(throttleKeys);
         if (remainingWait.isPositive()) {
             return CompletableFuture.completedFuture(new LoginResult.TooManyFailures(remainingWait));
@@ -63,10 +76,13 @@ public final class LoginAuthenticator implements AutoCloseable {
         try {
             return passwordVerifier.verify(password, hash).thenCompose(matches -> {
                 if (account.isEmpty() || !matches) {
-                    LOG.log(Level.INFO, "login of {0} from {1} rejected", email, ip);
+                    // What was typed may be a password.
+                    var name = account.map(UserSettings::email).orElse("an unknown account");
+                    LOG.log(Level.INFO, "login of {0} from {1} rejected", name, ip);
                     return CompletableFuture.completedFuture(new LoginResult.WrongCredentials());
                 }
                 throttleKeys.forEach(FailedLoginThrottle::attemptSucceeded);
+                rememberSource(source);
                 return openSession(account.get(), ip);
             });
         } catch (RejectedExecutionException _) {
@@ -122,6 +138,17 @@ public final class LoginAuthenticator implements AutoCloseable {
     private LoginSession toSession(LoginSessionRow row, UserSettings account) {
         var user = new ApiUser(account.email(), account.email(), account.permissions());
         return new LoginSession(row.digest(), user, row.csrf(), sessions.expiresEpochMillis(row));
+    }
+
+    private synchronized boolean isKnownSource(String source) {
+        return knownSources.contains(source);
+    }
+
+    private synchronized void rememberSource(String source) {
+        knownSources.addLast(source);
+        if (knownSources.size() > FailedLoginThrottle.KEYS_MAX) {
+            knownSources.removeFirst();
+        }
     }
 
     /// Returns how long the caller must wait; if that is zero, counts an attempt.

@@ -100,6 +100,7 @@ paths:
               schema: {$ref: "#/components/schemas/Session"}
         "400": {$ref: "#/components/responses/BadRequest"}
         "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "415": {$ref: "#/components/responses/MediaType"}
         "422": {$ref: "#/components/responses/Invalid"}
@@ -1337,7 +1338,7 @@ components:
   responses:
     BadRequest: {description: "The request is malformed", content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}}
     Unauthorized: {description: "Authentication is missing or invalid", content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}}
-    Forbidden: {description: "The caller lacks the permission", content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}}
+    Forbidden: {description: "The caller lacks the permission, or the request may come from another site", content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}}
     NotFound: {description: "No object has that name", content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}}
     Conflict: {description: "The request conflicts with the current state", content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}}
     Stale: {description: "The object was changed in the meantime; the ETag header has its current revision", content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}}

@@ -7,6 +7,7 @@ import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.testkit.RawClient;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
+import java.net.SocketException;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +20,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -41,13 +43,13 @@ class HostileInputIT {
     private static final ActivityLogEntry.Query NEWEST = new ActivityLogEntry.Query(
             Set.of("Cluster", "Director", "Device"), "", "", "", 0, Long.MAX_VALUE, Long.MAX_VALUE, 500);
 
-    private final LoggedExceptions loggedExceptions = new LoggedExceptions();
+    private final CapturedLog log = new CapturedLog();
     private final StoredTestEstate estate;
     private final TestAdminServer server;
     private int devices;
 
     HostileInputIT(@TempDir Path folder) throws Exception {
-        Logger.getLogger("").addHandler(loggedExceptions);
+        Logger.getLogger("").addHandler(log);
         estate = new StoredTestEstate(folder).withSampleCluster();
         server = new TestAdminServer(estate);
         server.call("POST", "/devices", "all", "{\"name\": \"fw-1\", \"type\": \"firewall\"}");
@@ -57,25 +59,29 @@ class HostileInputIT {
     /// Clients must not be able to fill the log with stack traces.
     @AfterEach
     void logsNoException() {
-        assertThat(loggedExceptions.records).isEmpty();
+        var logged = log.exceptions.stream().distinct().toList();
+        log.exceptions.clear();
+        assertThat(logged).isEmpty();
     }
 
     @AfterAll
     void close() throws Exception {
         server.close();
         estate.close();
-        Logger.getLogger("").removeHandler(loggedExceptions);
+        Logger.getLogger("").removeHandler(log);
         logsNoException();
     }
 
-    private static final class LoggedExceptions extends Handler {
+    private static final class CapturedLog extends Handler {
 
-        private final Queue<String> records = new ConcurrentLinkedQueue<>();
+        private final Queue<String> messages = new ConcurrentLinkedQueue<>();
+        private final Queue<String> exceptions = new ConcurrentLinkedQueue<>();
 
         @Override
         public void publish(LogRecord record) {
+            messages.add(new SimpleFormatter().formatMessage(record));
             if (record.getThrown() != null) {
-                records.add(record.getLoggerName() + ": " + record.getMessage() + ": " + record.getThrown());
+                exceptions.add(record.getLoggerName() + ": " + record.getMessage() + ": " + record.getThrown());
             }
         }
 
@@ -370,6 +376,50 @@ class HostileInputIT {
 
             assertThat(client.socket().getInputStream().readAllBytes()).isEmpty();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/metrics", "/assets/main.js"})
+    void closesAConnectionThatPipelinesTooManyRequests(String path) throws Exception {
+        var rest = " HTTP/1.1\r\nHost: a\r\n\r\n";
+        var requests = ("GET /metrics" + rest + "GET " + path + rest).repeat(1000);
+        try (var client = RawClient.connect(server.port())) {
+            assertThat(client.send(requests).readToEnd().split("HTTP/1.1 200", -1).length)
+                    .isLessThan(2000);
+        } catch (SocketException _) {
+            // A close with unread requests resets the connection.
+        }
+        assertThat(raw("GET", "/devices", "", "")).isEqualTo(200);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "GET /metrics HTTP/1.1\r\nHost: a\r\n\r\n"})
+    void malformedChunkClosesTheConnection(String earlierRequest) throws Exception {
+        try (var client = RawClient.connect(server.port())) {
+            client.send(earlierRequest + "POST /api/v1/sessions HTTP/1.1\r\nHost: a\r\n"
+                    + "Transfer-Encoding: chunked\r\n\r\nzz\r\n");
+
+            assertThat(client.readToEnd()).doesNotContain("HTTP/1.1 500");
+        }
+        assertThat(raw("GET", "/devices", "", "")).isEqualTo(200);
+    }
+
+    @Test
+    void logsTheEmailAddressOfKnownAccountsOnly() throws Exception {
+        for (var email : List.of("My@Passw0rd.x", "ada@example.com")) {
+            var form = new JsonObject().put("email", email).put("password", "wrong");
+            server.send(server.request("POST", "/sessions", form.encode()));
+        }
+
+        assertThat(log.messages)
+                .noneMatch(message -> message.contains("Passw0rd"))
+                .contains("login of an unknown account from 127.0.0.1 rejected")
+                .contains("login of ada@example.com from 127.0.0.1 rejected");
+    }
+
+    @Test
+    void rejectsTwoHostHeaders() throws Exception {
+        assertThat(raw("GET", "/devices", "Host: b\r\n", "")).isEqualTo(400);
     }
 
     @Test

@@ -6,6 +6,7 @@ import static dev.usher.gateway.control.authentication.TestOperators.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.model.Permission;
+import dev.usher.gateway.testkit.RawClient;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -164,6 +165,27 @@ class SessionsIT {
     @Test
     void rejectsTooLargeLoginBodies() throws Exception {
         assertProblem(login(ADA, "x".repeat(LoginRequestBody.BODY_BYTES_MAX)), 413, "body_too_large");
+    }
+
+    /// Only 127.0.0.1 is a trusted proxy.
+    @Test
+    void plainHttpRefusesLoginsForForeignHostNames() throws Exception {
+        for (var host : new String[] {"evil.example:8480", "localhost.evil.example", "127.0.0.1.evil.example"}) {
+            assertThat(loginFrom("127.0.0.2", host)).contains("HTTP/1.1 403", "foreign_host", "admin.trusted_proxies");
+        }
+        for (var host : new String[] {"LocalHost:1", "usher.localhost", "127.0.0.1:8480", "[::1]:8480"}) {
+            assertThat(loginFrom("127.0.0.2", host)).startsWith("HTTP/1.1 201");
+        }
+        assertThat(loginFrom("127.0.0.1", "usher.example")).startsWith("HTTP/1.1 201");
+    }
+
+    private String loginFrom(String source, String host) throws Exception {
+        var body = new JsonObject().put("email", ADA).put("password", PASSWORD).encode();
+        try (var client = RawClient.connectFrom(source, server.port())) {
+            return client.send("POST /api/v1/sessions HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n"
+                            + "Content-Type: application/json\r\nContent-Length: " + body.length() + "\r\n\r\n" + body)
+                    .readToEnd();
+        }
     }
 
     private HttpResponse<String> login(String email, String password) throws Exception {

@@ -150,6 +150,26 @@ class LoginAuthenticatorTest {
     }
 
     @Test
+    void strangersDoNotDelayAnAddressThatHasLoggedInToTheAccount() throws Exception {
+        open(logins);
+        get(logins.login(TestOperators.BOB, "bob's " + PASSWORD, "198.51.100.8"));
+        failLogins(ADA, "198.51.100.7", FailedLoginThrottle.FREE_ATTEMPTS);
+
+        assertThat(get(logins.login(ADA, PASSWORD, IP))).isInstanceOf(LoginResult.LoggedIn.class);
+        assertThat(get(logins.login(ADA, PASSWORD, "198.51.100.8"))).isInstanceOf(LoginResult.TooManyFailures.class);
+    }
+
+    @Test
+    void aKnownAddressIsDelayedByItsOwnFailuresDespiteLoginsToAnotherAccount() throws Exception {
+        open(logins);
+        failLogins(ADA, IP, FailedLoginThrottle.FREE_ATTEMPTS - 1);
+        get(logins.login(TestOperators.BOB, "bob's " + PASSWORD, IP));
+        failLogins(ADA, IP, 1);
+
+        assertThat(get(logins.login(ADA, PASSWORD, IP))).isInstanceOf(LoginResult.TooManyFailures.class);
+    }
+
+    @Test
     void failedLoginsDelayUnknownEmailAddressesToo() throws Exception {
         failLogins("eve@example.com", IP, FailedLoginThrottle.FREE_ATTEMPTS);
 

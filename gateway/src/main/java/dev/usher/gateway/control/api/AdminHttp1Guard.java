@@ -1,0 +1,40 @@
+package dev.usher.gateway.control.api;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.util.ReferenceCountUtil;
+import io.vertx.core.net.impl.VertxHandler;
+import java.lang.System.Logger.Level;
+
+/// Closes an HTTP/1.1 connection that fails, as when it exceeds Netty's limit of 128 pipelined requests, and drops
+/// the rest of its input. Vert.x would log a stack trace for each further request.
+final class AdminHttp1Guard extends ChannelInboundHandlerAdapter {
+
+    private static final System.Logger LOG = System.getLogger(AdminHttp1Guard.class.getName());
+
+    /// Does nothing for HTTP/2.
+    static void addTo(Channel connection) {
+        var http1 = connection.pipeline().context(VertxHandler.class);
+        if (http1 != null) {
+            connection.pipeline().addBefore(http1.name(), null, new AdminHttp1Guard());
+        }
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        if (context.channel().isOpen()) {
+            context.fireChannelRead(message);
+        } else {
+            ReferenceCountUtil.release(message);
+        }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
+        if (context.channel().isOpen()) {
+            LOG.log(Level.DEBUG, "closing a failed connection of the admin server", failure);
+            AdminConnectionLimiter.close(context.channel());
+        }
+    }
+}
