@@ -36,6 +36,8 @@ final class LoggingSetup {
         var handler = new ConsoleHandler();
         handler.setLevel(Level.ALL);
         handler.setFormatter(formatter(format));
+        // Anybody can cause this line, and Vert.x logs it before it hands the connection over.
+        handler.setFilter(event -> !String.valueOf(event.getMessage()).startsWith("HTTP/2 client preface string"));
         ROOT.addHandler(handler);
         ROOT.setLevel(Level.WARNING);
         OURS.setLevel(Level.INFO);

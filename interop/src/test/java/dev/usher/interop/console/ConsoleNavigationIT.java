@@ -12,6 +12,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import java.net.URLEncoder;
@@ -45,6 +46,17 @@ class ConsoleNavigationIT extends BrowserTestCase {
         assertThat(page.getByText("Your session has ended")).isVisible();
         assertThat(page.getByLabel("Password")).isEmpty();
         assertThat(page.getByLabel("Password")).isFocused();
+    }
+
+    @Test
+    void aSessionThatCannotBeCheckedIsNoLogout() {
+        var context = login(gateway(), ConsoleUser.ADMIN);
+        context.route("**/sessions/current", Route::abort);
+        var page = open(context, "/directors");
+        assertThat(page.getByText("The gateway does not answer. Trying again.")).isVisible();
+
+        context.unrouteAll();
+        assertThat(heading(page, "Directors")).isVisible();
     }
 
     @Test

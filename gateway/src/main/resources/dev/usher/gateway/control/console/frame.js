@@ -83,7 +83,7 @@ function gatewayProblems({ store, configuration }) {
           'warn',
           html`
             <strong>The database is unreachable since ${time(store.since)}.</strong> Traffic goes on with the last known
-            settings. Nothing can be changed.
+            settings. They cannot be changed meanwhile.
           `,
         )
       : nothing,

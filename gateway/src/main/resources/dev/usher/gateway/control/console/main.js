@@ -44,7 +44,9 @@ async function createView(path) {
   return failingView('Not found', 'There is no page at this address.');
 }
 
-let email;
+const RETRY_MS = 2000;
+
+let email, sessionProblem, retryTimer;
 
 /** The login form stands in for any page. If the same user logs in again, the page still has what was typed. */
 async function onLogin() {
@@ -66,12 +68,19 @@ function draw() {
   if (session.user && !page.view) return;
   document.title = `${session.user ? page.view.title : 'Log in'} – Usher`;
   const loginAppears = !session.user && !document.querySelector('main.login');
-  render(session.user ? frame() : loginPage(email, onLogin), document.body);
+  render(session.user ? frame() : loginPage(email, sessionProblem, onLogin), document.body);
   if (loginAppears) document.querySelector('[autofocus]').focus();
   document.querySelector('dialog:not([open])')?.showModal();
 }
 
-const resumeSession = () => readSession().then(onLogin, draw);
+/** Without its database a gateway may be unable to tell whether the session is valid. That is no logout. */
+async function resumeSession() {
+  clearTimeout(retryTimer);
+  sessionProblem = await readSession().catch((error) => (error.status === 401 ? null : error.message));
+  if (session.user) return onLogin();
+  if (sessionProblem) retryTimer = setTimeout(resumeSession, RETRY_MS);
+  draw();
+}
 
 attach({ draw, createView, closeOverlays });
 listenForKeys();

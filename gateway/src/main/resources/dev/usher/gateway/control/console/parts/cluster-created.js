@@ -119,6 +119,7 @@ function firstRequest({ name, access, health }) {
   return html`
     <p class="muted">
       Agents connect to the listener ${listener.name}.
+      ${listener.clusters.length > 1 ? `Use the host or path of its route to ${name}.` : nothing}
       ${token ? html`Set <code>USHER_TOKEN</code> to the token.` : nothing}
       ${listener.tls ? html`<code>ca.crt</code> is your private authority; leave it out for a public one.` : nothing}
     </p>

@@ -39,12 +39,12 @@ export function clusterPage(cluster, currentTab, content) {
         Status: cluster.enabled ? 'Enabled' : 'Disabled',
         Type: TYPES[cluster.type],
         Port: cluster.port,
-        Quorum: `${quorum.have} of ${directors.length} present, ${quorum.need} needed`,
-        Configuration: configuration(cluster),
         Listeners:
           listenersOf(name)
             .map((listener) => listener.name)
             .join(', ') || status('warning', 'None on this gateway'),
+        Quorum: `${quorum.have} of ${directors.length} present, ${quorum.need} needed`,
+        Configuration: configuration(cluster),
       })}
     </div>
     <nav class="tabs" aria-label="Cluster ${name}">${Object.entries(TABS).map(tab)}</nav>

@@ -29,7 +29,11 @@ const doneSteps = (rollout) =>
     .filter((step) => step?.state === 'done' && !step.rollback);
 
 export const updateSpans = ({ steps }) =>
-  steps.map((step) => ({ label: step.director, from: step.started_at, until: step.ended_at }));
+  steps.map((step) => ({
+    labels: [`${step.director} ${step.state === 'done' ? 'updated' : step.state.replace('_', ' ')}`, step.director],
+    from: step.started_at,
+    until: step.ended_at,
+  }));
 
 export function rolloutSection(rollout, cluster) {
   const next = upcoming(rollout.next);
@@ -50,6 +54,7 @@ export function rolloutSection(rollout, cluster) {
       <div class="update">
         <div>
           <h2>Update ${from ? `from ${from} ` : ''}to ${to} ${HEADINGS[state]}</h2>
+          ${isRunning(rollout) ? progressBar(rollout) : nothing}
           <p class="muted">${progress(rollout)} Started at ${time(rollout.started_at)} by ${rollout.started_by}.</p>
           ${rollout.steps.length ? ledger(rollout.ledger) : nothing}
         </div>
@@ -82,6 +87,18 @@ function upcoming(next) {
     : sentence(`${next.queued ? 'The next' : 'The automatic'} update to ${next.version} waits: ${next.reason}`);
   return html`<p class="upcoming muted">${text}</p>`;
 }
+
+/** One bar for each of `total` stages: the first `done` are grey, and the next one is blue if it is `busy`. */
+const bars = (total, done, busy) =>
+  Array.from(
+    { length: total },
+    (_, index) => html`<i class=${index < done ? 'done' : index === done && busy ? 'now' : ''}></i>`,
+  );
+
+const progressBar = (rollout) =>
+  html`<div class="track progress">
+    ${bars(rollout.directors.length, doneSteps(rollout).length, openStep(rollout))}
+  </div>`;
 
 function progress(rollout) {
   const took = (what) => Date.parse(what.ended_at) - Date.parse(what.started_at);
@@ -165,11 +182,10 @@ export function skipAction(rollout, { name, scheduled_version: scheduled }) {
 export function stepCell(rollout, director) {
   const step = lastStep(rollout, director.name);
   const reached = step?.state === 'done' ? PHASES.length : PHASES.indexOf(step?.state);
-  const bars = PHASES.map(
-    (_, index) => html`<i class=${index < reached ? 'done' : index === reached ? 'now' : ''}></i>`,
-  );
   return html`
-    <div class="step"><span class="track">${bars}</span><span>${stepText(rollout, director, step)}</span></div>
+    <div class="step">
+      <span class="track">${bars(PHASES.length, reached, true)}</span><span>${stepText(rollout, director, step)}</span>
+    </div>
   `;
 }
 

@@ -85,6 +85,8 @@ export function integer(value) {
 function fieldMessage({ detail }) {
   const [, found, expected] = detail.match(/^\S+: (.*?) \(expected: (.*)\)\.?$/s) ?? [];
   if (!expected) return sentence(detail.replace(/^\S+: /, ''));
+  if (expected.includes('with unit ms'))
+    return `Write a duration such as 30s or 5m, from ${expected.split(',')[0].replace('..', ' to ')}.`;
   const fact = /^[^"].* /.test(found) ? `${sentence(found)} ` : '';
   return `${fact}Expected ${expected.replace(', without quotes', '').replace(/(\w)\.\.(\d)/g, '$1 to $2')}.`;
 }

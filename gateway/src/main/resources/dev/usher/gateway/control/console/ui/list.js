@@ -124,7 +124,10 @@ export class RequestRates {
     const cell = ({ name }) => {
       const rate = this.#items.find((item) => item.name === name);
       return html`
-        ${rate?.trend.some(Boolean) ? sparkline(rate.trend) : nothing}<span>${number(rate?.requests_per_second)}</span>
+        ${rate?.trend.some(Boolean) ? sparkline(rate.trend) : nothing}<span
+          class=${rate?.requests_per_second == null ? 'muted' : ''}
+          >${number(rate?.requests_per_second)}</span
+        >
         ${rate?.failures ? html`<p class="failures">${number(rate.failures)} failed in 15 min</p>` : nothing}
       `;
     };

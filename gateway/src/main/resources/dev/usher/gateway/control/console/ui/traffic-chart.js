@@ -22,7 +22,7 @@ const METRICS = {
 /** The step under the pointer, or chosen with the arrow keys. */
 let inspected = null;
 
-/** `spans` are `{label, from, until}`: times to mark above the chart; `until` is null while one lasts. */
+/** `spans` are `{labels, from, until}`: times to mark above the chart, with the first label that fits. */
 export function trafficSection(traffic, spans = []) {
   const chosen = Object.hasOwn(METRICS, query().chart) ? query().chart : 'requests';
   const { requests } = traffic.total;
@@ -140,12 +140,13 @@ const stack = (parts) =>
     tops: part.values.map((_, index) => sum(parts.slice(first).map(({ values }) => values[index]))),
   }));
 
-function spanMark({ label, until }, left, right) {
+function spanMark({ labels, until }, left, right) {
   if (right === 0) return nothing;
-  const hasRoom = ((right - left) / 100) * Math.min(innerWidth - 80, 1200) > label.length * 7;
+  const room = ((right - left) / 100) * Math.min(innerWidth - 80, 1200);
+  const label = labels.find((text) => text.length * 6.5 < room);
   return svg`<g class="span ${until ? '' : 'now'}">
-    <rect x="${left}%" width="${Math.max(0.2, right - left - 0.2)}%" y="14" height="3"><title>${label}</title></rect>
-    ${hasRoom ? svg`<text x="${left}%" y="8">${label}</text>` : nothing}</g>`;
+    <rect x="${left}%" width="${Math.max(0.2, right - left - 0.2)}%" y="14" height="3"><title>${labels[0]}</title></rect>
+    ${label ? svg`<text x="${left}%" y="8">${label}</text>` : nothing}</g>`;
 }
 
 function readout({ total, parts, format, start, end }, index) {

@@ -238,7 +238,7 @@ function candidateTable(form, rows) {
     const error = form.claimErrors(`/directors/${position(row)}/name`);
     return html`
       <div id="availability-${row.name}">
-        ${error ? errorText(obstacles(row) || error) : obstacles(row) || muted('Available')}
+        ${error ? errorText(obstacles(row) || error) : obstacles(row) || 'Available'}
       </div>
     `;
   };

@@ -2,13 +2,13 @@
 import { logIn } from '../api.js';
 import { html, nothing } from '../lit.js';
 import { query } from '../page.js';
-import { logo } from '../ui/elements.js';
+import { logo, notice } from '../ui/elements.js';
 import { field, Form, onSubmit, otherErrors, submitButton } from '../ui/form.js';
 
 const form = new Form();
 
 /** `previousEmail` is that of a session that has ended in this tab. */
-export function loginPage(previousEmail, onLogin) {
+export function loginPage(previousEmail, problem, onLogin) {
   const known = previousEmail ?? query().email;
   form.values['/email'] ??= known;
   const submit = onSubmit(form, async () => {
@@ -22,6 +22,7 @@ export function loginPage(previousEmail, onLogin) {
   return html`
     <main class="login">
       <h1 class="brand">${logo}Log in to Usher</h1>
+      ${problem ? notice('warn', `${problem} Trying again.`) : nothing}
       ${previousEmail ? html`<p>Your session has ended. Log in to go on where you were.</p>` : nothing}
       <form class="stack" novalidate @submit=${submit}>
         ${field(form, '/email', 'E-mail', { type: 'email', autocomplete: 'username', autofocus: !known })}
