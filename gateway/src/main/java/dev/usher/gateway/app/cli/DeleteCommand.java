@@ -33,6 +33,10 @@ final class DeleteCommand extends NamedObjectsCommand {
             throw new IOException("Nothing was deleted (expected: the answer y, or --yes).");
         }
         for (var object : objects) {
+            // A token is addressed by its id, which is never used again.
+            if (kind != ResourceKind.TOKEN) {
+                ResourceReader.requireNotRecreated(reader.client(), kind, object);
+            }
             var response = reader.client().send("DELETE", kind.path(object), null, object.getLong("revision"));
             var label = kind.label(object);
             context().terminal().out().print(format == Format.YAML ? "---\n" : "");

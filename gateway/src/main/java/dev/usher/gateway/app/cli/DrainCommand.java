@@ -26,6 +26,9 @@ final class DrainCommand extends ApiCommand {
     /// How long after its deadline a drain may still have requests in flight.
     private static final Duration GRACE = Duration.ofSeconds(10);
 
+    private static final String OTHER_GATEWAYS = "Other gateways, if any, may still have requests in flight:"
+            + " before stopping the Director, repeat this command at each with --context or --url.";
+
     @Mixin
     private DirectorArgument argument = new DirectorArgument();
 
@@ -39,7 +42,7 @@ final class DrainCommand extends ApiCommand {
     @Option(names = "--force", description = "Even when fewer than a majority of the cluster's Directors remain.")
     private boolean force;
 
-    @Option(names = "--wait", description = "Returns when no request is in flight any more.")
+    @Option(names = "--wait", description = "Returns when this gateway has no request in flight. " + OTHER_GATEWAYS)
     private boolean wait;
 
     @Override
@@ -50,7 +53,7 @@ final class DrainCommand extends ApiCommand {
         var body = new JsonObject().put("timeout", timeout.toMillis() + "ms").put("force", force);
         var response = client.post(path + "/drain", body);
         if (!wait || isDrained(response)) {
-            return print(response, this::sentence);
+            return printLast(response);
         }
         // A table shows every response; JSON and YAML only the last one.
         if (format == Format.TABLE) {
@@ -62,7 +65,7 @@ final class DrainCommand extends ApiCommand {
             context().sleeper().sleep(POLL_INTERVAL);
             response = client.get(path);
             if (isDrained(response)) {
-                return print(response, this::sentence);
+                return printLast(response);
             }
             if (!"draining".equals(response.getString("state"))) {
                 throw new IOException(
@@ -70,6 +73,14 @@ final class DrainCommand extends ApiCommand {
             }
         }
         throw new IOException(director + " still has requests in flight, after its deadline.");
+    }
+
+    private int printLast(JsonObject response) throws IOException {
+        int code = print(response, this::sentence);
+        if (wait) {
+            note(OTHER_GATEWAYS);
+        }
+        return code;
     }
 
     private String sentence(JsonObject response) {

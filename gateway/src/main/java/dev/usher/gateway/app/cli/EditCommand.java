@@ -99,7 +99,7 @@ final class EditCommand extends NamedObjectsCommand {
                 if (e.status() != 412) {
                     throw e;
                 }
-                latest = client.get(kind.path(opened));
+                latest = ResourceReader.requireNotRecreated(client, kind, opened);
                 notes = new ArrayList<>(List.of("Not applied: somebody else changed it meanwhile."));
                 notes.addAll(
                         SettingsDifference.lines(ResourceSettings.of(kind, opened), ResourceSettings.of(kind, latest)));

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /// What brings one object to its manifest entry.
 ///
-/// @param current the object as it was read; null if it is new. A change fails if its revision has changed by then.
+/// @param current the object as it was read; null if it is new. A change fails if it was changed or replaced since.
 /// @param body what to send; null if at most `enabled` changes
 /// @param difference empty if nothing changes
 /// @param awaited Directors that must connect before this cluster can be created
@@ -35,12 +35,15 @@ record PlannedChange(
         if (object == null) {
             return client.send("POST", entry.kind().listPath(entry.settings()), body, null);
         }
+        if (difference.isEmpty()) {
+            return object;
+        }
+        ResourceReader.requireNotRecreated(client, entry.kind(), object);
         var path = entry.kind().path(object);
         if (body != null) {
             object = client.send("PATCH", path, body, object.getLong("revision"));
         }
-        if (!difference.isEmpty()
-                && entry.settings().getValue("enabled") instanceof Boolean enabled
+        if (entry.settings().getValue("enabled") instanceof Boolean enabled
                 && !enabled.equals(object.getValue("enabled"))) {
             object = client.send("POST", path + (enabled ? "/enable" : "/disable"), null, object.getLong("revision"));
         }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 
 /// Reads objects of all kinds in the same way. Tokens get the key `cluster`, and are found by name or id.
 ///
@@ -46,6 +47,18 @@ record ResourceReader(AdminApiClient client, String cluster) {
         }
         checkNames(kind, objects);
         return objects;
+    }
+
+    /// Reads a Director, cluster or Device again, and fails if its name now belongs to a new object. `If-Match`
+    /// misses that, as the revisions of a new object start again.
+    static JsonObject requireNotRecreated(AdminApiClient client, ResourceKind kind, JsonObject object)
+            throws IOException {
+        var latest = client.get(kind.path(object));
+        if (!Objects.equals(object.getValue("created_at"), latest.getValue("created_at"))) {
+            throw new IOException(
+                    kind.label(object) + " was deleted and created again meanwhile; the new one is left as it is.");
+        }
+        return latest;
     }
 
     /// Adds the key `traffic` to clusters or Directors.

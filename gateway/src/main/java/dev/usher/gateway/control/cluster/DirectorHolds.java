@@ -153,7 +153,8 @@ public final class DirectorHolds {
                     "Director",
                     row.director().value(),
                     "DrainedDirector",
-                    "until: " + Instant.ofEpochMilli(row.deadlineEpochMillis()) + (row.forced() ? "; forced" : "")));
+                    "deadline for requests in flight: " + Instant.ofEpochMilli(row.deadlineEpochMillis())
+                            + (row.forced() ? "; forced" : "")));
             return Optional.empty();
         });
     }

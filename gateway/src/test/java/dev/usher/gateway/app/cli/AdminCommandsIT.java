@@ -111,11 +111,19 @@ class AdminCommandsIT {
 
         assertThat(usher("drain", "director-1", "--wait")).isZero();
 
+        assertThat(err.toString()).contains("Other gateways", "--context");
         assertThat(out.toString())
                 .startsWith("director-1 is draining: 2 requests in flight")
                 .endsWith("""
                 director-1 is drained: nothing in flight at this gateway.
                 """);
+    }
+
+    @Test
+    void drainPointsToOtherGatewaysAlsoIfItNeedNotWait() {
+        assertThat(usher("drain", "director-1", "--wait", "-o", "json")).isZero();
+
+        assertThat(err.toString()).contains("Other gateways", "--context");
     }
 
     @Test

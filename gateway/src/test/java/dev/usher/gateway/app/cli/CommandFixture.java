@@ -26,7 +26,10 @@ import dev.usher.membership.protocol.proto.Status;
 import dev.usher.membership.time.FakeTicker;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
+import java.io.BufferedReader;
 import java.io.PrintWriter;
+import java.io.Reader;
+import java.io.StringReader;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -117,9 +120,13 @@ abstract class CommandFixture {
     }
 
     final Result run(String line, String input) {
+        return run(line, new StringReader(input));
+    }
+
+    final Result run(String line, Reader input) {
         var out = new StringWriter();
         var err = new StringWriter();
-        var terminal = Terminal.piped(input, new PrintWriter(out), new PrintWriter(err));
+        var terminal = new Terminal(new BufferedReader(input), new PrintWriter(out), new PrintWriter(err), null);
         var context =
                 new CommandEnvironment(terminal, environment, commandTime, sleeper, ZoneOffset.UTC, new Random(7));
         return new Result(Usher.execute(context, line.split(" ", -1)), out.toString(), err.toString());

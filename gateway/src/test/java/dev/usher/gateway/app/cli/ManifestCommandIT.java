@@ -21,6 +21,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ManifestCommandIT extends CommandFixture {
 
@@ -157,15 +159,7 @@ class ManifestCommandIT extends CommandFixture {
 
     @Test
     void editShowsAConflictAndKeepsBothChanges() throws Exception {
-        var script = Files.writeString(folder.resolve("editor"), """
-    cd "$(dirname "$0")"
-    cp "$1" shown
-    for i in $(seq 1200); do [ -e go ] || sleep 0.05; done
-    sed -i s/19203/19303/ "$1"
-    """);
-        environment.put("EDITOR", "sh " + script);
-        var edit = CompletableFuture.supplyAsync(() -> run("edit cluster made"), Thread.ofPlatform()::start);
-        Eventually.holds("the editor is open", Duration.ofMinutes(1), () -> Files.exists(folder.resolve("shown")));
+        var edit = openEditor();
 
         run("apply -f -", run("export cluster made").ok().replace("19205", "19305"))
                 .ok();
@@ -174,6 +168,44 @@ class ManifestCommandIT extends CommandFixture {
         assertThat(edit.get(1, TimeUnit.MINUTES).ok()).contains("made changed");
         assertThat(folder.resolve("shown")).content().contains("#> + directors[d-2].port: 19305", "port: 19303");
         assertThat(run("export cluster made").ok()).contains("19303", "19305");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void editKeepsAnObjectCreatedAgain(boolean sameRevision) throws Exception {
+        var edit = openEditor();
+        var manifest = run("export cluster made").ok().replace("19205", "19305");
+        run("delete cluster made --yes").ok();
+        run("apply -f -", manifest).ok();
+        if (!sameRevision) {
+            run("disable cluster made").ok();
+        }
+        var theirs = run("export").ok();
+        Files.createFile(folder.resolve("go"));
+
+        var err = edit.get(1, TimeUnit.MINUTES).failed(1);
+
+        var kept = Path.of(err.replaceFirst("(?s).* -f (\\S+).*", "$1"));
+        assertThat(kept).content().contains("19303");
+        Files.delete(kept);
+        assertThat(err).contains("created again");
+        assertThat(run("export").ok()).isEqualTo(theirs);
+    }
+
+    @Test
+    void applyKeepsAnObjectCreatedAgainWhileItWaits() {
+        run("create device fw --type old").ok();
+        var manifest = run("export").ok().replace("type: old", "type: mine");
+        run("delete cluster made --yes").ok();
+        run("delete directors d-1 d-2 d-3 --yes").ok();
+        sleeper = _ -> {
+            run("delete device fw --yes").ok();
+            run("create device fw --type theirs").ok();
+            Stream.of("d-1", "d-2", "d-3").forEach(this::connect);
+        };
+
+        assertThat(run("apply -f - --wait 1m", manifest).failed(1)).contains("created again");
+        assertThat(run("get device fw").ok()).contains("theirs");
     }
 
     @Test
@@ -256,6 +288,20 @@ class ManifestCommandIT extends CommandFixture {
         assertThat(ResourceSettings.merge(base, sources("a", "c", "e"), theirs)).isEqualTo(sources("c", "d", "e"));
         assertThat(ResourceSettings.merge(base, new JsonObject().putNull("sources"), theirs))
                 .isEqualTo(sources("d"));
+    }
+
+    /// Edits a port of the cluster; the editor closes when the file `go` exists.
+    private CompletableFuture<Result> openEditor() throws Exception {
+        var script = Files.writeString(folder.resolve("editor"), """
+    cd "$(dirname "$0")"
+    cp "$1" shown
+    for i in $(seq 1200); do [ -e go ] || sleep 0.05; done
+    sed -i s/19203/19303/ "$1"
+    """);
+        environment.put("EDITOR", "sh " + script);
+        var edit = CompletableFuture.supplyAsync(() -> run("edit cluster made"), Thread.ofPlatform()::start);
+        Eventually.holds("the editor is open", Duration.ofMinutes(1), () -> Files.exists(folder.resolve("shown")));
+        return edit;
     }
 
     private static JsonObject sources(String... sources) {

@@ -6,6 +6,8 @@ import dev.usher.gateway.app.CommandCacheTraining;
 import dev.usher.gateway.core.model.TokenValue;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -79,6 +81,22 @@ class ObjectCommandsIT extends CommandFixture {
         run("create token old --cluster made").ok();
         assertThat(run("delete token old -y").failed(1)).contains("--cluster");
         assertThat(run("delete token old -y --cluster made").ok()).startsWith("token made/old is revoked");
+    }
+
+    @Test
+    void deleteKeepsAnObjectCreatedAgainDuringTheQuestion() {
+        run("create device fw --type old").ok();
+        var answer = new StringReader("y\n") {
+            @Override
+            public int read(char[] buffer, int offset, int length) throws IOException {
+                run("delete device fw --yes").ok();
+                run("create device fw --type theirs").ok();
+                return super.read(buffer, offset, length);
+            }
+        };
+
+        assertThat(run("delete device fw", answer).failed(1)).contains("created again");
+        assertThat(run("get device fw").ok()).contains("theirs");
     }
 
     @Test

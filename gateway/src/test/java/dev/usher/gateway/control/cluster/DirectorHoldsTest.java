@@ -44,7 +44,7 @@ class DirectorHoldsTest {
                         "Director",
                         "director-1",
                         "DrainedDirector",
-                        "until: " + Instant.ofEpochMilli(until) + "; forced"));
+                        "deadline for requests in flight: " + Instant.ofEpochMilli(until) + "; forced"));
     }
 
     @Test
