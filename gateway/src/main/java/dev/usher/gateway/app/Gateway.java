@@ -181,6 +181,7 @@ final class Gateway {
                 this::declarations,
                 snapshots,
                 healthMonitor,
+                dataPlane.trafficRecorder()::history,
                 storeComponents == null
                         ? null
                         : new EventStreamDependencies.StoreAccess(storeComponents.store(), storeComponents.copyCache()),

@@ -80,6 +80,11 @@ class ConsoleTrafficIT extends BrowserTestCase {
 
         page.navigate("/clusters");
         assertThat(row(page, "busy")).containsText("2 failed in 15 min");
+
+        page.waitForCondition(() -> gateway().send("/status/500", "") == 500
+                && row(page, "busy").innerText().contains("Requests failing"));
+        gateway().route("misspelt");
+        assertThat(page.getByText("There is no cluster misspelt.")).isVisible();
     }
 
     private void sendUntilFiguresShow(Page page) {

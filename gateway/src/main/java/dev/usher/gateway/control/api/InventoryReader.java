@@ -190,6 +190,7 @@ final class InventoryReader {
                 dependencies.declarations().get(),
                 dependencies.clusterStates(),
                 statuses.statuses().values(),
+                dependencies.traffic().get(),
                 dependencies.events().lastConditions(),
                 dependencies.ticker().epochMillis());
         var json = new ClusterStatusJsonWriter(

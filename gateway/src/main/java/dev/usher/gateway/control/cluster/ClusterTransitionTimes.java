@@ -4,13 +4,13 @@ import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.membership.time.Ticker;
-/// When this gateway saw clusters and sidecars change, in milliseconds since the epoch. *Thread-safe:* synchronised.
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
+/// When this gateway saw clusters and sidecars change, in milliseconds since the epoch. *Thread-safe:* synchronised.
 public final class ClusterTransitionTimes {
     /// Beyond it the oldest is forgotten; deleted Directors leave in no other way.
     static final int DISCONNECTIONS_MAX = 10_000;

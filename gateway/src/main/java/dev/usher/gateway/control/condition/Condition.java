@@ -20,6 +20,7 @@ public record Condition(
         STARTING,
         FORMING,
         DEGRADED,
+        REQUESTS_FAILING,
         NO_QUORUM,
         DOWN,
         NOT_CONNECTED,

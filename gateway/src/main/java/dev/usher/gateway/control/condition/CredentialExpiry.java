@@ -11,15 +11,15 @@ import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-/// When a cluster's credentials expire, in milliseconds since the epoch; [Long#MAX_VALUE] for never. *Immutable.*
-///
-/// @param token the valid one that expires first; null if none is valid
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
+/// When a cluster's credentials expire, in milliseconds since the epoch; [Long#MAX_VALUE] for never. *Immutable.*
+///
+/// @param token the valid one that expires first; null if none is valid
 record CredentialExpiry(
         long certificate, boolean tokensRequired, @Nullable ValidToken token) {
     record ValidToken(TokenName name, long expires) {

@@ -18,6 +18,7 @@ import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.core.status.DirectorRosterEntry;
 import dev.usher.gateway.core.status.DirectorStatus;
 import dev.usher.gateway.core.status.RolloutProgress;
+import dev.usher.gateway.core.status.TrafficHistory;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
@@ -51,6 +52,7 @@ public final class InventoryConditions {
             DeclaredClustersAndListeners declared,
             ClusterStateTracker tracker,
             Collection<DirectorStatus> statuses,
+            TrafficHistory traffic,
             @Nullable InventoryConditions previous,
             long now) {
         this.enrolled = copy.enrolled();
@@ -77,6 +79,8 @@ public final class InventoryConditions {
                         standalone(director, tracker.isChannelOpen()).condition());
             }
         }
+        clusters.replaceAll((name, condition) -> FailedRequestsRule.apply(condition, traffic.cluster(name.value())));
+        directors.replaceAll((name, condition) -> FailedRequestsRule.apply(condition, traffic.director(name.value())));
         if (previous != null) {
             clusters.replaceAll((name, condition) -> condition.following(previous.clusters.get(name), now));
             directors.replaceAll((name, condition) -> condition.following(previous.directors.get(name), now));

@@ -1454,8 +1454,8 @@ components:
         expires_at: {$ref: "#/components/schemas/Time"}
     ConditionState:
       anyOf:
-        - {description: Of a Director, enum: [healthy, starting, down, not_connected, never_connected, draining, drained, updating, rolled_back, outdated_configuration, disabled]}
-        - {description: Of a cluster, enum: [healthy, forming, degraded, no_quorum, down, updating, update_paused, update_waiting, update_failed, outdated_configuration, certificate_expiring, token_expiring, no_valid_token, disabled]}
+        - {description: Of a Director, enum: [healthy, requests_failing, starting, down, not_connected, never_connected, draining, drained, updating, rolled_back, outdated_configuration, disabled]}
+        - {description: Of a cluster, enum: [healthy, requests_failing, forming, degraded, no_quorum, down, updating, update_paused, update_waiting, update_failed, outdated_configuration, certificate_expiring, token_expiring, no_valid_token, disabled]}
     Condition:
       type: object
       description: Whether it needs an operator, as this gateway sees it

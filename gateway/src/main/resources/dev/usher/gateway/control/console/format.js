@@ -48,12 +48,19 @@ export const capitalised = (text) =>
 
 export const sentence = (text) => capitalised(text).replace(/[^.?]$/, '$&.');
 
-/** The description of an entry of the activity log, with local times and without the ids of tokens. */
+/** The description of an entry of the activity log, in plainer words and with local times. */
 export const activityText = ({ description }) =>
   capitalised(description)
+    .replace(/^Rollout \d+ to /, 'Update to ')
+    .replace(/^type: /, 'Type ')
+    .replace(
+      /(?:access\.)?(tls|restriction|tokens)\.enabled: (?:\w+ → )?(true|false)/g,
+      (_, name, value) => `${name === 'tls' ? 'TLS' : `access ${name}`} ${value === 'true' ? 'on' : 'off'}`,
+    )
+    .replace('; expires: never', ', valid without limit')
+    .replace('; expires:', ', valid until')
     .replace(/ \([0-9a-f]{32}\)/, '')
-    .replace(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, time)
-    .replaceAll(' -> ', ' → ');
+    .replace(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, time);
 
 export function address({ address: host, port }) {
   if (!host || !port) return host ?? '–';

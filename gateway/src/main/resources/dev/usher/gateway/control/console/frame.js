@@ -92,8 +92,9 @@ function gatewayProblems({ store, configuration }) {
           'warn',
           html`
             <strong>The gateway's file was rejected.</strong> The one from ${time(configuration.loaded_at)} still
-            applies. ${configuration.reload_problem}
+            applies.
           `,
+          html`<pre>${configuration.reload_problem}</pre>`,
         )
       : nothing,
   ];

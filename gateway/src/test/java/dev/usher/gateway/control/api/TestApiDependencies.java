@@ -30,7 +30,13 @@ public final class TestApiDependencies {
             List<ReadinessCondition> readinessChecks,
             Ticker ticker) {
         var events = new EventBroadcaster(new EventStreamDependencies(
-                clusterStates, declarations, snapshots, directorStatusProvider, null, ticker));
+                clusterStates,
+                declarations,
+                snapshots,
+                directorStatusProvider,
+                () -> TrafficHistory.empty(0),
+                null,
+                ticker));
         return new AdminApiDependencies(
                 gatewayInfo,
                 clusterStates,

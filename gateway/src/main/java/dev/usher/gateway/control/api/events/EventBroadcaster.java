@@ -139,6 +139,7 @@ public final class EventBroadcaster implements AutoCloseable {
                 dependencies.declarations().get(),
                 dependencies.clusterStates(),
                 statuses,
+                dependencies.traffic().get(),
                 lastConditions,
                 dependencies.ticker().epochMillis());
         lastConditions = conditions;

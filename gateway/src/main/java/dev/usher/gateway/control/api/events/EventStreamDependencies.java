@@ -6,6 +6,7 @@ import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.StoreCopyCache;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.DataPlaneDirectorStatuses;
+import dev.usher.gateway.core.status.TrafficHistory;
 import dev.usher.membership.time.Ticker;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ public record EventStreamDependencies(
         Supplier<DeclaredClustersAndListeners> declarations,
         SnapshotHolder snapshots,
         DataPlaneDirectorStatuses directorStatusProvider,
+        Supplier<TrafficHistory> traffic,
         @Nullable StoreAccess storeAccess,
         Ticker ticker) {
 

@@ -3,12 +3,12 @@ package dev.usher.gateway.control.rollout.plan;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import dev.usher.gateway.core.status.RolloutProgress;
-/// Sums a rollout up for the conditions of its cluster and Directors.
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
+/// Sums a rollout up for the conditions of its cluster and Directors.
 final class RolloutProgressRules {
     /// A failure that left no Director at the new version cannot be undone, so it is shown only for this long.
     private static final Duration REVERTED_FAILURE_SHOWN = Duration.ofDays(3);

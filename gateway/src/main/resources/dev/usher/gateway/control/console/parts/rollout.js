@@ -116,7 +116,7 @@ function ledger(counts) {
   if (!received && !counts.failed) return html`<p class="muted">No requests were counted meanwhile.</p>`;
   return html`
     <p class="result">
-      <strong class=${counts.failed ? 'failures' : ''}>${number(counts.failed)} failed</strong>
+      <strong class=${counts.failed ? 'failures' : ''}>${count(counts.failed, 'request')} failed</strong>
       <span class="muted"
         >${number(received)} received, ${number(counts.handed_over)} delivered, ${number(counts.retried)} retried,
         ${number(counts.possibly_duplicated)} possibly duplicated.</span

@@ -127,6 +127,7 @@ function sections(form, cluster) {
       html`
         <div class="fields">
           ${field(form, '/update/method', 'Start', { options: METHODS })}
+          ${method === 'schedule' ? updateFields(SCHEDULE) : nothing}
           ${
             method
               ? field(form, '/update/version', 'Version', {
@@ -134,7 +135,7 @@ function sections(form, cluster) {
                 })
               : nothing
           }
-          ${method === 'schedule' ? updateFields(SCHEDULE) : nothing} ${method ? updateFields(PACE) : nothing}
+          ${method ? updateFields(PACE) : nothing}
         </div>
       `,
     )}

@@ -61,7 +61,7 @@ function directorTable(cluster, traffic, rollout) {
       ({ connection }) => (connection === 'connected' ? muted('Connected') : 'Not connected'),
       'wide-only',
     ],
-    ['Address', address, 'wide-only'],
+    ['Sidecar address', address, 'wide-only'],
     [
       'Version',
       ({ version, scheduled_version: next }) => `${version ?? '–'}${next && next !== version ? ` → ${next}` : ''}`,

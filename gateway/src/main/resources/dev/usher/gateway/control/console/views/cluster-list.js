@@ -2,8 +2,9 @@
 import { can, get } from '../api.js';
 import { count, TYPES } from '../format.js';
 import { html, nothing } from '../lit.js';
+import { page } from '../page.js';
 import { clusterActions } from '../parts/cluster-actions.js';
-import { conditionCell, link, muted, status, table } from '../ui/elements.js';
+import { conditionCell, link, muted, notice, status, table } from '../ui/elements.js';
 import { filterSelect, PagedList, RequestRates, searchBox, STATUSES } from '../ui/list.js';
 import { actionsMenu } from '../ui/overlays.js';
 
@@ -41,6 +42,7 @@ export default function clusterList() {
               <h1>Clusters</h1>
               <div class="end">${createButton()}</div>
             </div>
+            ${page.status?.routes_to_unknown_clusters.map(brokenRoute)}
             <div class="filters" role="search">
               ${searchBox('Search clusters')} ${filterSelect('Status', 'status', STATUSES)} ${list.summary(result)}
             </div>
@@ -49,6 +51,12 @@ export default function clusterList() {
           `,
   };
 }
+
+const brokenRoute = ({ listener, cluster }) =>
+  notice(
+    'warn',
+    html`<strong>There is no cluster ${cluster}.</strong> The listener ${listener} refuses the requests for it.`,
+  );
 
 const createButton = () =>
   can('CLUSTER_CREATE') ? html`<a class="button primary" href="/clusters/new">Create cluster</a>` : nothing;

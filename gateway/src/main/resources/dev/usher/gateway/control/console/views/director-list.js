@@ -22,7 +22,7 @@ export default function directorList() {
     ['Health', (director) => conditionCell(director.condition), 'grow'],
     ['Cluster', clusterOf],
     ['Type', (director) => TYPES[director.type], 'muted widest-only'],
-    ['Address', address, 'wide-only'],
+    ['Sidecar address', address, 'wide-only'],
     ['Version', (director) => director.version ?? '–', 'wide-only'],
     rates.column,
     ['Actions', (director) => actionsMenu(directorActions(director), director.name), 'menu'],

@@ -15,6 +15,7 @@ import dev.usher.gateway.control.store.sql.SqlStore;
 import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation.Sqlite;
 import dev.usher.gateway.core.model.Permission;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
+import dev.usher.gateway.core.status.TrafficHistory;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.membership.time.Ticker;
 import dev.usher.membership.time.Timers;
@@ -79,6 +80,7 @@ class EventBroadcasterIT {
                 () -> DeclaredClustersAndListeners.NONE,
                 new SnapshotHolder(),
                 List::of,
+                () -> TrafficHistory.empty(0),
                 storeAccess,
                 ticker));
     }
