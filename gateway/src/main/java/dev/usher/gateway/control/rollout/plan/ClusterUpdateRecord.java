@@ -153,8 +153,10 @@ public record ClusterUpdateRecord(
                 .max(Comparator.comparingInt(version -> Collections.frequency(versions, version)))
                 .orElse("");
         int number = rollout == null ? 1 : rollout.number() + 1;
+        // If the clock was set back, the steps of the previous rollout must not look like later ones.
+        long started = rollout == null ? now : Math.max(now, rollout.startedMillis() + 1);
         return withQueued(null)
-                .withRollout(new Rollout(number, request, from, now, RolloutIntent.INITIAL, List.of(), "", 0));
+                .withRollout(new Rollout(number, request, from, started, RolloutIntent.INITIAL, List.of(), "", 0));
     }
 
     public ClusterUpdateRecord withRollout(Rollout next) {

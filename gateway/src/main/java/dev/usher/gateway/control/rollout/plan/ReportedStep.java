@@ -24,10 +24,11 @@ public record ReportedStep(int rollout, long startedMillis, int step) {
                 : null;
     }
 
-    /// Each step is stored before it is ordered, so a later one shows that the store has gone back.
+    /// Each step is stored before it is ordered, so a later one shows that the store has gone back. Rollouts
+    /// are compared by their start, because their numbers are used again after a restore.
     boolean isLaterThanAllOf(Rollout record) {
         return rollout == record.number() && startedMillis == record.startedMillis()
                 ? step > record.steps().size()
-                : rollout > record.number() && startedMillis > record.startedMillis();
+                : startedMillis > record.startedMillis();
     }
 }

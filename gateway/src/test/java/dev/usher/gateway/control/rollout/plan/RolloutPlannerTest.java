@@ -387,6 +387,41 @@ class RolloutPlannerTest {
         assertThat(three.machines).allMatch(machine -> machine.version.equals("2.4.0"));
     }
 
+    /// An older backup was restored in between, so the later rollout has the same number, or a lower one.
+    @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void aRestoredRolloutFailsWhateverTheNumberOfTheLaterOne(boolean lowerNumber) {
+        if (lowerNumber) {
+            three.run(200);
+            three.start("2.5.1");
+        }
+        three.run(20);
+        var whileSoaking = three.state;
+        three.run(200);
+        three.state = ClusterUpdateRecord.NONE;
+        three.start("2.6.0");
+        three.run(200);
+
+        three.state = whileSoaking;
+        three.command(OperatorRolloutRules::abort);
+        three.run(200);
+
+        assertThat(three.machines).extracting(machine -> machine.version).containsOnly("2.6.0");
+        assertThat(three.summary()).isEqualTo("failed: " + RolloutPlanner.FROM_BACKUP);
+        assertThat(three.command(OperatorRolloutRules::undo)).startsWith(RolloutPlanner.FROM_BACKUP);
+    }
+
+    @Test
+    void aClockThatWasSetBackIsNotTakenForARestore() {
+        three.run(200);
+        three.now -= Duration.ofDays(1).toMillis();
+
+        three.start("2.6.0");
+        three.run(200);
+
+        assertThat(three.summary()).isEqualTo("completed");
+    }
+
     @Test
     void aRolloutFromABackupCannotBeUndoneButANewOneStarts() {
         three.run(200);
