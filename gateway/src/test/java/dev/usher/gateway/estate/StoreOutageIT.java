@@ -10,6 +10,7 @@ import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestPostgresql;
 import dev.usher.membership.time.Eventually;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +70,7 @@ class StoreOutageIT {
                     .containsOnlyOnce("the store is unreachable; its copy ")
                     .containsPattern("is served, confirmed at \\S+Z, \\d+ s ago")
                     .doesNotContain(value.reveal());
-            var store = gateway.adminApi().get("/api/v1/status").json().getJsonObject("store");
+            var store = storeStatus(gateway);
             assertThat(store.getBoolean("reachable")).isFalse();
             assertThat(store.getString("problem")).contains("the gateway's log has the details");
             assertThat(gateway.process().output()).contains("has it open");
@@ -148,15 +149,27 @@ class StoreOutageIT {
                 gateway.process().kill();
             }
 
-            try (var _ = start(url).awaitReady()) {
+            try (var gateway = start(url).awaitReady()) {
                 Eventually.holds("served from the store copy", LIMIT, () -> status(value) == 200);
                 server.restore(database, backup);
                 try (var restored = new StoreEditor(database, yaml)) {
                     restored.revokeToken("local", token.token().id());
                     Eventually.holds("a change arrives", LIMIT, () -> status(value) == 401);
                 }
+                assertThat(storeStatus(gateway).getMap()).containsEntry("restored_at", null);
+
+                server.replaceByEmpty(database);
+                server.restore(database, backup);
+                Eventually.holds(
+                        "the status shows that changes were lost",
+                        LIMIT,
+                        () -> storeStatus(gateway).getInstant("restored_at") != null);
             }
         }
+    }
+
+    private static JsonObject storeStatus(GatewayProcess gateway) {
+        return gateway.adminApi().get("/api/v1/status").json().getJsonObject("store");
     }
 
     private GatewayProcess start(String url) {

@@ -149,11 +149,13 @@ final class DrainApiHandlers {
         }
         var storeStatus = storeDependencies.copyCache().storeStatus();
         var age = storeStatus.copyAgeMillis();
+        var restored = storeStatus.restoredEpochMillis();
         return new JsonObject()
                 .put("reachable", storeStatus.reachable())
                 .put("since", ClusterStatusJsonWriter.isoTime(storeStatus.sinceEpochMillis()))
                 .put("problem", storeStatus.reachable() ? "" : AdminRouter.describe(Reason.STORE_UNREACHABLE))
-                .put("copy_age_seconds", age == null ? null : TimeUnit.MILLISECONDS.toSeconds(age));
+                .put("copy_age_seconds", age == null ? null : TimeUnit.MILLISECONDS.toSeconds(age))
+                .put("restored_at", restored == null ? null : ClusterStatusJsonWriter.isoTime(restored));
     }
 
     /// Drains the Director at all gateways, and notifies its sidecar.

@@ -2,6 +2,7 @@ package dev.usher.gateway.control.store;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// The estate's database, which several gateways may share.
 ///
@@ -46,6 +47,11 @@ public interface Store extends AutoCloseable {
     /// @param lastSuccessNanos when the last successful poll ended, by the monotonic clock
     /// @param problem why it is unreachable; empty if it is reachable
     record Availability(boolean reachable, long sinceNanos, long lastSuccessNanos, String problem) {}
+
+    /// When this process last noticed that the store had returned to an earlier state; null if it never has.
+    default @Nullable Long restoredEpochMillis() {
+        return null;
+    }
 
     /// Waits for running calls; those still waiting in the queue fail.
     @Override

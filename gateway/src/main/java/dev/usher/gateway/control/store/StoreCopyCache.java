@@ -18,10 +18,12 @@ public final class StoreCopyCache {
     ///
     /// @param sinceEpochMillis since when the store has been reachable or unreachable
     /// @param copyAgeMillis time since the copy was last confirmed; null without a copy
+    /// @param restoredEpochMillis see [Store#restoredEpochMillis]
     public record StoreStatus(
             boolean reachable,
             long sinceEpochMillis,
-            @Nullable Long copyAgeMillis) {}
+            @Nullable Long copyAgeMillis,
+            @Nullable Long restoredEpochMillis) {}
 
     private final Store store;
     private final Ticker ticker;
@@ -132,7 +134,8 @@ public final class StoreCopyCache {
         return new StoreStatus(
                 availability.reachable(),
                 epochMillis(availability.sinceNanos()),
-                copy == null ? null : Math.max(0, ticker.epochMillis() - copy.confirmedEpochMillis()));
+                copy == null ? null : Math.max(0, ticker.epochMillis() - copy.confirmedEpochMillis()),
+                store.restoredEpochMillis());
     }
 
     private long epochMillis(long nanos) {

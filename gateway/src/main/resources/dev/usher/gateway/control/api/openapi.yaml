@@ -1437,6 +1437,10 @@ components:
             since: {$ref: "#/components/schemas/Time", description: "Since when the store is reachable, or unreachable"}
             problem: {type: string}
             copy_age_seconds: {type: [integer, "null"]}
+            restored_at:
+              type: [string, "null"]
+              format: date-time
+              description: When this gateway last noticed that a backup was restored; null if it has not since its start
     Login:
       type: object
       additionalProperties: false

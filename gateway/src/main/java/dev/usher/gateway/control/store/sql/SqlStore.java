@@ -31,6 +31,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// The store in a SQLite or PostgreSQL database.
 ///
@@ -70,6 +71,7 @@ public final class SqlStore implements Store {
     private final Set<String> loggedProblems = new HashSet<>();
 
     private volatile Availability availability;
+    private volatile @Nullable Long restoredEpochMillis;
     private final AtomicBoolean extraPollQueued = new AtomicBoolean();
     private volatile boolean closed;
 
@@ -254,7 +256,9 @@ public final class SqlStore implements Store {
             }
             backoff.reset();
             updateAvailability(true, ticker.nanos(), "");
-            notifier.onPolled(counters, ownChanges);
+            if (notifier.onPolled(counters, ownChanges)) {
+                restoredEpochMillis = ticker.epochMillis();
+            }
             return true;
         } catch (SQLException | IOException problem) {
             return pollFailed(problem);
@@ -322,6 +326,11 @@ public final class SqlStore implements Store {
     @Override
     public void addChangeListener(ChangeListener listener) {
         notifier.addListener(listener);
+    }
+
+    @Override
+    public @Nullable Long restoredEpochMillis() {
+        return restoredEpochMillis;
     }
 
     @Override

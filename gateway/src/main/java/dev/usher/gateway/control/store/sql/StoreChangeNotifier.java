@@ -47,8 +47,10 @@ final class StoreChangeNotifier {
     }
 
     /// @param changesBefore the [#ownChangeCount] before the poll began
-    synchronized void onPolled(StoreChangeCounters now, long changesBefore) {
-        if (ownChangeCount == changesBefore && now.isEarlierThan(latest)) {
+    /// @return whether the store has returned to an earlier state
+    synchronized boolean onPolled(StoreChangeCounters now, long changesBefore) {
+        boolean restored = ownChangeCount == changesBefore && now.isEarlierThan(latest);
+        if (restored) {
             LOG.log(
                     Level.WARNING,
                     "the store returned to an earlier state, as after a restore of a backup: later changes are lost,"
@@ -56,6 +58,7 @@ final class StoreChangeNotifier {
                             + " enrolment key");
         }
         update(ownChangeCount == changesBefore ? now : highest(latest, now));
+        return restored;
     }
 
     /// Earlier changes are not reported to a new listener, because it reads the store after it was added.
