@@ -9,6 +9,8 @@ import { icon, logo, notice, status } from './ui/elements.js';
 import { listUrl } from './ui/list.js';
 import { openMenu, overlays } from './ui/overlays.js';
 
+const RESTORE_NOTICE_MS = 24 * 3600_000;
+
 const SECTIONS = [
   ['clusters', 'Clusters', 'CLUSTER_READ'],
   ['directors', 'Directors', 'DIRECTOR_READ'],
@@ -84,6 +86,15 @@ function gatewayProblems({ store, configuration }) {
           html`
             <strong>The database is unreachable since ${time(store.since)}.</strong> Traffic goes on with the last known
             settings. They cannot be changed meanwhile.
+          `,
+        )
+      : nothing,
+    Date.now() - Date.parse(store?.restored_at) < RESTORE_NOTICE_MS
+      ? notice(
+          'warn',
+          html`
+            <strong>The database was restored from a backup at ${time(store.restored_at)}.</strong> Later changes are
+            lost, and tokens that were revoked since the backup work again.
           `,
         )
       : nothing,
