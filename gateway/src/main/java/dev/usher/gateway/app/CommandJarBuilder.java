@@ -23,7 +23,14 @@ import java.util.zip.ZipEntry;
 public final class CommandJarBuilder {
 
     private static final List<String> LIBRARIES = List.of(
-            "usher-membership", "picocli", "vertx-core", "jackson-core", "netty-buffer", "netty-common", "snakeyaml", "ipaddress");
+            "usher-membership",
+            "picocli",
+            "vertx-core",
+            "jackson-core",
+            "netty-buffer",
+            "netty-common",
+            "snakeyaml",
+            "ipaddress");
 
     private CommandJarBuilder() {}
 
@@ -36,7 +43,8 @@ public final class CommandJarBuilder {
         }
         var classPath = String.valueOf(manifest.getMainAttributes().remove(Attributes.Name.CLASS_PATH));
         var written = new HashSet<>(Set.of(JarFile.MANIFEST_NAME));
-        try (var out = new JarOutputStream(new BufferedOutputStream(Files.newOutputStream(Path.of(arguments[1]))), manifest)) {
+        try (var out =
+                new JarOutputStream(new BufferedOutputStream(Files.newOutputStream(Path.of(arguments[1]))), manifest)) {
             out.setLevel(Deflater.NO_COMPRESSION);
             copy(usher, out, written);
             for (var library : classPath.split(" ", -1)) {
@@ -67,6 +75,7 @@ public final class CommandJarBuilder {
         ClassTransform version = (builder, element) -> builder.with(
                 element instanceof ClassFileVersion ? ClassFileVersion.of(ClassFile.JAVA_8_VERSION, 0) : element);
         return format.transformClass(
-                format.parse(classFile), version.andThen(ClassTransform.transformingMethodBodies(CodeTransform.ACCEPT_ALL)));
+                format.parse(classFile),
+                version.andThen(ClassTransform.transformingMethodBodies(CodeTransform.ACCEPT_ALL)));
     }
 }

@@ -107,7 +107,7 @@ class DirectorAndDeviceFormsIT extends BrowserTestCase {
         form.page().keyboard().press("Enter");
         form.fill("Timeout", "soon");
         form.click("Drain busy-1");
-        form.assertError("Timeout", "Expected");
+        form.assertError("Timeout", "Write a duration");
         assertThat(form.field("Force")).hasCount(0);
         form.fill("Timeout", "5s");
         form.confirm("Drain busy-1");

@@ -72,8 +72,9 @@ export async function showLocation() {
   page.navigating = true;
   host.closeOverlays();
   if (page.view?.path === path) {
+    const loaded = load(page.view, false);
     redraw();
-    return load(page.view, false);
+    return loaded;
   }
   const first = !page.view;
   loads++;
