@@ -174,6 +174,7 @@ class QueryPlansIT {
     }
 
     private static int readAllRows(ReadTransaction records) {
+        records.enrolledDirectors();
         var director = new DirectorName("a");
         var cluster = new ClusterName("west");
         records.directors();
