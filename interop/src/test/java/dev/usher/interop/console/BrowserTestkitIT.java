@@ -24,8 +24,7 @@ class BrowserTestkitIT extends BrowserTestCase {
 
         page.evaluate("""
                 async () => {
-                  const {html, render} = await import('/assets/lit-html/lit-html.js');
-                  render(html`<p style=${'color: red'}></p>`, document.createElement('div'));
+                  document.body.setAttribute('style', 'color: red');
                   setTimeout(() => { throw new Error('on purpose'); });
                   await new Promise(done => setTimeout(done));
                 }""");

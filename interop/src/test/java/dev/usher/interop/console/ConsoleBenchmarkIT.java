@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +35,8 @@ class ConsoleBenchmarkIT extends BrowserTestCase {
               rows = count;
               requestAnimationFrame(() => setTimeout(() => console.log(`painted ${performance.now() - start}`)));
             }).observe(document, {childList: true, subtree: true});""";
+
+    private final Random pauses = new Random(1);
 
     @Test
     void writesTheReport() throws IOException {
@@ -66,7 +69,8 @@ class ConsoleBenchmarkIT extends BrowserTestCase {
 
                 1,000 Directors, 60 clusters and 1,000,000 activity rows in SQLite; no Director runs. Headless Chromium
                 and the gateway (without the C2 compiler) share the machine, and speak HTTP/1.1 on loopback.
-                %d samples after %d for warming up, each in a new browser profile that is logged in.
+                %d samples after %d for warming up, each in a new browser profile that is logged in,
+                and after a random pause of 0.3 to 1.3 s.
 
                 - **First view**: from the start of the navigation to `/clusters` until after the frame with its 50 rows.
                   With a warm cache: the same in a new tab.
@@ -79,23 +83,29 @@ class ConsoleBenchmarkIT extends BrowserTestCase {
                 """.formatted(rows, SAMPLES, WARM_UP));
     }
 
-    private static double firstView(BrowserContext context) {
+    private double firstView(BrowserContext context) {
         try (var page = context.newPage()) {
+            pause(page);
             double millis = untilPainted(page, () -> page.navigate("/clusters"));
             assertThat(rowNames(page)).hasCount(50);
             return millis;
         }
     }
 
-    private static double search(BrowserContext context, String path) {
+    private double search(BrowserContext context, String path) {
         try (var page = context.newPage()) {
             untilPainted(page, () -> page.navigate(path));
             page.getByRole(AriaRole.SEARCHBOX).press("End");
-            awaitTick(page);
+            pause(page);
             double millis = untilPainted(page, () -> page.keyboard().press("3"));
             assertThat(rowNames(page)).hasCount(10);
             return millis;
         }
+    }
+
+    /// Lets the browser finish closing the last tab, and spreads the samples over the gateway's work of each second.
+    private void pause(Page page) {
+        page.waitForTimeout(pauses.nextInt(300, 1300));
     }
 
     private static double untilPainted(Page page, Runnable action) {

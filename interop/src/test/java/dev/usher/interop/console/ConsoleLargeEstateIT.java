@@ -40,7 +40,7 @@ class ConsoleLargeEstateIT extends BrowserTestCase {
         assertThat(page.getByText("60 clusters")).isVisible();
         page.waitForCondition(() -> apiCalls().contains("cluster-traffic"));
         assertThat(apiCalls()).containsExactlyInAnyOrder("sessions/current", "status", "clusters", "cluster-traffic");
-        assertThat(requests).hasSizeLessThan(35);
+        assertThat(requests).hasSizeLessThan(10);
         assertThat(bytes()).isBetween(10_000, 100_000);
 
         requests.clear();

@@ -21,11 +21,6 @@ record ConsoleFile(String type, Buffer plain, Buffer gzipped, String tag) {
             "js", "text/javascript; charset=utf-8",
             "svg", "image/svg+xml");
 
-    /// False for other files in the console's folder, such as the classes of this package.
-    static boolean isServed(String name) {
-        return TYPES.containsKey(extension(name));
-    }
-
     static ConsoleFile of(String name, String text) {
         var plain = Buffer.buffer(text);
         return new ConsoleFile(

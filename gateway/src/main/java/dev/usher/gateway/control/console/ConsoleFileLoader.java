@@ -10,7 +10,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -23,8 +23,8 @@ final class ConsoleFileLoader {
     static final String ASSETS = "/assets/";
     static final String INDEX = ASSETS + "index.html";
 
-    private static final String MAIN_MODULE = ASSETS + "main.js";
-    private static final String PRELOAD_MARKER = "<!-- modulepreload -->";
+    private static final String SCRIPT = "main.js";
+    private static final List<String> SERVED = List.of("index.html", "console.css", "icon.svg", SCRIPT, "event-worker.js");
 
     /// With the version that `pom.xml` names.
     private static final String LIT_HTML = "/META-INF/resources/webjars/lit-html/3.3.2/lit-html.js";
@@ -32,41 +32,14 @@ final class ConsoleFileLoader {
     /// The webjar also has builds for Node and for development.
     private static final Pattern LIT_HTML_MODULE = Pattern.compile("(directives/)?[^/]+\\.js");
 
-    /// Matches `import "./a.js"` and `… from "./a.js"`, but not `import("./a.js")`.
-    private static final Pattern STATIC_IMPORT = Pattern.compile("\\b(?:import|from)\\s*[\"']([./][-\\w./]+)[\"']");
-
     private ConsoleFileLoader() {}
 
-    /// All files by the path of their URL.
+    /// The files that browsers load, by the path of their URL. `main.js` contains all modules that it imports.
     static Map<String, ConsoleFile> load() throws IOException, URISyntaxException {
-        var texts = new HashMap<>(readFolderOf("index.html", ASSETS, ConsoleFile::isServed));
-        texts.putAll(readFolderOf(LIT_HTML, ASSETS + "lit-html/", LIT_HTML_MODULE.asMatchPredicate()));
-        texts.put(INDEX, indexWithPreloads(texts));
-        var files = new HashMap<String, ConsoleFile>();
-        texts.forEach((path, text) -> files.put(path, ConsoleFile.of(path, text)));
-        return Map.copyOf(files);
-    }
-
-    /// The page with a link for each module that it needs at first. The browser then asks for all of them at once,
-    /// and not for one level of imports after the other.
-    static String indexWithPreloads(Map<String, String> texts) {
-        var modules = new LinkedHashSet<String>();
-        addWithImports(MAIN_MODULE, texts, modules);
-        var links = modules.stream()
-                .map(path -> "<link rel=\"modulepreload\" href=\"" + path + "\">")
-                .collect(Collectors.joining("\n"));
-        return requireNonNull(texts.get(INDEX)).replace(PRELOAD_MARKER, links);
-    }
-
-    private static void addWithImports(String path, Map<String, String> texts, Set<String> modules) {
-        var text = texts.get(path);
-        if (text != null && modules.add(path)) {
-            STATIC_IMPORT
-                    .matcher(text)
-                    .results()
-                    .map(match -> URI.create(path).resolve(match.group(1)).toString())
-                    .forEach(imported -> addWithImports(imported, texts, modules));
-        }
+        var texts = new HashMap<>(readFolderOf("index.html", "/", name -> name.endsWith(".js") || SERVED.contains(name)));
+        texts.putAll(readFolderOf(LIT_HTML, "/lit-html/", LIT_HTML_MODULE.asMatchPredicate()));
+        texts.put("/" + SCRIPT, ScriptBundler.bundle("/" + SCRIPT, texts));
+        return SERVED.stream().collect(Collectors.toUnmodifiableMap(name -> ASSETS + name, name -> ConsoleFile.of(name, requireNonNull(texts.get("/" + name)))));
     }
 
     /// Reads the files beside and below `resource`. A folder is not looked up itself, as several entries of the

@@ -2,10 +2,11 @@
 import { can, send, session } from './api.js';
 import { clock, sentence, time } from './format.js';
 import { showKeys } from './keys.js';
-import { html, keyed, nothing } from './lit.js';
+import { html, keyed, live, nothing } from './lit.js';
 import { isLive } from './live-updates.js';
 import { page } from './page.js';
-import { icon, logo, notice, status } from './ui/elements.js';
+import { logo, notice, status } from './ui/elements.js';
+import { icon } from './ui/icons.js';
 import { listUrl } from './ui/list.js';
 import { openMenu, overlays } from './ui/overlays.js';
 
@@ -42,7 +43,7 @@ export function frame() {
         </button>
       </div>
     </header>
-    <main tabindex="-1" aria-busy=${page.navigating}>
+    <main tabindex="-1" aria-busy=${live(page.navigating)}>
       ${gatewayProblems(page.status ?? {})}
       ${page.data && page.error?.status ? notice('warn', sentence(page.error.message)) : nothing}
       ${keyed(page.view.group ?? page.view, page.data ? page.view.render(page.data) : failure(home))}

@@ -21,7 +21,7 @@ export function startLiveUpdates() {
   };
   document.addEventListener('visibilitychange', check);
   setInterval(check, 1000);
-  check();
+  if (isWatched()) worker.postMessage('keep connected');
 }
 
 const isWatched = () => session.user && !document.hidden;

@@ -6,40 +6,42 @@ import { render } from './lit.js';
 import { startLiveUpdates } from './live-updates.js';
 import { attach, page, reload, showLocation } from './page.js';
 import { closeOverlays } from './ui/overlays.js';
-import clusterList from './views/cluster-list.js';
+import { activity } from './views/activity.js';
+import { clusterAccess } from './views/cluster-access.js';
+import { clusterConfiguration } from './views/cluster-configuration.js';
+import { clusterDetails } from './views/cluster-details.js';
+import { clusterList } from './views/cluster-list.js';
+import { clusterWizard } from './views/cluster-wizard.js';
+import { deviceList } from './views/device-list.js';
+import { directorDetails } from './views/director-details.js';
+import { directorList } from './views/director-list.js';
+import { directorNew } from './views/director-new.js';
 import { loginPage } from './views/login.js';
-
-const lazy = (file) => async (name) => (await import(`./views/${file}.js`)).default(name);
 
 // Path, permission, view. An object that is called "new" is at "…/new/details".
 const ROUTES = [
   ['/clusters', 'CLUSTER_READ', clusterList],
-  ['/clusters/new', 'CLUSTER_CREATE', lazy('cluster-wizard')],
-  ['/clusters/NAME(?:/details)?', 'CLUSTER_READ', lazy('cluster-details')],
-  ['/clusters/NAME/configuration', 'CLUSTER_READ', lazy('cluster-configuration')],
-  ['/clusters/NAME/access', 'CLUSTER_READ', lazy('cluster-access')],
-  ['/clusters/NAME/activity', 'CLUSTER_READ', lazy('activity')],
-  ['/directors', 'DIRECTOR_READ', lazy('director-list')],
-  ['/directors/new', 'DIRECTOR_CREATE', lazy('director-new')],
-  ['/directors/NAME(?:/details)?', 'DIRECTOR_READ', lazy('director-details')],
-  ['/devices', 'DEVICE_READ', lazy('device-list')],
-  ['/activity', null, lazy('activity')],
+  ['/clusters/new', 'CLUSTER_CREATE', clusterWizard],
+  ['/clusters/NAME(?:/details)?', 'CLUSTER_READ', clusterDetails],
+  ['/clusters/NAME/configuration', 'CLUSTER_READ', clusterConfiguration],
+  ['/clusters/NAME/access', 'CLUSTER_READ', clusterAccess],
+  ['/clusters/NAME/activity', 'CLUSTER_READ', activity],
+  ['/directors', 'DIRECTOR_READ', directorList],
+  ['/directors/new', 'DIRECTOR_CREATE', directorNew],
+  ['/directors/NAME(?:/details)?', 'DIRECTOR_READ', directorDetails],
+  ['/devices', 'DEVICE_READ', deviceList],
+  ['/activity', null, activity],
 ];
 
 const failingView = (title, message) => ({ title, load: () => Promise.reject(new Error(message)) });
 
-async function createView(path) {
+function createView(path) {
   for (const [pattern, permission, create] of ROUTES) {
     const match = path.match(`^${pattern.replace('NAME', '(\\w[\\w.-]*)')}/?$`);
     if (!match) continue;
     if (permission && !can(permission))
       return failingView('No permission', `This page needs the permission ${permission}.`);
-    try {
-      return await create(match[1]);
-    } catch (error) {
-      console.warn(error);
-      return failingView('Not loaded', 'The gateway did not deliver this page. Reload it to try again.');
-    }
+    return create(match[1]);
   }
   return failingView('Not found', 'There is no page at this address.');
 }

@@ -18,7 +18,7 @@ let loading = false;
 let refreshWanted = false;
 let refreshTimer;
 
-/** `draw()` renders the document; `createView(path)` resolves to a view; `closeOverlays()` ends menus and dialogs. */
+/** `draw()` renders the document; `createView(path)` returns a view; `closeOverlays()` ends menus and dialogs. */
 export function attach(functions) {
   host = functions;
   addEventListener('popstate', () => {
@@ -71,16 +71,11 @@ export async function showLocation() {
   shownUrl = new URL(location);
   page.navigating = true;
   host.closeOverlays();
-  if (page.view?.path === path) {
-    const loaded = load(page.view, false);
-    redraw();
-    return loaded;
-  }
+  // No redraw: it would delay the results of a search.
+  document.querySelector('main')?.setAttribute('aria-busy', true);
+  if (page.view?.path === path) return load(page.view, false);
   const first = !page.view;
-  loads++;
-  const view = Object.assign(await host.createView(path), { path });
-  if (navigation !== navigations) return;
-  await load(view, true);
+  await load(Object.assign(host.createView(path), { path }), true);
   if (navigation !== navigations) return;
   const target = document.querySelector('main [autofocus]');
   if (target) target.focus();

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ConsoleFilesIT {
 
-    private static final String MODULE = "/assets/lit-html/directives/repeat.js";
+    private static final String MODULE = "/assets/main.js";
 
     private final HttpClient client = HttpClient.newHttpClient();
     private final TestAdminServer server;
@@ -51,7 +51,7 @@ class ConsoleFilesIT {
         var response = get(path, "Accept", "*/*");
 
         assertThat(header(response, "Content-Type")).isEqualTo("text/html; charset=utf-8");
-        assertThat(new String(response.body(), UTF_8)).contains("<html").doesNotContain("<!-- modulepreload");
+        assertThat(new String(response.body(), UTF_8)).contains("<html");
         assertThat(header(response, "Content-Security-Policy"))
                 .contains("default-src 'self';", "frame-ancestors 'none'", "base-uri 'none'", "form-action 'self'");
         assertThat(header(response, "X-Content-Type-Options")).isEqualTo("nosniff");
@@ -63,7 +63,7 @@ class ConsoleFilesIT {
                 "/assets/",
                 "/assets/ConsoleFile.class",
                 "/assets/..%2Fapi/openapi.yaml",
-                "/assets/lit-html/node/lit-html.js",
+                "/assets/views/login.js",
                 "/clustersx"
             })
     void servesNothingElse(String path) throws Exception {

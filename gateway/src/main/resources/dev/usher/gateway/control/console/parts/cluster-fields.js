@@ -1,7 +1,8 @@
 // The settings that both the wizard and the tabs of a cluster have, and their parts of the API's requests.
 import { date, number } from '../format.js';
 import { html, nothing } from '../lit.js';
-import { button, icon, notice, setting } from '../ui/elements.js';
+import { button, notice, setting } from '../ui/elements.js';
+import { icon } from '../ui/icons.js';
 import { checkbox, field } from '../ui/form.js';
 
 export const SOURCES = '/access/restriction/sources';

@@ -1,6 +1,7 @@
 // Text to be copied. Secrets live only in the variables of the view that shows them.
 import { html } from '../lit.js';
-import { button, icon, notice } from './elements.js';
+import { button, notice } from './elements.js';
+import { icon } from './icons.js';
 import { toast } from './overlays.js';
 
 async function copy(text) {

@@ -1,6 +1,7 @@
 // Small templates without state.
 import { objectUrl, time, words } from '../format.js';
 import { html, nothing, repeat } from '../lit.js';
+import { icon } from './icons.js';
 
 // By severity: class and icon. An outlined icon needs nobody, a filled one needs somebody.
 const LOOKS = {
@@ -17,8 +18,6 @@ export const logo = html`
     <path d="M0 0h4v14H0ZM5 7h4v7H5ZM10 0h4v14h-4Z" />
   </svg>
 `;
-
-export const icon = (name) => html`<svg class="icon" aria-hidden="true"><use href="#icon-${name}" /></svg>`;
 
 export const link = (kind, name) => html`<a href=${objectUrl(kind, name)} title=${name}>${name}</a>`;
 

@@ -4,7 +4,8 @@ import { ApiError } from '../api.js';
 import { sentence } from '../format.js';
 import { html, live, nothing } from '../lit.js';
 import { redraw } from '../page.js';
-import { icon, notice } from './elements.js';
+import { notice } from './elements.js';
+import { icon } from './icons.js';
 
 let forms = 0;
 

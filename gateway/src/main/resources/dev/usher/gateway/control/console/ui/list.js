@@ -3,7 +3,8 @@ import { get } from '../api.js';
 import { count, number } from '../format.js';
 import { html, live, nothing } from '../lit.js';
 import { page, query, redraw, reload, setQuery, urlWith } from '../page.js';
-import { button, icon, sparkline } from './elements.js';
+import { button, sparkline } from './elements.js';
+import { icon } from './icons.js';
 import { optionList } from './form.js';
 
 export const PAGE_ROWS = 50;

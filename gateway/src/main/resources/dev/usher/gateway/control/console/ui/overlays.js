@@ -3,7 +3,8 @@ import { ApiError } from '../api.js';
 import { sentence } from '../format.js';
 import { html, keyed, nothing } from '../lit.js';
 import { redraw, reload } from '../page.js';
-import { button, icon, status } from './elements.js';
+import { button, status } from './elements.js';
+import { icon } from './icons.js';
 import { Form, onSubmit, otherErrors, submitButton } from './form.js';
 
 const TOAST_MS = 8000;

@@ -22,6 +22,11 @@ const METRICS = {
 /** The step under the pointer, or chosen with the arrow keys. */
 let inspected = null;
 
+function choose(chart) {
+  setQuery({ chart });
+  redraw();
+}
+
 /** `spans` are `{labels, from, until}`: times to mark above the chart, with the first label that fits. */
 export function trafficSection(traffic, spans = []) {
   const chosen = Object.hasOwn(METRICS, query().chart) ? query().chart : 'requests';
@@ -34,7 +39,7 @@ export function trafficSection(traffic, spans = []) {
     const values = valuesOf(metric, traffic.total);
     const value = metric.figure ? metric.figure(values) : values.at(-1);
     return html`
-      <button aria-pressed=${name === chosen} @click=${() => setQuery({ chart: name })}>
+      <button aria-pressed=${name === chosen} @click=${() => choose(name)}>
         <span class="hint">${metric.label} ${metric.note}</span>
         <strong class=${name === 'failures' && value ? 'failures' : ''}>${(metric.format ?? number)(value)}</strong>
         ${sparkline(values)}

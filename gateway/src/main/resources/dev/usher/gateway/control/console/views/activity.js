@@ -28,7 +28,7 @@ const CLUSTER_ACTIONS = [
 const options = (names) => Object.fromEntries(names.map((name) => [name, name]));
 
 /** `name` is that of the cluster, if any. */
-export default function activity(name) {
+export function activity(name) {
   const filters = ['text', 'action', 'user', 'object_type', 'object'];
   const list = new PagedList('/activity', 'entry', filters, name ? { object_type: 'Cluster', object: name } : {});
   const empty = (result) =>

@@ -21,7 +21,7 @@ const read = ({ access }) => ({
   '/access/tokens/enabled': ['Access tokens', access.tokens.enabled],
 });
 
-export default function clusterAccess(name) {
+export function clusterAccess(name) {
   const path = `/clusters/${name}/tokens`;
   const form = new ClusterForm(name, read, () => ({ access: accessBody(form) }));
   const list = new PagedList(path, 'token', ['search']);

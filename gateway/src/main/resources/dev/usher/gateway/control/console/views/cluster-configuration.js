@@ -21,7 +21,7 @@ const PACE = {
 const METHODS = { '': 'Only by hand', immediate: 'Immediately', schedule: 'By schedule' };
 const POLICIES = { least_requests: 'Least requests', round_robin: 'Round robin' };
 
-export default function clusterConfiguration(name) {
+export function clusterConfiguration(name) {
   const form = new ClusterForm(name, read, write);
   return {
     title: `Configuration of ${name}`,

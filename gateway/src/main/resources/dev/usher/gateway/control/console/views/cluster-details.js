@@ -9,7 +9,7 @@ import { conditionCell, conditionStatus, link, muted, needsAttention, table } fr
 import { actionsMenu } from '../ui/overlays.js';
 import { trafficSection } from '../ui/traffic-chart.js';
 
-export default (name) => ({
+export const clusterDetails = (name) => ({
   title: name,
   group: name,
   async load() {

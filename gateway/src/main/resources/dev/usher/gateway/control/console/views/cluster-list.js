@@ -10,7 +10,7 @@ import { actionsMenu } from '../ui/overlays.js';
 
 const DIRECTORS_MIN = 3;
 
-export default function clusterList() {
+export function clusterList() {
   const list = new PagedList('/clusters', 'cluster', ['search', 'status', 'attention'], {
     sort: 'attention',
     view: 'summary',

@@ -42,7 +42,7 @@ const DEFAULTS = {
 const currentStep = () => (['2', '3'].includes(query().step) ? Number(query().step) : 1);
 const stepOf = (error) => STEP_OF_SECTION[error.pointer.split('/')[1]] ?? 1;
 
-export default function clusterWizard() {
+export function clusterWizard() {
   const form = new Form({ ...DEFAULTS, ...JSON.parse(sessionStorage.getItem(DRAFT_KEY)) });
   form.onChange = () => sessionStorage.setItem(DRAFT_KEY, JSON.stringify(form.values, withoutSecrets));
   let created;

@@ -25,7 +25,7 @@ const COLUMNS = [
   ],
 ];
 
-export default function deviceList() {
+export function deviceList() {
   const list = new PagedList('/devices', 'Device', ['search', 'cluster', 'director']);
   const rows = (result) => html`
     <div class="filters" role="search">${searchBox('Search Devices')} ${list.summary(result)}</div>

@@ -10,7 +10,7 @@ import { listUrl } from '../ui/list.js';
 import { actionsMenu, openDialog } from '../ui/overlays.js';
 import { trafficSection } from '../ui/traffic-chart.js';
 
-export default function directorDetails(name) {
+export function directorDetails(name) {
   let enrolment = null;
 
   const askForKey = () =>

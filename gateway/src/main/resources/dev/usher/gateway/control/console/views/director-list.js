@@ -9,7 +9,7 @@ import { actionsMenu } from '../ui/overlays.js';
 
 const CONNECTIONS = { connected: 'Connected', not_connected: 'Not connected' };
 
-export default function directorList() {
+export function directorList() {
   const list = new PagedList(
     '/directors',
     'Director',

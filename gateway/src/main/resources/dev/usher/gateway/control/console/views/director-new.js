@@ -9,7 +9,7 @@ import { button, status } from '../ui/elements.js';
 import { field, Form, onSubmit, otherErrors, submitButton, typeChoice } from '../ui/form.js';
 import { listUrl } from '../ui/list.js';
 
-export default function directorNew() {
+export function directorNew() {
   const form = new Form({ '/type': 'managed', '/port': '8081', '/services': 'http=4318' });
   let created = null;
   let connected = false;

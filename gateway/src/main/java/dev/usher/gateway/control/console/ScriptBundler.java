@@ -1,0 +1,120 @@
+package dev.usher.gateway.control.console;
+
+import static java.util.Objects.requireNonNull;
+
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// Joins ES modules into one script, in which each is a function that returns its exports. *Confined to one thread.*
+///
+/// It knows named imports and exports of values that never change, without cycles, and refuses other forms. It does
+/// not parse JavaScript: in a string or comment, `import` and `export` must not stand where a statement could begin.
+final class ScriptBundler {
+
+    private static final String STATEMENT_START = "(?m)(?:^|(?<=[;}]))";
+
+    private static final Pattern STATEMENT = Pattern.compile(STATEMENT_START
+            + "(?:(?<keyword>import|export)\\s*\\{(?<names>[^}]*)}(?:\\s*from\\s*[\"'](?<source>[^\"']+)[\"'])?;"
+            + "|export (?=(?:const|class|function|async function) (?<declared>[\\w$]+)))");
+
+    private static final Pattern UNSUPPORTED =
+            Pattern.compile(STATEMENT_START + "(?:import|export)\\b.{0,40}|\\bimport(?:\\(|\\.meta).{0,40}");
+
+    private static final Pattern NAME = Pattern.compile("([\\w$]+)(?:\\s+as\\s+([\\w$]+))?");
+    private static final Pattern SOURCE_MAP = Pattern.compile("(?m)^//# sourceMappingURL=.*");
+
+    private final Map<String, String> texts;
+    private final Map<String, Set<String>> exportsByPath = new HashMap<>();
+    private final List<String> importChain = new ArrayList<>();
+    private final StringBuilder script = new StringBuilder("const $modules = {};\n");
+
+    private ScriptBundler(Map<String, String> texts) {
+        this.texts = texts;
+    }
+
+    /// The module `entry`, after all that it imports.
+    ///
+    /// @param texts modules by their absolute paths
+    /// @throws IllegalArgumentException naming the module that cannot be bundled
+    static String bundle(String entry, Map<String, String> texts) {
+        var bundler = new ScriptBundler(texts);
+        bundler.add(entry);
+        return bundler.script.toString();
+    }
+
+    private void add(String path) {
+        if (exportsByPath.containsKey(path)) {
+            return;
+        }
+        boolean cycle = importChain.contains(path);
+        importChain.add(path);
+        var text = texts.get(path);
+        if (cycle || text == null) {
+            throw refusal(cycle ? "imports itself (expected: no cycle)" : "missing (expected: a module)");
+        }
+
+        var exports = new LinkedHashMap<String, String>();
+        var body = STATEMENT
+                .matcher(SOURCE_MAP.matcher(text).replaceAll(""))
+                .replaceAll(statement -> Matcher.quoteReplacement(rewrite(path, statement, exports)));
+        var unsupported = UNSUPPORTED.matcher(body);
+        if (unsupported.find()) {
+            throw refusal(unsupported.group() + " (expected: names in braces, or export const, function or class)");
+        }
+
+        var returned = exports.entrySet().stream()
+                .map(export -> export.getKey() + ": " + export.getValue())
+                .collect(Collectors.joining(", "));
+        script.append("\n%s = (function () {\n%s\nreturn { %s };\n})();\n".formatted(reference(path), body, returned));
+        exportsByPath.put(path, exports.keySet());
+        importChain.removeLast();
+    }
+
+    /// Returns what replaces the statement, and adds an expression to `exports` for each name that it exports.
+    private String rewrite(String path, MatchResult statement, Map<String, String> exports) {
+        var declared = statement.group("declared");
+        if (declared != null) {
+            exports.put(declared, declared);
+            return "";
+        }
+
+        var source = statement.group("source");
+        var constants = new StringBuilder();
+        for (var match : NAME.matcher(statement.group("names")).results().toList()) {
+            var name = match.group(1);
+            var alias = match.group(2) == null ? name : match.group(2);
+            var value = source == null ? name : imported(name, URI.create(path).resolve(source).toString());
+            if (statement.group("keyword").equals("export")) {
+                exports.put(alias, value);
+            } else {
+                constants.append("const " + alias + " = " + value + ";");
+            }
+        }
+        return constants.toString();
+    }
+
+    private String imported(String name, String source) {
+        add(source);
+        if (!requireNonNull(exportsByPath.get(source)).contains(name)) {
+            throw refusal(name + " (expected: a name that " + source + " exports)");
+        }
+        return reference(source) + "." + name;
+    }
+
+    private static String reference(String path) {
+        return "$modules['" + path + "']";
+    }
+
+    private IllegalArgumentException refusal(String problem) {
+        return new IllegalArgumentException(String.join(" > ", importChain) + ": " + problem);
+    }
+}
