@@ -2,6 +2,7 @@ package dev.usher.interop;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.usher.membership.time.StartupCache;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,6 +24,9 @@ public final class ChildJvm implements AutoCloseable {
         command.add("@" + projectFile("gateway", "bin", "jvm.options"));
         // Without the optimising compiler (C2), starting takes a third less CPU time.
         command.add("-XX:TieredStopAtLevel=1");
+        if (arguments.stream().anyMatch(argument -> argument.contains("usher.jar"))) {
+            command.addAll(StartupCache.flags());
+        }
         command.addAll(arguments);
         this.log = log;
         try {

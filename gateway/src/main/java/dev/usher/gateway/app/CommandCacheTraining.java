@@ -2,46 +2,25 @@ package dev.usher.gateway.app;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsServer;
 import dev.usher.gateway.app.cli.CommandEnvironment;
 import dev.usher.gateway.app.cli.Terminal;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.util.ArrayList;
-import java.util.Base64;
-import java.util.List;
 import java.util.Map;
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.SSLContext;
 
-/// Trains the AOT cache of short commands: runs common ones over TLS against a stub of the management API.
-/// `gateway/bin/usher` runs this once after a build. A real gateway would fill the cache with classes that every
-/// command then has to load.
+/// Trains the AOT cache of short commands: runs common ones over TLS against the [TrainingApiStub].
+/// `gateway/bin/usher` runs this once after a build.
 public final class CommandCacheTraining {
-
-    private static final String PASSWORD = "training";
-
-    /// Has the keys of all kinds of objects.
-    private static final String OBJECT = """
-    {"name": "a", "id": "a", "type": "managed", "enabled": true, "revision": 1, "changed": true, "tls": {},
-     "state": "drained", "connection": "connected", "directors": [], "listeners": [], "sources": [],
-     "quorum": {"ok": true}, "requests_per_second": 1.5}""";
 
     private static final String COMMANDS = """
     login --email a --password-stdin
     context list
     get clusters --search a
     get directors
+    get status
     get tokens -o json
     describe cluster a
     create director a --service http=1
@@ -58,27 +37,29 @@ public final class CommandCacheTraining {
 
     private CommandCacheTraining() {}
 
-    /// @param arguments a folder for its files
-    public static void main(String[] arguments) throws IOException, GeneralSecurityException, InterruptedException {
-        var folder = Files.createDirectories(Path.of(arguments[0]));
-        var store = generateKey(folder.resolve("stub.jks"));
-        var certificate = Base64.getMimeEncoder()
-                .encodeToString(store.getCertificate("mykey").getEncoded());
-        var authority = Files.writeString(
-                folder.resolve("ca.pem"),
-                "-----BEGIN CERTIFICATE-----\n" + certificate + "\n-----END CERTIFICATE-----\n");
-        var server = serve(store);
+    /// @param arguments `usher.jar`, and a folder for its files
+    public static void main(String[] arguments) throws IOException {
+        var folder = Files.createDirectories(Path.of(arguments[1]));
+        var authority = folder.resolve("ca.pem").toString();
+        var java = System.getProperty("java.home") + "/bin/java";
+        var stub = new ProcessBuilder(
+                        java,
+                        "-XX:TieredStopAtLevel=1",
+                        "-Xlog:disable",
+                        "-Dsun.net.httpserver.nodelay=true",
+                        "-cp",
+                        arguments[0],
+                        "dev.usher.gateway.app.TrainingApiStub",
+                        authority)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
         try {
-            var environment = Map.of(
-                    "XDG_CONFIG_HOME",
-                    folder.toString(),
-                    "USHER_CA",
-                    authority.toString(),
-                    "USHER_ADMIN_URL",
-                    "https://localhost:" + server.getAddress().getPort());
+            var url = "https://localhost:" + stub.inputReader(UTF_8).readLine();
+            var environment =
+                    Map.of("XDG_CONFIG_HOME", folder.toString(), "USHER_CA", authority, "USHER_ADMIN_URL", url);
             COMMANDS.lines().forEach(command -> run(command, environment));
         } finally {
-            server.stop(0);
+            stub.destroy();
         }
     }
 
@@ -91,47 +72,6 @@ public final class CommandCacheTraining {
                 terminal, environment, system.ticker(), system.sleeper(), system.zone(), system.random());
         if (Usher.execute(context, command.split(" ", -1)) != 0) {
             throw new IllegalStateException(command + ": " + log);
-        }
-    }
-
-    /// In another process: with Bouncy Castle in the cache, each start would verify its signed jars.
-    private static KeyStore generateKey(Path file) throws IOException, GeneralSecurityException, InterruptedException {
-        var command = new ArrayList<>(List.of(
-                System.getProperty("java.home") + "/bin/keytool",
-                "-keystore",
-                file.toString(),
-                "-storepass",
-                PASSWORD,
-                "-keypass",
-                PASSWORD));
-        command.addAll(List.of(
-                "-genkeypair -storetype JKS -keyalg EC -groupname secp256r1 -dname CN=localhost".split(" ", -1)));
-        new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(file.resolveSibling("keytool.log").toFile())
-                .start()
-                .waitFor();
-        return KeyStore.getInstance(file.toFile(), PASSWORD.toCharArray());
-    }
-
-    private static HttpsServer serve(KeyStore store) throws IOException, GeneralSecurityException {
-        var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        keys.init(store, PASSWORD.toCharArray());
-        var tls = SSLContext.getInstance("TLS");
-        tls.init(keys.getKeyManagers(), null, null);
-        var server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.setHttpsConfigurator(new HttpsConfigurator(tls));
-        server.createContext("/", CommandCacheTraining::respond);
-        server.start();
-        return server;
-    }
-
-    private static void respond(HttpExchange exchange) throws IOException {
-        try (exchange) {
-            exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
-            var body = ("{\"items\": [" + OBJECT + "]," + OBJECT.substring(1)).getBytes(UTF_8);
-            exchange.sendResponseHeaders(200, body.length);
-            exchange.getResponseBody().write(body);
         }
     }
 }

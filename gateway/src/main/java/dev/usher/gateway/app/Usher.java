@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.SecureRandom;
 import java.time.ZoneId;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -69,11 +70,14 @@ public final class Usher implements Runnable, CommandEnvironment.Provider {
 
     /// Runs a command, or with `--complete` lists what a shell can put for its last word. Returns the exit code.
     public static int execute(CommandEnvironment context, String... arguments) {
-        if (arguments.length > 1 && arguments[0].equals("--complete")) {
-            var words = List.of(arguments).subList(1, arguments.length);
-            return CompletionCandidates.print(commandLine(context, words.getFirst()), words);
+        boolean completing = arguments.length > 1 && arguments[0].equals("--complete");
+        var words = completing ? Arrays.copyOfRange(arguments, 1, arguments.length) : arguments;
+        var usher = commandLine(context, words);
+        try {
+            return completing ? CompletionCandidates.print(usher, List.of(words)) : usher.execute(words);
+        } finally {
+            ApiCommand.closeClients(usher);
         }
-        return commandLine(context, arguments).execute(arguments);
     }
 
     /// Creates the command with its verbs, in the order of the help text. Inspecting all of them takes longer than

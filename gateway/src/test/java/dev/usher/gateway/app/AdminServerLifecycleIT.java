@@ -9,6 +9,7 @@ import dev.usher.gateway.testkit.LocalPorts;
 import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.membership.time.Eventually;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,6 +78,26 @@ class AdminServerLifecycleIT {
         environment.put("USHER_CA", admin.key().toString());
         assertThatThrownBy(() -> new AdminApiClient(environment))
                 .hasMessage("USHER_CA: " + admin.key() + " (expected: a PEM file with certificates of authorities)");
+    }
+
+    @Test
+    void aWrongHttp2PrefaceIsNotLogged() throws IOException {
+        var admin = authority.issue(folder, "admin", "127.0.0.1");
+        try (var gateway = gateway()) {
+            Eventually.holds("the gateway answers", LIMIT, () -> isServed(admin));
+            try (var socket =
+                    (SSLSocket) authority.clientContext().getSocketFactory().createSocket("127.0.0.1", port)) {
+                var parameters = socket.getSSLParameters();
+                parameters.setApplicationProtocols(new String[] {"h2"});
+                socket.setSSLParameters(parameters);
+                socket.setSoTimeout((int) LIMIT.toMillis());
+                socket.getOutputStream().write(new byte[24]);
+                socket.getInputStream().transferTo(OutputStream.nullOutputStream());
+            }
+
+            assertThat(isServed(admin)).isTrue();
+            assertThat(gateway.output()).doesNotContain("preface");
+        }
     }
 
     @Test

@@ -1,5 +1,9 @@
 package dev.usher.gateway.testkit;
 
+import dev.usher.gateway.app.Usher;
+import dev.usher.membership.app.SidecarMain;
+import dev.usher.membership.time.StartupCache;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -53,7 +57,13 @@ public final class JavaProcess implements AutoCloseable {
         command.add("@" + Path.of("bin", "jvm.options").toAbsolutePath());
         // Without the optimising compiler (C2), starting takes a third less CPU time.
         command.add("-XX:TieredStopAtLevel=1");
-        command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+        var classPath = System.getProperty("java.class.path");
+        var jar = Path.of("target", "usher.jar").toAbsolutePath().toString();
+        if ((main == Usher.class || main == SidecarMain.class) && classPath.contains(jar)) {
+            command.addAll(StartupCache.flags());
+            classPath = jar + File.pathSeparator + classPath;
+        }
+        command.addAll(List.of("-cp", classPath));
         command.addAll(flags);
         command.add(main.getName());
         command.addAll(List.of(arguments));

@@ -1,7 +1,6 @@
 package dev.usher.interop.console;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static dev.usher.interop.console.ConsoleLocators.awaitTick;
 import static dev.usher.interop.console.ConsoleLocators.rowNames;
 import static org.assertj.core.api.Assertions.assertThat;
 

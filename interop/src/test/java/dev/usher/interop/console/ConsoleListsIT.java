@@ -83,6 +83,20 @@ class ConsoleListsIT extends BrowserTestCase {
     }
 
     @Test
+    void aFailedSearchKeepsItsBoxAndHidesTheOldResults() {
+        List.of("before", "afterwards").forEach(this::createDirector);
+        var page = open("/directors?search=before");
+        page.route(Pattern.compile("/api/.*search=after(&|$)"), Route::abort);
+
+        page.getByLabel("Search Directors").fill("after");
+        assertThat(page.getByText("The gateway does not answer.")).isVisible();
+        assertThat(page.getByRole(AriaRole.TABLE)).isHidden();
+
+        page.keyboard().type("wards");
+        assertThat(row(page, "afterwards")).isVisible();
+    }
+
+    @Test
     void changesShowWithinASecondAndFocusAndScrollPositionStay() {
         IntStream.range(10, 40).forEach(number -> createDirector("live-" + number));
         var page = open(withPausedClock(login(gateway(), ConsoleUser.ADMIN)), "/directors");

@@ -11,6 +11,7 @@ import static dev.usher.interop.console.ConsoleLocators.withPausedClock;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
@@ -125,6 +126,26 @@ class ConsoleNavigationIT extends BrowserTestCase {
         });
         awaitTick(page);
         assertThat(freshness).hasText("Live from edge-1");
+    }
+
+    @Test
+    void aRestoredDatabaseIsAnnounced() {
+        var context = login(gateway(), ConsoleUser.ADMIN);
+        var restored = "\"restored_at\": \"2030-01-01T11:30:00Z\"";
+        context.route(
+                "**/api/v1/status",
+                route -> {
+                    var response = route.fetch();
+                    var body = response.text().replaceFirst("\"restored_at\" *: *null", restored);
+                    route.fulfill(
+                            new Route.FulfillOptions().setResponse(response).setBody(body));
+                },
+                new BrowserContext.RouteOptions().setTimes(1));
+
+        var page = open(withPausedClock(context), "/directors");
+
+        assertThat(page.getByText("tokens that were revoked since the backup work again"))
+                .isVisible();
     }
 
     @Test

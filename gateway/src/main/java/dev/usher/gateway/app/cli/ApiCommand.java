@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
@@ -29,6 +31,8 @@ public abstract class ApiCommand extends OutputCommand {
             paramLabel = "FILE",
             description = "Authorities to trust, in PEM. Default: USHER_CA, else the context's.")
     String caFile = "";
+
+    private @Nullable AdminApiClient client;
 
     /// The verbs of this package, in the order of the help text.
     public static List<Object> all() {
@@ -56,8 +60,23 @@ public abstract class ApiCommand extends OutputCommand {
                 new CompletionCommand());
     }
 
-    /// A missing or malformed setting is reported as wrong usage.
+    /// Closes the connections that a command or its subcommands have left open.
+    public static void closeClients(CommandLine command) {
+        if (command.getCommand() instanceof ApiCommand api && api.client != null) {
+            api.client.close();
+        }
+        command.getSubcommands().values().forEach(ApiCommand::closeClients);
+    }
+
+    /// The one client of this command. A missing or malformed setting is reported as wrong usage.
     final AdminApiClient apiClient() throws IOException {
+        if (client == null) {
+            client = loggedInClient();
+        }
+        return client;
+    }
+
+    private AdminApiClient loggedInClient() throws IOException {
         var saved = SavedContexts.read(context().environment());
         if (!contextName.isEmpty()) {
             ContextCommand.existing(this, saved, contextName);
@@ -66,13 +85,13 @@ public abstract class ApiCommand extends OutputCommand {
         // A token from the environment was not given for whichever context is current.
         var target = token.isEmpty() ? target(saved) : target(saved, "");
         if (!token.isEmpty()) {
-            return client(target, checked(() -> AdminApiClient.bearer(AdminApiClient.TOKEN_VARIABLE, token)));
+            return newClient(target, checked(() -> AdminApiClient.bearer(AdminApiClient.TOKEN_VARIABLE, token)));
         }
         if (target.credential().isEmpty()) {
             throw wrongUsage(target.url() + ": not logged in (expected: usher login"
                     + (contextName.isEmpty() ? ", or an API token in USHER_API_TOKEN)" : ")"));
         }
-        return client(target, target.credential());
+        return newClient(target, target.credential());
     }
 
     /// The gateway to call. A saved context gives its name and credential only if its URL matches.
@@ -96,7 +115,7 @@ public abstract class ApiCommand extends OutputCommand {
         return new Login(login.name(), address, authorities, login.email(), login.credential());
     }
 
-    final AdminApiClient client(Login target, Map<String, String> credential) {
+    final AdminApiClient newClient(Login target, Map<String, String> credential) {
         var file = target.caFile();
         var setting = file.equals(variable(AdminApiClient.CA_VARIABLE)) ? AdminApiClient.CA_VARIABLE : "--ca-file";
         return checked(() -> new AdminApiClient(

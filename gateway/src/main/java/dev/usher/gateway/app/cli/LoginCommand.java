@@ -57,21 +57,25 @@ final class LoginCommand extends ApiCommand {
     private Map<String, String> checkToken(Login target) throws IOException {
         var token = Objects.requireNonNullElse(context().terminal().readSecret("API token: "), "");
         var credential = checked(() -> AdminApiClient.bearer("--token-stdin", token));
-        client(target, credential).get("/status");
+        try (var client = newClient(target, credential)) {
+            client.get("/status");
+        }
         return credential;
     }
 
     private Map<String, String> startSession(Login target) throws IOException {
         var terminal = context().terminal();
-        var client = client(target, Map.of());
-        email = first(email, target.email());
-        if (terminal.console() == null && (email.isEmpty() || !passwordFromInput)) {
-            throw wrongUsage("no terminal to ask on (expected: --email with --password-stdin, or --token-stdin)");
+        try (var client = newClient(target, Map.of())) {
+            email = first(email, target.email());
+            if (terminal.console() == null && (email.isEmpty() || !passwordFromInput)) {
+                throw wrongUsage("no terminal to ask on (expected: --email with --password-stdin, or --token-stdin)");
+            }
+            if (email.isEmpty()) {
+                email = terminal.ask("E-mail: ");
+            }
+            return client.logIn(
+                    email, Objects.requireNonNullElse(terminal.readSecret("Password of " + email + ": "), ""));
         }
-        if (email.isEmpty()) {
-            email = terminal.ask("E-mail: ");
-        }
-        return client.logIn(email, Objects.requireNonNullElse(terminal.readSecret("Password of " + email + ": "), ""));
     }
 
     /// `usher logout`: forgets the credential of a context, even if its gateway does not answer.
@@ -96,7 +100,9 @@ final class LoginCommand extends ApiCommand {
                             Map.of())));
             try {
                 if (!target.email().isEmpty()) {
-                    client(target, target.credential()).delete("/sessions/current");
+                    try (var client = newClient(target, target.credential())) {
+                        client.delete("/sessions/current");
+                    }
                 }
             } catch (IOException e) {
                 if (!(e instanceof AdminApiException refusal && refusal.status() == 401)) {

@@ -2,6 +2,7 @@ package dev.usher.gateway.app.client;
 
 import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
 
+import dev.usher.membership.time.Ticker;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -25,10 +26,10 @@ import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
-/// Blocking client for a gateway's management API. *Immutable.*
+/// Blocking client for a gateway's management API. *Confined to one thread.*
 ///
 /// Malformed settings cause an IllegalArgumentException whose message is for the operator.
-public final class AdminApiClient {
+public final class AdminApiClient implements AutoCloseable {
 
     public static final String URL_VARIABLE = "USHER_ADMIN_URL";
     public static final String TOKEN_VARIABLE = "USHER_API_TOKEN";
@@ -39,14 +40,14 @@ public final class AdminApiClient {
 
     private final URI baseUrl;
     private final Map<String, String> credential;
-    private final @Nullable SSLContext tls;
+    private final BlockingHttpClient http;
 
     /// @param credential the headers that authenticate a request
     /// @param tls null to trust Java's authorities
     public AdminApiClient(URI baseUrl, Map<String, String> credential, @Nullable SSLContext tls) {
         this.baseUrl = baseUrl;
         this.credential = Map.copyOf(credential);
-        this.tls = tls;
+        this.http = new BlockingHttpClient(new SocketConnector(baseUrl, tls), Ticker.system());
     }
 
     /// Creates a client from environment variables alone.
@@ -175,6 +176,12 @@ public final class AdminApiClient {
         return list;
     }
 
+    /// Closes the connection; a later call opens another.
+    @Override
+    public void close() {
+        http.close();
+    }
+
     public static List<JsonObject> items(JsonObject page) {
         return objects(page, "items");
     }
@@ -189,7 +196,7 @@ public final class AdminApiClient {
                 : List.of();
     }
 
-    private BlockingHttpCall.Response exchange(
+    private HttpResponseReader.Response exchange(
             String method, String path, @Nullable JsonObject body, @Nullable Long revision) throws IOException {
         var headers = new HashMap<>(credential);
         if (body != null) {
@@ -198,10 +205,10 @@ public final class AdminApiClient {
         if (revision != null) {
             headers.put("If-Match", "\"" + revision + "\"");
         }
-        BlockingHttpCall.Response response;
+        HttpResponseReader.Response response;
         try {
-            response = BlockingHttpCall.send(
-                    method, URI.create(baseUrl + "/api/v1" + path), headers, body == null ? "" : body.encode(), tls);
+            response = http.send(
+                    method, URI.create(baseUrl + "/api/v1" + path), headers, body == null ? "" : body.encode());
         } catch (IOException e) {
             throw new IOException(baseUrl + ": " + escapeLine(describe(e)), e);
         }
@@ -223,7 +230,7 @@ public final class AdminApiClient {
         };
     }
 
-    private JsonObject json(BlockingHttpCall.Response response) throws AdminApiException {
+    private JsonObject json(HttpResponseReader.Response response) throws AdminApiException {
         try {
             return response.status() == 204 ? new JsonObject() : new JsonObject(response.body());
         } catch (DecodeException _) {

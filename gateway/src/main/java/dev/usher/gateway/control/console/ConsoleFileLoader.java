@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import java.io.IOException;
 import java.net.JarURLConnection;
-import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -12,7 +11,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -24,7 +22,8 @@ final class ConsoleFileLoader {
     static final String INDEX = ASSETS + "index.html";
 
     private static final String SCRIPT = "main.js";
-    private static final List<String> SERVED = List.of("index.html", "console.css", "icon.svg", SCRIPT, "event-worker.js");
+    private static final List<String> SERVED =
+            List.of("index.html", "console.css", "icon.svg", SCRIPT, "event-worker.js");
 
     /// With the version that `pom.xml` names.
     private static final String LIT_HTML = "/META-INF/resources/webjars/lit-html/3.3.2/lit-html.js";
@@ -36,10 +35,13 @@ final class ConsoleFileLoader {
 
     /// The files that browsers load, by the path of their URL. `main.js` contains all modules that it imports.
     static Map<String, ConsoleFile> load() throws IOException, URISyntaxException {
-        var texts = new HashMap<>(readFolderOf("index.html", "/", name -> name.endsWith(".js") || SERVED.contains(name)));
+        var texts =
+                new HashMap<>(readFolderOf("index.html", "/", name -> name.endsWith(".js") || SERVED.contains(name)));
         texts.putAll(readFolderOf(LIT_HTML, "/lit-html/", LIT_HTML_MODULE.asMatchPredicate()));
         texts.put("/" + SCRIPT, ScriptBundler.bundle("/" + SCRIPT, texts));
-        return SERVED.stream().collect(Collectors.toUnmodifiableMap(name -> ASSETS + name, name -> ConsoleFile.of(name, requireNonNull(texts.get("/" + name)))));
+        return SERVED.stream()
+                .collect(Collectors.toUnmodifiableMap(
+                        name -> ASSETS + name, name -> ConsoleFile.of(name, requireNonNull(texts.get("/" + name)))));
     }
 
     /// Reads the files beside and below `resource`. A folder is not looked up itself, as several entries of the

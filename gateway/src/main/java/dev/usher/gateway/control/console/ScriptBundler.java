@@ -92,7 +92,9 @@ final class ScriptBundler {
         for (var match : NAME.matcher(statement.group("names")).results().toList()) {
             var name = match.group(1);
             var alias = match.group(2) == null ? name : match.group(2);
-            var value = source == null ? name : imported(name, URI.create(path).resolve(source).toString());
+            var value = source == null
+                    ? name
+                    : imported(name, URI.create(path).resolve(source).toString());
             if (statement.group("keyword").equals("export")) {
                 exports.put(alias, value);
             } else {

@@ -27,6 +27,8 @@ const ACCOUNT_MENU = [
 export function frame() {
   const sections = SECTIONS.filter(([, , permission]) => !permission || can(permission));
   const home = `/${sections[0][0]}`;
+  // A search that failed keeps its box, but not the results of the one before.
+  const outdated = page.error && page.data && page.dataUrl !== location.href;
   return html`
     <header class="bar">
       <div class="top">
@@ -43,9 +45,9 @@ export function frame() {
         </button>
       </div>
     </header>
-    <main tabindex="-1" aria-busy=${live(page.navigating)}>
+    <main tabindex="-1" class=${outdated ? 'outdated' : ''} aria-busy=${live(page.navigating)}>
       ${gatewayProblems(page.status ?? {})}
-      ${page.data && page.error?.status ? notice('warn', sentence(page.error.message)) : nothing}
+      ${outdated || (page.data && page.error?.status) ? notice('warn', sentence(page.error.message)) : nothing}
       ${keyed(page.view.group ?? page.view, page.data ? page.view.render(page.data) : failure(home))}
     </main>
     <footer>

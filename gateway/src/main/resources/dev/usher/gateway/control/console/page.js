@@ -40,10 +40,11 @@ export const query = () => Object.fromEntries(new URLSearchParams(location.searc
 
 export const urlWith = (parameters) => withQuery(location.pathname, { ...query(), ...parameters });
 
-/** Changes parameters of the URL without a new entry in the browser's history. */
+/** Changes parameters of the URL without a new entry in the history. It draws once, when their data has come. */
 export function setQuery(parameters) {
   history.replaceState(null, '', urlWith(parameters));
-  return showLocation();
+  document.querySelector('main').setAttribute('aria-busy', true);
+  return showLocation({ drawAtOnce: false });
 }
 
 export async function navigate(url) {
@@ -65,15 +66,17 @@ function mayLeaveFor(url) {
 }
 
 /** The previous view stays on the screen until the next one has its data. */
-export async function showLocation() {
+export async function showLocation({ drawAtOnce = true } = {}) {
   const navigation = ++navigations;
   const path = location.pathname;
   shownUrl = new URL(location);
   page.navigating = true;
   host.closeOverlays();
-  // No redraw: it would delay the results of a search.
-  document.querySelector('main')?.setAttribute('aria-busy', true);
-  if (page.view?.path === path) return load(page.view, false);
+  if (page.view?.path === path) {
+    const loaded = load(page.view, false);
+    if (drawAtOnce) redraw();
+    return loaded;
+  }
   const first = !page.view;
   await load(Object.assign(host.createView(path), { path }), true);
   if (navigation !== navigations) return;
@@ -111,7 +114,7 @@ async function load(view, withStatus) {
   const error = data.reason ?? null;
   const temporary = [0, 401].includes(error?.status) || error?.status >= 500;
   if (!error) Object.assign(page, { data: data.value, dataUrl: url, loadedAt: new Date() });
-  else if (view !== page.view || !((temporary && url === page.dataUrl) || view.unsaved?.())) page.data = null;
+  else if (view !== page.view || !(temporary || view.unsaved?.())) page.data = null;
   Object.assign(page, { view, error, navigating: false, status: status.value ?? page.status });
   loading = false;
   redraw();

@@ -132,6 +132,15 @@ class QuickstartIT {
         }
     }
 
+    /// The training calls an API over TLS with the small jar of commands. If it fails, commands are merely slow.
+    @Test
+    void commandsGetTheirStartupCache() throws Exception {
+        run(ShellQuoting.quote(launcher.toString()) + " prepare");
+
+        assertThat(folder.resolve("a copy/gateway/target/commands-" + Runtime.version() + ".aot"))
+                .isNotEmptyFile();
+    }
+
     @Test
     void aSignalDuringTheStartExitsWithCode0(@TempDir Path data) throws Exception {
         var supervisor = new ProcessBuilder(

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class BlockingHttpCallTest {
+class HttpResponseReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Content-Length: 3||abcdef", "Transfer-Encoding: chunked||2;x|ab|1|c|0||", "|abc"})
@@ -37,7 +37,7 @@ class BlockingHttpCallTest {
     }
 
     private static String body(String rest) throws IOException {
-        return BlockingHttpCall.read(new ByteArrayInputStream(
+        return HttpResponseReader.read(new ByteArrayInputStream(
                         ("HTTP/1.1 200 OK|" + rest).replace("|", "\r\n").getBytes(UTF_8)))
                 .body();
     }

@@ -1,69 +1,27 @@
 package dev.usher.gateway.app.client;
 
-import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.net.URI;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLSocket;
-import javax.net.ssl.SSLSocketFactory;
-import org.jspecify.annotations.Nullable;
 
-/// One HTTP/1.1 request on a connection of its own. It is never repeated, and follows no redirect.
-///
-/// The JDK's `HttpClient` is too slow to start and stop for a command, and `HttpURLConnection` cannot send PATCH.
-final class BlockingHttpCall {
+/// Reads an HTTP/1.1 response from a blocking stream, within limits.
+final class HttpResponseReader {
 
-    private static final int CONNECT_MILLIS = 5_000;
-    private static final int SILENCE_MILLIS = 30_000;
     private static final int LINE_MAX = 8192;
     private static final int HEADERS_MAX = 100;
     private static final int BODY_BYTES_MAX = 16 << 20;
 
     /// @param headers by their names in lower case
-    record Response(int status, Map<String, String> headers, String body) {}
+    /// @param keepAlive whether another request may follow on its connection
+    record Response(int status, Map<String, String> headers, String body, boolean keepAlive) {}
 
-    private BlockingHttpCall() {}
-
-    static Response send(String method, URI url, Map<String, String> headers, String body, @Nullable SSLContext tls)
-            throws IOException {
-        boolean secure = url.getScheme().equals("https");
-        int port = url.getPort() >= 0 ? url.getPort() : secure ? 443 : 80;
-        var request = new StringBuilder(method + " " + url.getRawPath())
-                .append(url.getRawQuery() == null ? "" : "?" + url.getRawQuery())
-                .append(" HTTP/1.1\r\nHost: " + url.getHost() + ":" + port + "\r\nConnection: close\r\n");
-        headers.forEach((name, value) -> request.append(name + ": " + escapeLine(value) + "\r\n"));
-        request.append("Content-Length: " + body.getBytes(UTF_8).length + "\r\n\r\n")
-                .append(body);
-        try (var plain = new Socket()) {
-            plain.connect(new InetSocketAddress(url.getHost(), port), CONNECT_MILLIS);
-            plain.setSoTimeout(SILENCE_MILLIS);
-            plain.setTcpNoDelay(true);
-            try (var socket = secure ? encrypt(plain, url.getHost(), tls) : plain) {
-                socket.getOutputStream().write(request.toString().getBytes(UTF_8));
-                return read(new BufferedInputStream(socket.getInputStream()));
-            }
-        }
-    }
-
-    private static Socket encrypt(Socket plain, String host, @Nullable SSLContext tls) throws IOException {
-        var factory = tls == null ? (SSLSocketFactory) SSLSocketFactory.getDefault() : tls.getSocketFactory();
-        var socket = (SSLSocket) factory.createSocket(plain, host, plain.getPort(), true);
-        var parameters = socket.getSSLParameters();
-        parameters.setEndpointIdentificationAlgorithm("HTTPS");
-        socket.setSSLParameters(parameters);
-        return socket;
-    }
+    private HttpResponseReader() {}
 
     static Response read(InputStream in) throws IOException {
         var statusLine = line(in);
@@ -80,7 +38,14 @@ final class BlockingHttpCall {
             }
             headers.putIfAbsent(field[0].toLowerCase(Locale.ROOT), field[1].strip());
         }
-        return new Response(status, headers, status == 204 ? "" : body(in, headers));
+        boolean keepAlive = statusLine.startsWith("HTTP/1.1")
+                && !headers.getOrDefault("connection", "")
+                        .toLowerCase(Locale.ROOT)
+                        .contains("close")
+                // After a chunked body, trailers remain unread.
+                && !headers.containsKey("transfer-encoding")
+                && (status == 204 || headers.containsKey("content-length"));
+        return new Response(status, headers, status == 204 ? "" : body(in, headers), keepAlive);
     }
 
     private static String body(InputStream in, Map<String, String> headers) throws IOException {
