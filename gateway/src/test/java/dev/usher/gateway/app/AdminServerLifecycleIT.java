@@ -1,5 +1,6 @@
 package dev.usher.gateway.app;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,11 +12,13 @@ import dev.usher.membership.time.Eventually;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
 import javax.net.ssl.SSLSocket;
@@ -97,6 +100,35 @@ class AdminServerLifecycleIT {
 
             assertThat(isServed(admin)).isTrue();
             assertThat(gateway.output()).doesNotContain("preface");
+        }
+    }
+
+    /// Their responses together are several times the memory of this gateway.
+    @Test
+    void clientsThatPipelineWithoutReadingLeaveMemoryForOthers() throws IOException {
+        var admin = authority.issue(folder, "admin", "127.0.0.1");
+        var request = "GET /assets/main.js HTTP/1.1\r\nHost: a\r\n";
+        var factory = authority.clientContext().getSocketFactory();
+        var stalled = new ArrayList<Socket>();
+        try (var _ = gateway()) {
+            Eventually.holds("the gateway answers", LIMIT, () -> isServed(admin));
+            for (int count = 0; count < 12; count++) {
+                stalled.add(factory.createSocket("127.0.0.1", port));
+                stalled.getLast().setSoTimeout((int) LIMIT.toMillis());
+                stalled.getLast()
+                        .getOutputStream()
+                        .write((request + "\r\n").repeat(120).getBytes(UTF_8));
+
+                try (var other = factory.createSocket("127.0.0.1", port)) {
+                    other.setSoTimeout((int) LIMIT.toMillis());
+                    other.getOutputStream().write((request + "Connection: close\r\n\r\n").getBytes(UTF_8));
+                    assertThat(other.getInputStream().readAllBytes()).hasSizeGreaterThan(100_000);
+                }
+            }
+        } finally {
+            for (var socket : stalled) {
+                socket.close();
+            }
         }
     }
 

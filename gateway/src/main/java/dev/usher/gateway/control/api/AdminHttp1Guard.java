@@ -4,6 +4,8 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.ReferenceCountUtil;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.core.net.impl.VertxHandler;
 import java.lang.System.Logger.Level;
 
@@ -19,6 +21,17 @@ final class AdminHttp1Guard extends ChannelInboundHandlerAdapter {
         if (http1 != null) {
             connection.pipeline().addBefore(http1.name(), null, new AdminHttp1Guard());
         }
+    }
+
+    /// Closes the connection, and returns false, if its client pipelines a request while earlier responses fill the
+    /// write buffer. With TLS, each unsent response is a copy in memory.
+    static boolean admit(HttpServerRequest request) {
+        var connection = AdminConnectionLimiter.channel(request.connection());
+        if (request.version() == HttpVersion.HTTP_2 || connection.isWritable()) {
+            return true;
+        }
+        AdminConnectionLimiter.close(connection);
+        return false;
     }
 
     @Override

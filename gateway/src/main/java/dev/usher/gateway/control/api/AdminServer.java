@@ -104,8 +104,10 @@ public final class AdminServer {
                     connections.add(channel);
                 })
                 .requestHandler(request -> {
-                    connections.onRequest(request);
-                    route(request, router);
+                    if (AdminHttp1Guard.admit(request)) {
+                        connections.onRequest(request);
+                        route(request, router);
+                    }
                 })
                 .invalidRequestHandler(request -> {
                     ApiResponseWriter.addSecurityHeaders(request.response());
