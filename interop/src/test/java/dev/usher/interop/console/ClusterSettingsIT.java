@@ -110,7 +110,7 @@ class ClusterSettingsIT extends BrowserTestCase {
         var path = createCluster("tok");
         gateway().route("tok");
         var form = new FormPage(open(path + "/access"));
-        form.field("Enable access tokens").check();
+        form.click("Turn on…");
         form.save(1);
         form.click("Create token");
         form.fill("Token name", "office", "Only from these sources", "nowhere", "Only on these listeners", "agents");
@@ -123,7 +123,7 @@ class ClusterSettingsIT extends BrowserTestCase {
         var token = form.copy("Copy");
 
         api().await(path, _ -> gateway().send("/", token) == 200);
-        assertThat(form.row("office")).containsText("agents, 127.0.0.1, 10.0.0.0/8");
+        assertThat(form.row("office")).containsText("Listener agents; sources in 127.0.0.1 and 10.0.0.0/8");
         form.role(AriaRole.LINK, "Cluster Details").click(); // Playwright declines to leave.
         form.assertAccessibleAndFitsAPhone();
         form.click("I have saved it");
@@ -133,6 +133,8 @@ class ClusterSettingsIT extends BrowserTestCase {
         form.confirm("Revoke office");
         assertThat(form.row("office")).containsText("Revoked on");
         assertThat(gateway().send("/", token)).isEqualTo(401);
+        form.click("Edit sources");
+        assertThat(form.field("Enable access restriction")).isFocused();
         form.field("Enable access restriction").check();
         form.save(1);
         api().await(path, _ -> gateway().send("/", "") == 403);
@@ -144,9 +146,11 @@ class ClusterSettingsIT extends BrowserTestCase {
         api().patch(path, "{\"access\": {\"restriction\": {\"enabled\": true, \"sources\": [\"10.0.0.1\"]}}}");
         var first = new FormPage(open(ConsoleUser.SECOND_ADMIN, path + "/access"));
         var second = new FormPage(open(path + "/access"));
+        second.click("Edit sources");
         second.click("Add address");
         second.fill("Source 2", "10.0.0.3");
 
+        first.click("Edit sources");
         first.fill("Source 1", "10.0.0.2");
         first.save(1);
 
@@ -170,14 +174,15 @@ class ClusterSettingsIT extends BrowserTestCase {
         assertThat(api().get(path).getJsonObject("access")).isEqualTo(new JsonObject("""
                 {"restriction": {"enabled": true, "sources": ["10.0.0.2", "10.0.0.3"]},
                  "tokens": {"enabled": true}}"""));
-        assertThat(first.field("Source 2")).hasValue("10.0.0.3");
+        assertThat(first.row("10.0.0.3")).containsText("Single address");
+        first.assertAccessibleAndFitsAPhone();
     }
 
     @Test
     void aSessionThatEndsLosesNothingTyped() {
         var path = createCluster("end");
         var form = new FormPage(open(path + "/access"));
-        form.field("Enable access tokens").check();
+        form.click("Turn on…");
         form.click("Create token");
         form.fill("Token name", "half-typed");
 

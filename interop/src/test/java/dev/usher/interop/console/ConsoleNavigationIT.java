@@ -162,10 +162,11 @@ class ConsoleNavigationIT extends BrowserTestCase {
         }
 
         var page = open("/activity?text=hostile");
-        assertThat(page.getByText(markup)).hasCount(3);
+        assertThat(page.getByRole(AriaRole.TABLE).getByText(markup)).hasCount(3);
         assertUsable(page);
         link(page, markup).first().click();
         assertThat(page).hasURL("/activity?text=hostile&user=" + URLEncoder.encode(markup, UTF_8));
+        assertThat(page.getByRole(AriaRole.COMBOBOX).last()).hasValue(markup);
         assertThat(page.locator("main img")).hasCount(0);
 
         page.navigate("/activity?text=" + URLEncoder.encode(markup, UTF_8));

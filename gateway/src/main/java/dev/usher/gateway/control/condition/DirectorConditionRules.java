@@ -6,6 +6,7 @@ import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.core.status.DirectorRosterEntry;
 import dev.usher.gateway.core.status.DirectorStatus;
 import dev.usher.gateway.core.status.RolloutProgress;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// What decides the condition of a Director. *Immutable.*
@@ -36,6 +37,9 @@ record DirectorConditionRules(
         UNUSED
     }
 
+    /// As in `refused 10.0.0.1:9000, Connection refused`, whose first word says nothing that the rest does not.
+    private static final Pattern CAUSE_AND_ADDRESS = Pattern.compile("^(?:refused|closed|reset) (\\S+), (.+)");
+
     /// What operators intend comes first: a Director may be down while it is updated or drained.
     Condition condition() {
         if (eligibility == Eligibility.DISABLED) {
@@ -60,7 +64,9 @@ record DirectorConditionRules(
             return new Condition(
                     State.DOWN,
                     Severity.ERROR,
-                    Condition.sentence("Out of rotation", status.reason()),
+                    Condition.sentence(
+                            "Out of rotation",
+                            CAUSE_AND_ADDRESS.matcher(status.reason()).replaceFirst("$2 ($1)")),
                     status.healthSinceEpochMillis());
         }
         if (reported == DirectorRosterEntry.State.UNHEALTHY) {

@@ -16,14 +16,15 @@ import java.util.stream.Collectors;
 
 /// Joins ES modules into one script, in which each is a function that returns its exports. *Confined to one thread.*
 ///
-/// It knows named imports and exports of values that never change, without cycles, and refuses other forms. It does
-/// not parse JavaScript: in a string or comment, `import` and `export` must not stand where a statement could begin.
+/// It knows named imports and exports without cycles, and refuses other forms. Importers get the value that an export
+/// has at the end of its module. It does not parse JavaScript: in a string or comment, `import` and `export` must not
+/// stand where a statement could begin.
 final class ScriptBundler {
 
     private static final String STATEMENT_START = "(?m)(?:^|(?<=[;}]))";
 
     private static final Pattern STATEMENT = Pattern.compile(STATEMENT_START
-            + "(?:(?<keyword>import|export)\\s*\\{(?<names>[^}]*)}(?:\\s*from\\s*[\"'](?<source>[^\"']+)[\"'])?;"
+            + "(?:(?<keyword>import|export)\\s*\\{(?<names>[^}]+)}(?:\\s*from\\s*[\"'](?<source>[^\"']+)[\"'])?;"
             + "|export (?=(?:const|class|function|async function) (?<declared>[\\w$]+)))");
 
     private static final Pattern UNSUPPORTED =

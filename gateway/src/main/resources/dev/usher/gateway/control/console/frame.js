@@ -27,8 +27,7 @@ const ACCOUNT_MENU = [
 export function frame() {
   const sections = SECTIONS.filter(([, , permission]) => !permission || can(permission));
   const home = `/${sections[0][0]}`;
-  // A search that failed keeps its box, but not the results of the one before.
-  const outdated = page.error && page.data && page.dataUrl !== location.href;
+  const outdated = page.data && page.outdated;
   return html`
     <header class="bar">
       <div class="top">

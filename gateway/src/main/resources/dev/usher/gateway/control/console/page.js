@@ -115,6 +115,7 @@ async function load(view, withStatus) {
   const temporary = [0, 401].includes(error?.status) || error?.status >= 500;
   if (!error) Object.assign(page, { data: data.value, dataUrl: url, loadedAt: new Date() });
   else if (view !== page.view || !(temporary || view.unsaved?.())) page.data = null;
+  page.outdated = url !== page.dataUrl;
   Object.assign(page, { view, error, navigating: false, status: status.value ?? page.status });
   loading = false;
   redraw();

@@ -8,7 +8,7 @@ import { checkbox, field } from '../ui/form.js';
 export const SOURCES = '/access/restriction/sources';
 export const EXPIRIES = { '1_month': '1 month', '3_months': '3 months', '1_year': '1 year', unlimited: 'Unlimited' };
 
-const SOURCES_SHOWN = 50;
+export const SOURCES_SHOWN = 50;
 const SOURCE_EXAMPLES = { address: '203.0.113.7', range: '192.0.2.10-192.0.2.20', 'CIDR block': '10.0.0.0/8' };
 
 /** `tls` is what the cluster has now, if it exists. */
@@ -181,14 +181,31 @@ function sourceRow(form, sources, index) {
   `;
 }
 
-function describeSource(source) {
-  if (!source.includes('/')) return source && (source.includes('-') ? 'Range' : 'Single address');
-  const hostBits = (source.includes(':') ? 128 : 32) - parseInt(source.split('/')[1]);
-  if (!(hostBits > 0)) return 'CIDR block';
-  return html`CIDR block, ${hostBits > 32 ? html`2<sup>${hostBits}</sup>` : number(2 ** hostBits)} addresses`;
+export const sourceKind = (source) =>
+  source.includes('/') ? 'CIDR block' : source.includes('-') ? 'Range' : 'Single address';
+
+/** How many addresses a source has; null for a range of IPv6 addresses, and for what is half typed. */
+export function addressCount(source) {
+  const ipv6 = source.includes(':');
+  if (source.includes('/')) {
+    const hostBits = (ipv6 ? 128 : 32) - parseInt(source.split('/')[1]);
+    return hostBits > 32 ? html`2<sup>${hostBits}</sup>` : hostBits >= 0 ? number(2 ** hostBits) : null;
+  }
+  if (!source.includes('-')) return '1';
+  const [first, last] = source
+    .split('-')
+    .map((end) => end.split('.').reduce((value, part) => value * 256 + Number(part), 0));
+  return last >= first ? number(last - first + 1) : null;
 }
 
-export const tokensSection = (form, content) =>
+function describeSource(source) {
+  const addresses = addressCount(source);
+  return addresses && addresses !== '1'
+    ? html`${sourceKind(source)}, ${addresses} addresses`
+    : source && sourceKind(source);
+}
+
+export const tokensSection = (form, content, actions) =>
   setting(
     'Access tokens',
     'Agents and Devices send one with each request. Revoking it closes their connections.',
@@ -201,6 +218,7 @@ export const tokensSection = (form, content) =>
       )}
       ${content}
     `,
+    actions,
   );
 
 /** Drops the empty rows from the form too, so that the positions in the API's errors are those on the screen. */

@@ -17,6 +17,9 @@ export class ClusterForm extends Form {
   #base;
   #latest;
 
+  /** For a view that shows its fields only on request. Ends with saving or discarding. */
+  opened = false;
+
   /** `read(cluster)` gives `{pointer: [label, value]}`; `write(form, cluster)` the body of the PATCH request. */
   constructor(name, read, write) {
     super();
@@ -57,7 +60,7 @@ export class ClusterForm extends Form {
             ? notice('off', "This cluster is declared in the gateway's file. Change it there.")
             : nothing
         }
-        ${fields()} ${this.#edits().length ? this.#saveBar() : nothing}
+        ${fields()} ${this.opened || this.#edits().length ? this.#saveBar() : nothing}
       </form>
     `;
   }
@@ -106,6 +109,7 @@ export class ClusterForm extends Form {
       this.#latest = this.#version(saved, activity);
       this.#reset();
       Object.assign(this.values, Object.fromEntries(typedMeanwhile));
+      this.opened &&= this.#edits().length > 0;
       toast([`${this.name} is saved`, ...(saved.warnings ?? []).map((warning) => warning.detail)].join('. '));
     } catch (error) {
       if (error.status !== 412) throw error;
@@ -118,13 +122,16 @@ export class ClusterForm extends Form {
   #saveBar() {
     const edits = this.#edits();
     const discard = button(
-      'Discard',
+      edits.length ? 'Discard' : 'Cancel',
       () => {
+        this.opened = false;
         this.#reset();
         redraw();
       },
       'quiet',
     );
+    if (!edits.length)
+      return html`<div class="save">${discard}<span class="muted">Nothing changes until you save.</span></div>`;
     if (this.#base.key !== this.#latest.key && !this.busy)
       return html`<div class="save">${this.#conflict(discard)}</div>`;
     const describe = (pointer) =>
@@ -171,7 +178,7 @@ function change(before, after, pointer) {
   if (same(before, after)) return 'unchanged';
   if (typeof after === 'boolean') return after ? 'on' : 'off';
   if (isWithin(pointer, '/tls')) return after ? 'replaced' : 'removed';
-  if (!Array.isArray(after)) return `${String(before ?? '') || 'none'} → ${String(after ?? '') || 'none'}`;
+  if (!Array.isArray(after)) return same(before, '') ? after : `${before} → ${String(after ?? '') || 'none'}`;
   const only = (list, other, verb) => {
     const known = new Set(other);
     const items = list.filter((item) => item && !known.has(item));

@@ -41,7 +41,7 @@ export const needsAttention = ({ severity }) => severity === 'error' || severity
 export const conditionCell = (condition) => html`
   ${conditionStatus(condition)}
   ${needsAttention(condition) && condition.since ? muted(`since ${time(condition.since)}`) : nothing}
-  ${condition.reason ? html`<p class="why">${condition.reason}</p>` : nothing}
+  ${condition.reason && condition.state !== 'disabled' ? html`<p class="why">${condition.reason}</p>` : nothing}
 `;
 
 export function conditionNotice(condition, advice) {
@@ -76,12 +76,13 @@ export const facts = (values) => html`
   </dl>
 `;
 
-/** A group of settings: what it is on the left, its values on the right. */
-export const setting = (title, explanation, content) => html`
+/** A group of settings: what it is and its buttons on the left, its values on the right. */
+export const setting = (title, explanation, content, actions = nothing) => html`
   <section class="setting" aria-label=${title}>
     <div>
       <h2>${title}</h2>
       <p class="muted">${explanation}</p>
+      ${actions}
     </div>
     <div class="stack">${content}</div>
   </section>

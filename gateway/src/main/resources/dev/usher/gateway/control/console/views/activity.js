@@ -2,9 +2,9 @@
 import { get } from '../api.js';
 import { activityText, clock, date, isToday } from '../format.js';
 import { html, nothing } from '../lit.js';
-import { urlWith } from '../page.js';
+import { query, urlWith } from '../page.js';
 import { clusterPage } from '../parts/cluster-header.js';
-import { muted, table } from '../ui/elements.js';
+import { table } from '../ui/elements.js';
 import { filterSelect, PagedList, searchBox } from '../ui/list.js';
 
 const CLUSTER_ACTIONS = [
@@ -31,6 +31,12 @@ const options = (names) => Object.fromEntries(names.map((name) => [name, name]))
 export function activity(name) {
   const filters = ['text', 'action', 'user', 'object_type', 'object'];
   const list = new PagedList('/activity', 'entry', filters, name ? { object_type: 'Cluster', object: name } : {});
+  // The API has no list of users, so the filter offers those that this view has shown.
+  const users = new Set();
+  const userOptions = ({ items }) => {
+    [query(), ...items].forEach(({ user }) => user && users.add(user));
+    return options([...users].sort());
+  };
   const empty = (result) =>
     result.filtered ? list.nothingFound() : html`<p class="empty">Nothing has been changed yet.</p>`;
   const log = (result) => html`
@@ -41,6 +47,7 @@ export function activity(name) {
           ? filterSelect('Action', 'action', options(CLUSTER_ACTIONS))
           : filterSelect('Object type', 'object_type', options(['Cluster', 'Director', 'Device']))
       }
+      ${filterSelect('User', 'user', userOptions(result))}
       ${
         result.filtered && result.items.length
           ? html`<a class="count" href=${location.pathname}>Clear filters</a>`
@@ -67,8 +74,15 @@ export function activity(name) {
 function entryTable(entries, cluster) {
   const filterLink = (key) => (entry) =>
     html`<a href=${urlWith({ [key]: entry[key], cursor: null })} title="Show only these">${entry[key]}</a>`;
-  const createdAt = ({ created_at: at }) =>
-    html`<time datetime=${at} title=${at}>${muted(isToday(at) ? 'Today' : date(at))} ${clock(at, true)}</time>`;
+  const createdAt = (entry) => {
+    const at = entry.created_at;
+    const above = entries[entries.indexOf(entry) - 1];
+    const day =
+      above && date(above.created_at) === date(at)
+        ? nothing
+        : html`<strong class="day">${isToday(at) ? 'Today, ' : ''}${date(at)}</strong>`;
+    return html`${day} <time datetime=${at} title=${at}>${clock(at, true)}</time>`;
+  };
   return table(
     'Activity',
     entries,

@@ -1,14 +1,23 @@
 // The third tab of a cluster: who may connect.
 import { can, nullWithoutStore, send } from '../api.js';
-import { count, date, listing, number, time } from '../format.js';
+import { capitalised, count, date, isToday, listing, number, time } from '../format.js';
 import { html, nothing } from '../lit.js';
 import { redraw } from '../page.js';
 import { isValidToken } from '../parts/cluster-actions.js';
-import { accessBody, EXPIRIES, restrictionSection, SOURCES, tokensSection } from '../parts/cluster-fields.js';
+import {
+  accessBody,
+  addressCount,
+  EXPIRIES,
+  restrictionSection,
+  sourceKind,
+  SOURCES,
+  SOURCES_SHOWN,
+  tokensSection,
+} from '../parts/cluster-fields.js';
 import { ClusterForm } from '../parts/cluster-form.js';
 import { clusterPage } from '../parts/cluster-header.js';
 import { newTokenNotice } from '../ui/copy.js';
-import { button, muted, status, table } from '../ui/elements.js';
+import { button, muted, setting, status, table } from '../ui/elements.js';
 import { field } from '../ui/form.js';
 import { PagedList, searchBox } from '../ui/list.js';
 import { openDialog, toast } from '../ui/overlays.js';
@@ -37,10 +46,7 @@ export function clusterAccess(name) {
       !tokens
         ? html`<p class="muted">Tokens cannot be listed without the database.</p> `
         : html`
-            <div class="row">
-              ${tokens.items.length > 10 || tokens.filtered ? searchBox('Search tokens') : nothing}
-              ${form.readOnly ? nothing : button('Create token', () => askForToken(path, created))}
-            </div>
+            ${tokens.items.length > 10 || tokens.filtered ? searchBox('Search tokens') : nothing}
             ${
               tokens.items.length
                 ? tokenTable(path, tokens.items)
@@ -52,6 +58,22 @@ export function clusterAccess(name) {
           `
     }
   `;
+  const sections = ({ cluster, tokens }) => {
+    const create = tokens && !form.readOnly ? button('Create token', () => askForToken(path, created)) : nothing;
+    const { enabled } = cluster.access.tokens;
+    const toggle = editButton(form, enabled ? 'Turn off…' : 'Turn on…', '/access/tokens/enabled', !enabled, 'quiet');
+    return form.opened
+      ? [restrictionSection(form), tokensSection(form, tokenList(tokens), create)]
+      : [
+          restrictionSummary(form, cluster.access.restriction),
+          setting(
+            'Access tokens',
+            enabled ? 'On. Every request needs a valid token.' : 'Off. Requests need no token.',
+            tokenList(tokens),
+            html`<div class="row">${create}${toggle}</div>`,
+          ),
+        ];
+  };
   return {
     title: `Access to ${name}`,
     group: name,
@@ -64,9 +86,47 @@ export function clusterAccess(name) {
       clusterPage(
         data.cluster,
         'access',
-        form.render(data, () => [restrictionSection(form), tokensSection(form, tokenList(data.tokens))]),
+        form.render(data, () => sections(data)),
       ),
   };
+}
+
+/** Shows the fields of both sections, with the focus and `value` in one of them. */
+function editButton(form, label, pointer, value, look) {
+  const open = () => {
+    form.opened = true;
+    form.set(pointer, value);
+    document.getElementById(form.id(pointer)).focus();
+  };
+  return form.readOnly ? nothing : button(label, open, look);
+}
+
+function restrictionSummary(form, { enabled, sources }) {
+  const shown = form.get('showAllSources') ? sources : sources.slice(0, SOURCES_SHOWN);
+  const columns = [
+    ['Source', ({ source }) => source],
+    ['Kind', ({ source }) => sourceKind(source), 'muted grow'],
+    ['Addresses', ({ source }) => addressCount(source) ?? '–', 'number wide-only'],
+  ];
+  const none = enabled ? status('warning', 'Without a source, nobody can connect.') : muted('There is no source yet.');
+  return setting(
+    'Access restriction',
+    enabled ? 'On. Only these sources can connect.' : 'Off. Every address can connect.',
+    [
+      sources.length
+        ? table(
+            'Allowed sources',
+            shown.map((source, id) => ({ id, source })),
+            columns,
+            'addresses',
+          )
+        : none,
+      shown.length < sources.length
+        ? button(`Show all ${number(sources.length)}`, () => form.set('showAllSources', true))
+        : nothing,
+    ],
+    editButton(form, 'Edit sources', '/access/restriction/enabled', enabled),
+  );
 }
 
 function tokenTable(path, tokens) {
@@ -89,12 +149,24 @@ function tokenTable(path, tokens) {
     [
       ['Name', (token) => (isValidToken(token) ? token.name : muted(token.name))],
       ['Expires', expiry, 'line'],
-      ['Last used', (token) => (token.last_used_at ? time(token.last_used_at) : muted('Never')), 'wide-only'],
+      [
+        'Last used',
+        ({ last_used_at: at }) => (at ? `${isToday(at) ? 'Today, ' : ''}${time(at)}` : muted('Never')),
+        'wide-only',
+      ],
       ['Connections', (token) => number(token.connections), 'number labelled'],
-      ['Valid for', ({ listeners, sources }) => [...listeners, ...sources].join(', ') || muted('Everywhere'), 'grow'],
+      ['Valid for', scope, 'grow'],
       can('CLUSTER_UPDATE') && ['Actions', revoke, 'menu'],
     ],
   );
+}
+
+function scope({ listeners, sources }) {
+  const limits = [
+    listeners.length && `listener${listeners.length > 1 ? 's' : ''} ${listing(listeners)}`,
+    sources.length && `sources in ${listing(sources)}`,
+  ];
+  return capitalised(limits.filter(Boolean).join('; ')) || muted('Everywhere');
 }
 
 function expiry(token) {

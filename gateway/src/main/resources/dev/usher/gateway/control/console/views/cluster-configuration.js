@@ -120,7 +120,6 @@ function sections(form, cluster) {
       ? nothing
       : checkbox(form, `/directors/${index}/enabled`, `Enable ${name}`, 'It was disabled when it joined');
   return html`
-    ${tlsSection(form, cluster)}
     ${setting(
       'Updates',
       'One Director at a time, while a majority stays healthy.',
@@ -143,6 +142,7 @@ function sections(form, cluster) {
       field(form, '/health/interval', 'Check interval'),
       field(form, '/health/timeout', 'Check timeout'),
     ])}
+    ${tlsSection(form, cluster)}
     ${setting(
       'Directors',
       'Where the gateways reach them. To add or remove one, create a new cluster.',
