@@ -2,7 +2,7 @@ package dev.usher.interop;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.usher.membership.time.StartupCache;
+import dev.usher.membership.time.AotCacheFlags;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -25,7 +25,7 @@ public final class ChildJvm implements AutoCloseable {
         // Without the optimising compiler (C2), starting takes a third less CPU time.
         command.add("-XX:TieredStopAtLevel=1");
         if (arguments.stream().anyMatch(argument -> argument.contains("usher.jar"))) {
-            command.addAll(StartupCache.flags());
+            command.addAll(AotCacheFlags.ifTrained());
         }
         command.addAll(arguments);
         this.log = log;

@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/// Trains the AOT cache of short commands: runs common ones over TLS against the [TrainingApiStub].
+/// Trains the AOT cache of short commands: runs common ones over TLS against the [CacheTrainingApiStub].
 /// `gateway/bin/usher` runs this once after a build.
 public final class CommandCacheTraining {
 
@@ -49,7 +49,7 @@ public final class CommandCacheTraining {
                         "-Dsun.net.httpserver.nodelay=true",
                         "-cp",
                         arguments[0],
-                        "dev.usher.gateway.app.TrainingApiStub",
+                        "dev.usher.gateway.app.CacheTrainingApiStub",
                         authority)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();

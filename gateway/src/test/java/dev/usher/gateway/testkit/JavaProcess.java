@@ -2,7 +2,7 @@ package dev.usher.gateway.testkit;
 
 import dev.usher.gateway.app.Usher;
 import dev.usher.membership.app.SidecarMain;
-import dev.usher.membership.time.StartupCache;
+import dev.usher.membership.time.AotCacheFlags;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -60,7 +60,7 @@ public final class JavaProcess implements AutoCloseable {
         var classPath = System.getProperty("java.class.path");
         var jar = Path.of("target", "usher.jar").toAbsolutePath().toString();
         if ((main == Usher.class || main == SidecarMain.class) && classPath.contains(jar)) {
-            command.addAll(StartupCache.flags());
+            command.addAll(AotCacheFlags.ifTrained());
             classPath = jar + File.pathSeparator + classPath;
         }
         command.addAll(List.of("-cp", classPath));

@@ -66,7 +66,9 @@ public final class AccessTokenCommands {
                     .put("expires", expires.toString())
                     .put("listeners", new JsonArray(listeners))
                     .put("sources", new JsonArray(sources));
-            return apiClient().post("/clusters/" + cluster + "/tokens", body);
+            var token = apiClient().post("/clusters/" + cluster + "/tokens", body);
+            AdminApiClient.requireText(token, "value");
+            return token;
         }
     }
 

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.usher.gateway.app.client.AdminApiClient;
 import java.io.IOException;
 import java.net.URLEncoder;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +22,8 @@ import picocli.CommandLine.ParameterException;
 /// Completes the last word of a command line: verbs, flags, their values, and names from the gateway.
 /// *Confined to one thread.*
 public final class CompletionCandidates {
+
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(3);
 
     private final List<String> positionals = new ArrayList<>();
     private final Map<String, String> flags = new HashMap<>();
@@ -118,6 +121,7 @@ public final class CompletionCandidates {
         api.contextName = flags.getOrDefault("--context", "");
         api.url = flags.getOrDefault("--url", "");
         api.caFile = flags.getOrDefault("--ca-file", "");
+        api.apiClient().setResponseTimeout(RESPONSE_TIMEOUT);
         var reader = new ResourceReader(api.apiClient(), URLEncoder.encode(flags.getOrDefault("--cluster", ""), UTF_8));
         var page = reader.list(kind.get(), typed.isEmpty() ? "" : "?search=" + URLEncoder.encode(typed, UTF_8), 1000);
         return ResourceReader.names(AdminApiClient.items(page)).stream().distinct();

@@ -60,6 +60,7 @@ final class CreateCommand {
 
         final JsonObject create(ResourceKind kind, JsonObject body) throws IOException {
             var created = apiClient().post("/" + kind.plural(), body.put("name", name));
+            ResourceReader.requireName(kind, name, created);
             AdminApiClient.objects(created, "warnings")
                     .forEach(warning -> note("warning: " + warning.getString("detail")));
             note(kind + " " + name + " created");
@@ -248,7 +249,7 @@ final class CreateCommand {
             var token = create(cluster, name);
             note("token " + name + " created; expires: " + Objects.toString(token.getValue("expires_at"), "never")
                     + ". Its value is shown this once.");
-            return print(token, _ -> token.getString("value") + "\n");
+            return print(token, _ -> escapeLine(token.getString("value")) + "\n");
         }
     }
 }

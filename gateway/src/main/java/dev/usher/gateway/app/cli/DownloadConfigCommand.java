@@ -19,7 +19,7 @@ final class DownloadConfigCommand extends ApiCommand {
 
     @Override
     public Integer call() throws IOException {
-        var text = apiClient().getText("/clusters/" + cluster + "/config");
+        var text = apiClient().getYaml("/clusters/" + cluster + "/config");
         if (!escapeText(text).equals(text)) {
             throw new IOException(cluster + ": a file with control characters (expected: printable text)");
         }

@@ -1,5 +1,7 @@
 package dev.usher.gateway.app.cli;
 
+import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
+
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.time.Duration;
@@ -15,8 +17,8 @@ import picocli.CommandLine.Parameters;
 /// `usher drain DIRECTOR`: stops new requests to a Director, so that it can be taken down without loss.
 @Command(
         name = "drain",
-        description =
-                "Stops new requests to a Director; those in flight finish. Without a store this does not survive a restart of the gateway.",
+        description = "Stops new requests to a Director; those in flight finish."
+                + " Without a store this does not survive a restart of the gateway.",
         mixinStandardHelpOptions = true)
 final class DrainCommand extends ApiCommand {
 
@@ -68,8 +70,8 @@ final class DrainCommand extends ApiCommand {
                 return printLast(response);
             }
             if (!"draining".equals(response.getString("state"))) {
-                throw new IOException(
-                        director + " is " + response.getString("state") + ": somebody else ended the drain.");
+                throw new IOException(escapeLine(
+                        director + " is " + response.getString("state") + ": somebody else ended the drain."));
             }
         }
         throw new IOException(director + " still has requests in flight, after its deadline.");
@@ -97,7 +99,7 @@ final class DrainCommand extends ApiCommand {
         var sidecar = response.getValue("sidecar") instanceof String refusal && refusal.startsWith("refused")
                 ? " Its sidecar " + refusal + "."
                 : "";
-        return state + noteOf(response) + sidecar + "\n";
+        return escapeLine(state + noteOf(response) + sidecar) + "\n";
     }
 
     private static boolean isDrained(JsonObject response) {
@@ -105,7 +107,7 @@ final class DrainCommand extends ApiCommand {
     }
 
     private static String noteOf(JsonObject response) {
-        return (" " + response.getString("note", "")).stripTrailing();
+        return escapeLine(" " + response.getString("note", "")).stripTrailing();
     }
 
     /// `NAME`, or `director NAME` as other commands have it.
@@ -158,7 +160,7 @@ final class DrainCommand extends ApiCommand {
                 case "draining", "drained" -> "is still drained by its own sidecar";
                 default -> "is no longer drained, but takes no requests";
             };
-            return director + " " + outcome + "; it is " + state + "." + noteOf(response) + "\n";
+            return director + " " + outcome + "; it is " + escapeLine(state) + "." + noteOf(response) + "\n";
         }
     }
 }

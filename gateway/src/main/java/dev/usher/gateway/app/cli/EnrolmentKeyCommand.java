@@ -1,5 +1,9 @@
 package dev.usher.gateway.app.cli;
 
+import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
+import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeText;
+
+import dev.usher.gateway.app.client.AdminApiClient;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import picocli.CommandLine.Command;
@@ -18,17 +22,19 @@ final class EnrolmentKeyCommand extends ApiCommand {
     @Override
     public Integer call() throws IOException {
         var response = apiClient().post("/directors/" + director + "/enrolment-key", new JsonObject());
-        var key = response.getString("enrolment_key");
+        var key = AdminApiClient.requireText(response, "enrolment_key");
         var text = switch (format) {
             case TABLE -> {
                 // Only the key on standard output, so that it can be written to a file.
-                context().terminal().err().println(response.getString("note"));
-                yield key;
+                if (response.getValue("note") instanceof String remark) {
+                    note(remark);
+                }
+                yield escapeLine(key);
             }
             case JSON -> response.encode();
-            case YAML -> "director: " + director + "\nenrolment_key: " + key;
+            case YAML -> JsonToYaml.convert(JsonObject.of("director", director, "enrolment_key", key));
         };
-        context().terminal().out().println(text);
+        context().terminal().out().println(escapeText(text.stripTrailing()));
         return 0;
     }
 }

@@ -58,7 +58,9 @@ final class LoginCommand extends ApiCommand {
         var token = Objects.requireNonNullElse(context().terminal().readSecret("API token: "), "");
         var credential = checked(() -> AdminApiClient.bearer("--token-stdin", token));
         try (var client = newClient(target, credential)) {
-            client.get("/status");
+            if (!client.get("/status").containsKey("listeners")) {
+                throw client.unexpected("a status without listeners");
+            }
         }
         return credential;
     }

@@ -1,5 +1,7 @@
 package dev.usher.gateway.app.cli;
 
+import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
+
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.app.client.AdminApiException;
 import dev.usher.membership.configreader.YamlDocument;
@@ -128,8 +130,9 @@ abstract class ManifestCommand extends ApiCommand {
         }
 
         private String sentence(PlannedChange change, JsonObject object) {
+            var value = object.getString("value");
             return change.entry() + " " + change.result()
-                    + (object.containsKey("value") ? "; its value, shown this once: " + object.getString("value") : "")
+                    + (value != null ? "; its value, shown this once: " + escapeLine(value) : "")
                     + "\n" + (object.containsKey("enrolment_key") ? CreateCommand.setupCommands(this, object) : "");
         }
     }

@@ -61,7 +61,11 @@ final class ManifestPlanner {
 
     private @Nullable JsonObject find(ManifestEntry entry) throws IOException {
         if (entry.kind() != ResourceKind.TOKEN) {
-            return client.find(entry.kind().path(entry.settings()));
+            var object = client.find(entry.kind().path(entry.settings()));
+            if (object != null) {
+                ResourceReader.requireName(entry.kind(), entry.name(), object);
+            }
+            return object;
         }
         var cluster = entry.settings().getString("cluster");
         if (client.find("/clusters/" + cluster) == null) {

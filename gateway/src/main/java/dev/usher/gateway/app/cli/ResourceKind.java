@@ -1,5 +1,7 @@
 package dev.usher.gateway.app.cli;
 
+import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
+
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
@@ -65,7 +67,8 @@ enum ResourceKind {
 
     /// As in `cluster eu-west` or `token eu-west/branch`.
     String label(JsonObject object) {
-        return this + " " + (this == TOKEN ? object.getString("cluster") + "/" : "") + object.getString("name");
+        var cluster = this == TOKEN ? object.getString("cluster") + "/" : "";
+        return escapeLine(this + " " + cluster + object.getString("name"));
     }
 
     @Override

@@ -37,15 +37,16 @@ record ResourceReader(AdminApiClient client, String cluster) {
                         .forEach(token -> tokens.add(token.put("cluster", name)));
             }
         }
-        return JsonObject.of("items", tokens);
+        var page = JsonObject.of("items", tokens);
+        checkNames(kind, AdminApiClient.items(page));
+        return page;
     }
 
     List<JsonObject> named(ResourceKind kind, List<String> names) throws IOException {
         var objects = new ArrayList<JsonObject>();
         for (var name : new LinkedHashSet<>(names)) {
-            objects.add(kind == ResourceKind.TOKEN ? token(name) : client.get("/" + kind.plural() + "/" + name));
+            objects.add(kind == ResourceKind.TOKEN ? token(name) : get(client, kind, name));
         }
-        checkNames(kind, objects);
         return objects;
     }
 
@@ -53,7 +54,7 @@ record ResourceReader(AdminApiClient client, String cluster) {
     /// misses that, as the revisions of a new object start again.
     static JsonObject requireNotRecreated(AdminApiClient client, ResourceKind kind, JsonObject object)
             throws IOException {
-        var latest = client.get(kind.path(object));
+        var latest = get(client, kind, object.getString("name"));
         if (!Objects.equals(object.getValue("created_at"), latest.getValue("created_at"))) {
             throw new IOException(
                     kind.label(object) + " was deleted and created again meanwhile; the new one is left as it is.");
@@ -80,11 +81,28 @@ record ResourceReader(AdminApiClient client, String cluster) {
         return objects.stream().map(object -> object.getString("name")).toList();
     }
 
-    /// These names become parts of URLs.
+    private static JsonObject get(AdminApiClient client, ResourceKind kind, String name) throws IOException {
+        var object = client.get("/" + kind.plural() + "/" + name);
+        requireName(kind, name, object);
+        return object;
+    }
+
+    /// Fails if the response is about another object, which later requests would then change.
+    static void requireName(ResourceKind kind, String name, JsonObject object) throws IOException {
+        checkNames(kind, List.of(object));
+        var actual = object.getString("name");
+        if (!name.equals(actual)) {
+            throw new IOException("name of a " + kind + " in the response: " + actual + " (expected: " + name + ")");
+        }
+    }
+
+    /// These names, and the ids of tokens, become parts of URLs.
     private static void checkNames(ResourceKind kind, List<JsonObject> objects) throws IOException {
-        for (var name : kind.hasTraffic() || kind == ResourceKind.DEVICE ? names(objects) : List.<String>of()) {
+        var key = kind == ResourceKind.TOKEN ? "id" : "name";
+        for (var object : ResourceKind.OBJECTS.contains(kind) ? objects : List.<JsonObject>of()) {
+            var name = object.getString(key);
             if (name == null || !NameSyntax.isValid(name)) {
-                throw new IOException("name of a " + kind + " in the response: "
+                throw new IOException(key + " of a " + kind + " in the response: "
                         + (name == null ? "missing" : escapeLine(name)) + " (expected: " + NameSyntax.EXPECTED + ")");
             }
         }

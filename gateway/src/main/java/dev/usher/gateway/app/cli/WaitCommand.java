@@ -26,6 +26,9 @@ final class WaitCommand extends ApiCommand {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
+    /// The time for a response even when the timeout is nearer, so that the last poll can succeed.
+    private static final Duration RESPONSE_TIMEOUT_MIN = Duration.ofSeconds(2);
+
     enum Goal {
         CONNECTED,
         HEALTHY
@@ -79,10 +82,22 @@ final class WaitCommand extends ApiCommand {
         var ticker = command.context().ticker();
         long start = ticker.nanos();
         var missing = new LinkedHashMap<String, String>();
-        names.forEach(name -> missing.put(name, ""));
+        names.forEach(name -> missing.put(name, "not checked"));
         while (true) {
             for (var name : List.copyOf(missing.keySet())) {
-                missing.put(name, obstacle(client, "/" + kind.plural() + "/" + name, goal));
+                client.setResponseTimeout(responseTimeout(timeout.minusNanos(ticker.nanos() - start)));
+                try {
+                    missing.put(name, obstacle(client, "/" + kind.plural() + "/" + name, goal));
+                } catch (IOException problem) {
+                    if (!isOutage(problem)) {
+                        throw problem;
+                    }
+                    missing.put(name, String.valueOf(problem.getMessage()));
+                    // Each further name could take as long to fail.
+                    break;
+                } finally {
+                    client.setResponseTimeout(AdminApiClient.TIMEOUT_DEFAULT);
+                }
             }
             missing.values().removeIf(String::isEmpty);
             if (missing.isEmpty() || Duration.ofNanos(ticker.nanos() - start).compareTo(timeout) >= 0) {
@@ -90,6 +105,11 @@ final class WaitCommand extends ApiCommand {
             }
             command.context().sleeper().sleep(POLL_INTERVAL);
         }
+    }
+
+    private static Duration responseTimeout(Duration remaining) {
+        return Duration.ofSeconds(Math.clamp(
+                remaining.toSeconds(), RESPONSE_TIMEOUT_MIN.toSeconds(), AdminApiClient.TIMEOUT_DEFAULT.toSeconds()));
     }
 
     /// Whether the same request may succeed later.
@@ -100,23 +120,15 @@ final class WaitCommand extends ApiCommand {
     }
 
     private static String obstacle(AdminApiClient client, String path, Goal goal) throws IOException {
-        try {
-            var object = client.get(path);
-            var directors =
-                    object.containsKey("directors") ? AdminApiClient.objects(object, "directors") : List.of(object);
-            var key = goal == Goal.CONNECTED ? "connection" : "state";
-            // Not the condition, which also warns of tokens and certificates of a cluster that works.
-            var obstacle = directors.stream()
-                    .filter(director -> !goal.name().equalsIgnoreCase(director.getString(key)))
-                    .map(director -> director.getString("name") + " is " + director.getString(key))
-                    .collect(Collectors.joining(", "));
-            boolean quorum = object.getJsonObject("quorum", JsonObject.of()).getBoolean("ok", true);
-            return first(obstacle, goal == Goal.HEALTHY && !quorum ? "no quorum" : "");
-        } catch (IOException problem) {
-            if (!isOutage(problem)) {
-                throw problem;
-            }
-            return String.valueOf(problem.getMessage());
-        }
+        var object = client.get(path);
+        var directors = object.containsKey("directors") ? AdminApiClient.objects(object, "directors") : List.of(object);
+        var key = goal == Goal.CONNECTED ? "connection" : "state";
+        // Not the condition, which also warns of tokens and certificates of a cluster that works.
+        var obstacle = directors.stream()
+                .filter(director -> !goal.name().equalsIgnoreCase(director.getString(key)))
+                .map(director -> director.getString("name") + " is " + director.getString(key))
+                .collect(Collectors.joining(", "));
+        boolean quorum = object.getJsonObject("quorum", JsonObject.of()).getBoolean("ok", true);
+        return first(obstacle, goal == Goal.HEALTHY && !quorum ? "no quorum" : "");
     }
 }

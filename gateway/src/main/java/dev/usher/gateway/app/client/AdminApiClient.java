@@ -16,12 +16,17 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateFactory;
+import java.security.cert.CertificateNotYetValidException;
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +40,7 @@ public final class AdminApiClient implements AutoCloseable {
     public static final String TOKEN_VARIABLE = "USHER_API_TOKEN";
     public static final String CA_VARIABLE = "USHER_CA";
     public static final String URL_DEFAULT = "http://127.0.0.1:8480";
+    public static final Duration TIMEOUT_DEFAULT = BlockingHttpClient.TIMEOUT_DEFAULT;
 
     private static final int PAGE_MAX = 500;
 
@@ -47,7 +53,7 @@ public final class AdminApiClient implements AutoCloseable {
     public AdminApiClient(URI baseUrl, Map<String, String> credential, @Nullable SSLContext tls) {
         this.baseUrl = baseUrl;
         this.credential = Map.copyOf(credential);
-        this.http = new BlockingHttpClient(new SocketConnector(baseUrl, tls), Ticker.system());
+        this.http = new BlockingHttpClient(new TcpOrTlsConnector(baseUrl, tls), Ticker.system());
     }
 
     /// Creates a client from environment variables alone.
@@ -73,6 +79,7 @@ public final class AdminApiClient implements AutoCloseable {
         try {
             var uri = URI.create(text.endsWith("/") ? text.substring(0, text.length() - 1) : text);
             if (uri.getHost() != null
+                    && !text.contains("@")
                     && uri.getPort() <= 0xffff
                     && ("http".equals(uri.getScheme()) || "https".equals(uri.getScheme()))) {
                 return uri;
@@ -80,8 +87,9 @@ public final class AdminApiClient implements AutoCloseable {
         } catch (IllegalArgumentException _) {
             // Reported below, like every other malformed URL.
         }
+        var shown = text.replaceFirst("(?s)^(\\w+://)?.*@", "$1***@");
         throw new IllegalArgumentException(
-                setting + ": " + text + " (expected: http://host:port or https://host:port)");
+                setting + ": " + shown + " (expected: http://host:port or https://host:port)");
     }
 
     /// Trusts the authorities in a file instead of Java's.
@@ -108,11 +116,22 @@ public final class AdminApiClient implements AutoCloseable {
         }
     }
 
+    /// Sets the time for each later request, from connecting to the last byte of its response.
+    public void setResponseTimeout(Duration timeout) {
+        http.setResponseTimeout(timeout);
+    }
+
     /// Starts a login session and returns its credential.
     public Map<String, String> logIn(String email, String password) throws IOException {
         var response = exchange("POST", "/sessions", JsonObject.of("email", email, "password", password), null);
-        var cookie = response.headers().getOrDefault("set-cookie", "").replaceFirst(";.*", "");
-        return Map.of("Cookie", cookie, "X-CSRF-Token", json(response).getString("csrf", ""));
+        var cookie = response.headers()
+                .getOrDefault("set-cookie", "")
+                .lines()
+                .map(header -> header.replaceFirst(";.*", ""))
+                .filter(pair -> pair.matches("(__Host-)?usher_session=.+"))
+                .findFirst()
+                .orElseThrow(() -> unexpected("a login without a session cookie"));
+        return Map.of("Cookie", cookie, "X-CSRF-Token", requireText(json(response), "csrf"));
     }
 
     public JsonObject get(String path) throws IOException {
@@ -131,8 +150,13 @@ public final class AdminApiClient implements AutoCloseable {
         }
     }
 
-    public String getText(String path) throws IOException {
-        return exchange("GET", path, null, null).body();
+    public String getYaml(String path) throws IOException {
+        var response = exchange("GET", path, null, null);
+        var type = response.headers().getOrDefault("content-type", "");
+        if (!type.startsWith("application/yaml") || response.body().isBlank()) {
+            throw unexpected("a response without YAML");
+        }
+        return response.body();
     }
 
     public JsonObject delete(String path) throws IOException {
@@ -159,16 +183,15 @@ public final class AdminApiClient implements AutoCloseable {
         var query = path + (path.contains("?") ? "&" : "?") + "limit=";
         var list = get(query + Math.min(limit, PAGE_MAX));
         if (!(list.getValue("items") instanceof JsonArray items)) {
-            throw new IOException(baseUrl + ": a list without items (expected: the management API of a gateway)");
+            throw unexpected("a list without items");
         }
-        var previous = "";
+        var seen = new HashSet<String>();
         while (list.getString("next_cursor") != null && items.size() < limit) {
             var cursor = list.getString("next_cursor");
-            // The same cursor again would lead to the same page for ever.
-            if (cursor.equals(previous) || !cursor.matches("[A-Za-z0-9_-]+")) {
+            // An earlier cursor would lead to the same pages for ever.
+            if (!seen.add(cursor) || !cursor.matches("[A-Za-z0-9_-]+")) {
                 throw new IOException("next_cursor: " + escapeLine(cursor) + " (expected: that of another page)");
             }
-            previous = cursor;
             var page = get(query + Math.min(limit - items.size(), PAGE_MAX) + "&cursor=" + cursor);
             items.addAll(page.getJsonArray("items"));
             list.put("next_cursor", page.getString("next_cursor"));
@@ -180,6 +203,19 @@ public final class AdminApiClient implements AutoCloseable {
     @Override
     public void close() {
         http.close();
+    }
+
+    /// The failure for a response that no gateway gives.
+    public IOException unexpected(String what) {
+        return new IOException(baseUrl + ": " + what + " (expected: the management API of a gateway)");
+    }
+
+    /// The text under `key`, which must not be blank.
+    public static String requireText(JsonObject response, String key) throws IOException {
+        if (response.getValue(key) instanceof String text && !text.isBlank()) {
+            return text;
+        }
+        throw new IOException(key + " in the response: missing (expected: the management API of a gateway)");
     }
 
     public static List<JsonObject> items(JsonObject page) {
@@ -212,22 +248,47 @@ public final class AdminApiClient implements AutoCloseable {
         } catch (IOException e) {
             throw new IOException(baseUrl + ": " + escapeLine(describe(e)), e);
         }
+        var location = response.headers().get("location");
+        if (response.status() / 100 == 3 && location != null) {
+            var detail = baseUrl + ": redirects to " + location + " (expected: the admin address itself)";
+            throw new AdminApiException(response.status(), JsonObject.of("detail", detail, "code", "redirect"));
+        }
         if (response.status() >= 300) {
             throw new AdminApiException(response.status(), json(response));
         }
         return response;
     }
 
-    private static String describe(IOException problem) {
+    private String describe(IOException problem) {
         return switch (problem) {
             case ConnectException _, UnknownHostException _ ->
                 "no gateway answers (give its admin address to usher login, or in " + URL_VARIABLE + ")";
             case SSLHandshakeException e
-            when e.getCause() instanceof CertificateException ->
-                "its certificate is not trusted (set " + CA_VARIABLE
-                        + " to a PEM file with its authority, or --ca-file): " + e.getMessage();
+            when e.getCause() instanceof CertificateException cause ->
+                "its certificate " + describeCertificate(cause) + ": " + e.getMessage();
+            case SSLException e
+            when String.valueOf(e.getMessage()).contains("unrecognized SSL message") ->
+                "response: not TLS; an address without TLS needs http://";
+            case HttpResponseReader.NotHttpException e
+            when baseUrl.getScheme().equals("http") -> e.getMessage() + "; an address with TLS needs https://";
+            // A failed change, which wraps its reason.
+            case IOException e
+            when e.getCause() instanceof HttpResponseReader.NotHttpException
+                    && baseUrl.getScheme().equals("http") -> e.getMessage() + " An address with TLS needs https://";
             default -> String.valueOf(problem.getMessage());
         };
+    }
+
+    private static String describeCertificate(CertificateException problem) {
+        for (Throwable cause = problem; cause != null; cause = cause.getCause()) {
+            if (cause instanceof CertificateExpiredException || cause instanceof CertificateNotYetValidException) {
+                return "has expired or is not valid yet (" + cause.getMessage() + ")";
+            }
+        }
+        // Java has no exception type for a wrong name.
+        return String.valueOf(problem.getMessage()).matches("No (subject alternative|name matching).*")
+                ? "is not valid for this address"
+                : "is not trusted (set " + CA_VARIABLE + " to a PEM file with its authority, or --ca-file)";
     }
 
     private JsonObject json(HttpResponseReader.Response response) throws AdminApiException {

@@ -38,7 +38,7 @@ public final class AdminApiException extends IOException {
     }
 
     public String code() {
-        return escapeLine(problem.getString("code", "?"));
+        return text(problem, "code", "?");
     }
 
     /// At least one.
@@ -47,11 +47,14 @@ public final class AdminApiException extends IOException {
         return (errors.isEmpty() ? List.of(problem) : errors)
                 .stream()
                         .map(error -> new Reason(
-                                escapeLine(error.getString("pointer", "")),
-                                error.getString("code", ""),
-                                escapeLine(
-                                        error.getString("detail", "The gateway answered with status " + status + "."))))
+                                text(error, "pointer", ""),
+                                text(error, "code", ""),
+                                text(error, "detail", "The gateway answered with status " + status + ".")))
                         .toList();
+    }
+
+    private static String text(JsonObject object, String key, String fallback) {
+        return object.getValue(key) instanceof String text ? escapeLine(text) : fallback;
     }
 
     /// One line for each reason, then status and code.

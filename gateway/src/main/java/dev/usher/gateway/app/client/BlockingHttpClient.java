@@ -23,33 +23,74 @@ final class BlockingHttpClient implements AutoCloseable {
     /// Far below the idle timeouts of servers, so that a change after an editor or a question gets a new connection.
     static final Duration IDLE_MAX = Duration.ofMillis(500);
 
-    private final SocketConnector connector;
-    private final Ticker ticker;
+    static final Duration TIMEOUT_DEFAULT = Duration.ofSeconds(30);
 
+    private final TcpOrTlsConnector connector;
+    private final Ticker ticker;
+    private final ResponseDeadline deadline;
+
+    private Duration responseTimeout = TIMEOUT_DEFAULT;
     private @Nullable Socket connection;
     private long answeredNanos;
 
-    BlockingHttpClient(SocketConnector connector, Ticker ticker) {
+    BlockingHttpClient(TcpOrTlsConnector connector, Ticker ticker) {
         this.connector = connector;
         this.ticker = ticker;
+        this.deadline = new ResponseDeadline(ticker);
+    }
+
+    void setResponseTimeout(Duration timeout) {
+        responseTimeout = timeout;
     }
 
     /// @param target only its path and query count
     Response send(String method, URI target, Map<String, String> headers, String body) throws IOException {
         var request = encode(method, target, headers, body);
-        if (connection != null && ticker.nanos() - answeredNanos < IDLE_MAX.toNanos()) {
+        deadline.start(responseTimeout);
+        var reused = connection != null && ticker.nanos() - answeredNanos < IDLE_MAX.toNanos() ? connection : null;
+        return method.equals("GET") ? sendRead(reused, request) : sendChange(reused, request);
+    }
+
+    private Response sendRead(@Nullable Socket reused, byte[] request) throws IOException {
+        if (reused != null) {
             try {
-                return exchange(connection, request);
-            } catch (IOException e) {
+                return exchange(reused, request);
+            } catch (SocketTimeoutException e) {
+                throw e;
+            } catch (IOException _) {
                 // The server may just have closed the connection.
-                if (!method.equals("GET") || e instanceof SocketTimeoutException) {
-                    throw e;
-                }
             }
         }
+        return exchange(reconnect(), request);
+    }
+
+    private Response sendChange(@Nullable Socket reused, byte[] request) throws IOException {
+        var socket = reused != null && isOpenAndSilent(reused) ? reused : reconnect();
+        try {
+            return exchange(socket, request);
+        } catch (IOException e) {
+            throw new IOException(e.getMessage() + ". The change may or may not have been made.", e);
+        }
+    }
+
+    private static boolean isOpenAndSilent(Socket socket) throws IOException {
+        int timeout = socket.getSoTimeout();
+        try {
+            socket.setSoTimeout(1);
+            socket.getInputStream().read();
+            return false;
+        } catch (SocketTimeoutException _) {
+            socket.setSoTimeout(timeout);
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    private Socket reconnect() throws IOException {
         close();
-        connection = connector.connect();
-        return exchange(connection, request);
+        connection = connector.connect(deadline);
+        return connection;
     }
 
     @Override

@@ -18,9 +18,9 @@ import org.bouncycastle.crypto.params.ECPublicKeyParameters;
 import org.bouncycastle.crypto.signers.DSADigestSigner;
 import org.bouncycastle.crypto.signers.ECDSASigner;
 
-/// Has Bouncy Castle verify SHA256withECDSA signatures of P-256 keys, for commands. Before its first such signature
-/// the JDK computes a table of 1,024 points, which pays off only in a server. Signing, other keys and all checks of
-/// certificates stay with the JDK. *Thread-safe.*
+/// Has Bouncy Castle verify SHA256withECDSA signatures of P-256 keys, in handshakes and certificates, for commands.
+/// Before its first such signature the JDK computes a table of 1,024 points, which pays off only in a server.
+/// Signing and other keys stay with the JDK. *Thread-safe.*
 final class P256VerificationProvider extends Provider {
 
     P256VerificationProvider() {

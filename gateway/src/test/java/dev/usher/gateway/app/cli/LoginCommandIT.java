@@ -1,5 +1,6 @@
 package dev.usher.gateway.app.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpsConfigurator;
@@ -85,7 +86,12 @@ class LoginCommandIT extends CommandFixture {
         var server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setHttpsConfigurator(
                 new HttpsConfigurator(authority.serverContext(authority.issue(folder, "admin", "localhost"))));
-        server.createContext("/", exchange -> exchange.sendResponseHeaders(204, -1));
+        server.createContext("/", exchange -> {
+            try (exchange) {
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody().write("{\"listeners\": []}".getBytes(UTF_8));
+            }
+        });
         server.start();
         try {
             int port = server.getAddress().getPort();
@@ -93,9 +99,9 @@ class LoginCommandIT extends CommandFixture {
                             .failed(1))
                     .contains("not trusted");
             assertThat(run("login https://127.0.0.1:" + port + flags, "a").failed(1))
-                    .contains("not trusted");
+                    .contains("not valid for this address");
             run("login https://localhost:" + port + flags, "a").ok();
-            assertThat(run("get status -o json").ok()).isEqualTo("{ }\n");
+            assertThat(run("get status -o json").ok()).contains("listeners");
         } finally {
             server.stop(0);
         }

@@ -177,7 +177,7 @@ class ObjectCommandsIT extends CommandFixture {
     @Tag("full")
     @Test
     void theTrainingOfTheCacheRunsAllItsCommands() throws Exception {
-        CommandCacheTraining.main(new String[] {folder.toString()});
+        CommandCacheTraining.main(new String[] {System.getProperty("java.class.path"), folder.toString()});
 
         assertThat(run("context list").ok()).contains("https://localhost");
     }

@@ -24,10 +24,26 @@ class HttpResponseReaderTest {
                 "Content-Length: 4||abc",
                 "Content-Length: 99999999999||",
                 "Transfer-Encoding: chunked||2|ab|",
+                "Transfer-Encoding: chunked||2|abJUNK|0||",
+                "Content-Length: 2|Content-Length: 3||abc",
                 "no colon||"
             })
     void rejectsCutAndMalformedResponses(String rest) {
-        assertThatThrownBy(() -> body(rest)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> body(rest)).isInstanceOf(IOException.class).hasMessageNotContaining("https");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"HTTP/1.1 2000 OK||", "HTTP/1.1 101 Switching||HTTP/1.1 200 OK||"})
+    void rejectsOtherStatuses(String response) {
+        assertThatThrownBy(() -> read(response)).hasMessageContaining("not HTTP");
+    }
+
+    @Test
+    void skipsAFewInterimResponses() throws IOException {
+        var interim = "HTTP/1.1 103 Early Hints|Link: a||";
+
+        assertThat(read(interim + "HTTP/1.1 200 OK||abc")).isEqualTo("abc");
+        assertThatThrownBy(() -> read(interim.repeat(11))).hasMessageContaining("10 interim");
     }
 
     @Test
@@ -37,8 +53,11 @@ class HttpResponseReaderTest {
     }
 
     private static String body(String rest) throws IOException {
-        return HttpResponseReader.read(new ByteArrayInputStream(
-                        ("HTTP/1.1 200 OK|" + rest).replace("|", "\r\n").getBytes(UTF_8)))
-                .body();
+        return read("HTTP/1.1 200 OK|" + rest);
+    }
+
+    private static String read(String response) throws IOException {
+        var bytes = response.replace("|", "\r\n").getBytes(UTF_8);
+        return HttpResponseReader.read(new ByteArrayInputStream(bytes)).body();
     }
 }

@@ -55,7 +55,7 @@ class P256VerificationProviderTest {
         return verifier.verify(signature);
     }
 
-    private static KeyPair keys(String curve) throws GeneralSecurityException {
+    static KeyPair keys(String curve) throws GeneralSecurityException {
         var generator = KeyPairGenerator.getInstance("EC");
         generator.initialize(new ECGenParameterSpec(curve));
         return generator.generateKeyPair();

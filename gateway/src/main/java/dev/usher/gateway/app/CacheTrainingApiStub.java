@@ -25,7 +25,7 @@ import javax.net.ssl.SSLContext;
 
 /// Stands in for the management API during [CommandCacheTraining]. It prints its port, and ends with its standard
 /// input. It is a process of its own, so that the classes of a server stay out of the cache.
-public final class TrainingApiStub {
+public final class CacheTrainingApiStub {
 
     private static final String PASSWORD = "training";
 
@@ -33,9 +33,9 @@ public final class TrainingApiStub {
     private static final String OBJECT = """
     {"name": "a", "id": "a", "type": "managed", "enabled": true, "revision": 1, "changed": true, "tls": {},
      "state": "drained", "connection": "connected", "directors": [], "listeners": [], "sources": [],
-     "quorum": {"ok": true}, "requests_per_second": 1.5}""";
+     "quorum": {"ok": true}, "requests_per_second": 1.5, "csrf": "a", "value": "a"}""";
 
-    private TrainingApiStub() {}
+    private CacheTrainingApiStub() {}
 
     /// @param arguments the file to write the certificate of its authority to
     public static void main(String[] arguments) throws IOException, GeneralSecurityException {
@@ -64,7 +64,7 @@ public final class TrainingApiStub {
         tls.init(keys.getKeyManagers(), null, null);
         var server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(tls));
-        server.createContext("/", TrainingApiStub::respond);
+        server.createContext("/", CacheTrainingApiStub::respond);
         server.start();
         return server;
     }
@@ -73,6 +73,7 @@ public final class TrainingApiStub {
         try (exchange) {
             exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
             var body = ("{\"items\": [" + OBJECT + "]," + OBJECT.substring(1)).getBytes(UTF_8);
+            exchange.getResponseHeaders().add("Set-Cookie", "__Host-usher_session=a; Path=/");
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
         }

@@ -20,10 +20,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Java's default handshake takes a new process longer than all the rest of a command, so a cheaper one is tried
 /// first. That one accepts only servers that the default would accept too; all others are left to the default.
-final class SocketConnector {
+final class TcpOrTlsConnector {
 
     private static final int CONNECT_MILLIS = 5_000;
-    private static final int SILENCE_MILLIS = 30_000;
 
     // Types of subject alternative names (RFC 5280, 4.2.1.6).
     private static final int DNS_NAME = 2;
@@ -37,7 +36,7 @@ final class SocketConnector {
     private boolean needsDefaultHandshake;
 
     /// @param tls null to trust Java's authorities
-    SocketConnector(URI server, @Nullable SSLContext tls) {
+    TcpOrTlsConnector(URI server, @Nullable SSLContext tls) {
         this.secure = server.getScheme().equals("https");
         this.host = server.getHost();
         this.port = server.getPort() >= 0 ? server.getPort() : secure ? 443 : 80;
@@ -48,8 +47,8 @@ final class SocketConnector {
         return host + ":" + port;
     }
 
-    Socket connect() throws IOException {
-        var plain = connectTcp();
+    Socket connect(ResponseDeadline deadline) throws IOException {
+        var plain = connectTcp(deadline);
         try {
             if (!secure) {
                 return plain;
@@ -61,14 +60,13 @@ final class SocketConnector {
                 throw e;
             }
             needsDefaultHandshake = true;
-            return connect();
+            return connect(deadline);
         }
     }
 
-    private Socket connectTcp() throws IOException {
-        var socket = new Socket();
-        socket.connect(new InetSocketAddress(host, port), CONNECT_MILLIS);
-        socket.setSoTimeout(SILENCE_MILLIS);
+    private Socket connectTcp(ResponseDeadline deadline) throws IOException {
+        var socket = deadline.newSocket();
+        socket.connect(new InetSocketAddress(host, port), Math.min(CONNECT_MILLIS, deadline.remainingMillis()));
         socket.setTcpNoDelay(true);
         return socket;
     }
@@ -84,8 +82,10 @@ final class SocketConnector {
         P256VerificationProvider.installInCommand();
         boolean publicAuthorities = tls == null;
         var socket = handshake(plain, parameters -> {
-            parameters.setProtocols(new String[] {"TLSv1.3"});
-            parameters.setNamedGroups(new String[] {"x25519"});
+            if (prefersTls13WithX25519(parameters)) {
+                parameters.setProtocols(new String[] {"TLSv1.3"});
+                parameters.setNamedGroups(new String[] {"x25519"});
+            }
             parameters.setEndpointIdentificationAlgorithm(publicAuthorities ? "HTTPS" : null);
         });
         if (!publicAuthorities
@@ -94,6 +94,14 @@ final class SocketConnector {
             throw new SSLPeerUnverifiedException(host);
         }
         return socket;
+    }
+
+    /// False where the JDK's settings, or a later JDK, prefer something else.
+    private static boolean prefersTls13WithX25519(SSLParameters defaults) {
+        var groups = defaults.getNamedGroups();
+        return groups != null
+                && List.of(groups).indexOf("x25519") == 0
+                && List.of(defaults.getProtocols()).contains("TLSv1.3");
     }
 
     private boolean namesHostExactly(X509Certificate certificate) {
