@@ -135,8 +135,12 @@ class QuickstartIT {
     /// The training calls an API over TLS with the small jar of commands. If it fails, commands are merely slow.
     @Test
     void commandsGetTheirStartupCache() throws Exception {
-        run(ShellQuoting.quote(launcher.toString()) + " prepare");
+        var prepare = new ProcessBuilder(launcher.toString(), "prepare")
+                .redirectErrorStream(true)
+                .start();
+        var output = new String(prepare.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
+        assertThat(prepare.waitFor()).as(output).isZero();
         assertThat(folder.resolve("a copy/gateway/target/commands-" + Runtime.version() + ".aot"))
                 .isNotEmptyFile();
     }
