@@ -111,6 +111,12 @@ class ConsoleListsIT extends BrowserTestCase {
         assertThat(row(page, "live-35")).containsText("Disabled");
         assertThat(link(page, "live-35")).isFocused();
         assertThat(page.evaluate("scrollY")).isEqualTo(position);
+
+        IntStream.range(11, 40).forEach(number -> api().delete("/directors/live-" + number));
+        awaitTick(page);
+        page.clock().runFor(1000);
+        assertThat(rowNames(page)).hasCount(1);
+        assertThat(link(page, "live-10")).isInViewport();
     }
 
     @Test

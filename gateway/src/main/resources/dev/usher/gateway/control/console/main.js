@@ -70,9 +70,21 @@ function draw() {
   if (session.user && !page.view) return;
   document.title = `${session.user ? page.view.title : 'Log in'} – Usher`;
   const loginAppears = !session.user && !document.querySelector('main.login');
-  render(session.user ? frame() : loginPage(email, sessionProblem, onLogin), document.body);
+  renderKeepingScrollPosition(session.user ? frame() : loginPage(email, sessionProblem, onLogin));
   if (loginAppears) document.querySelector('[autofocus]').focus();
   document.querySelector('dialog:not([open])')?.showModal();
+}
+
+/**
+ * When a page that is scrolled to its end gets shorter, browsers move all of it down. So it keeps its height, unless
+ * that would leave half of the window empty.
+ */
+function renderKeepingScrollPosition(template) {
+  const { body } = document;
+  body.style.minHeight = scrollY > 0 ? `${Math.min(body.offsetHeight, scrollY + innerHeight)}px` : '';
+  render(template, body);
+  const last = body.style.minHeight && document.querySelector('main').lastElementChild;
+  if (last && last.getBoundingClientRect().bottom < innerHeight / 2) body.style.minHeight = '';
 }
 
 /** Without its database a gateway may be unable to tell whether the session is valid. That is no logout. */
