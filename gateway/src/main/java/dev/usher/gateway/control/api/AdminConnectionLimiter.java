@@ -6,18 +6,22 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.impl.ConnectionBase;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Limits the connections of one listener. A connection beyond the limit is still accepted, and another one
-/// is closed: of the address with most unauthenticated connections, the one that was idle for longest. So
-/// monitoring gets an answer, however many connections strangers hold open. *Confined to the listener's
-/// event loop.*
+/// Limits the connections of one listener. A connection beyond the limit is still accepted, and another one is
+/// closed: unauthenticated ones first, then idle ones, and first those of an address that has many. So monitoring
+/// gets an answer, however many connections others hold open. *Confined to the listener's event loop.*
 final class AdminConnectionLimiter {
 
     static final int MAX = 256;
+
+    /// An address with more connections loses its own first, even if they are authenticated.
+    private static final int ADDRESS_SHARE = MAX / 4;
 
     /// A browser opens so many HTTP/1.1 connections to load the console, before anybody can log in.
     private static final int BROWSER_CONNECTIONS = 6;
@@ -33,18 +37,21 @@ final class AdminConnectionLimiter {
         ConnectionState(String address) {
             this.address = address;
         }
+
+        /// The lowest is closed first.
+        int priority() {
+            if (!authenticated) {
+                return 0;
+            }
+            return pendingRequests == 0 ? 1 : 2;
+        }
     }
 
-    /// Accepts a connection. Closes it only if every other one is authenticated and waits for a response.
     void add(Channel connection) {
         if (!connection.isOpen() || connections.containsKey(connection)) {
             return;
         }
         var evicted = connections.size() < MAX ? null : evictable();
-        if (connections.size() >= MAX && evicted == null) {
-            close(connection);
-            return;
-        }
         connections.put(connection, new ConnectionState(host(connection.remoteAddress())));
         connection.closeFuture().addListener(_ -> connections.remove(connection));
         if (evicted != null) {
@@ -79,29 +86,24 @@ final class AdminConnectionLimiter {
         connection.unsafe().close(connection.newPromise());
     }
 
-    /// The connection to close for a new one; null when all are authenticated and wait for a response.
-    private @Nullable Channel evictable() {
-        var busiest = busiestAddress();
-        Channel idle = null;
-        for (var each : connections.entrySet()) {
-            var state = each.getValue();
-            if (!state.authenticated && (busiest == null || state.address.equals(busiest))) {
-                return each.getKey();
-            }
-            if (idle == null && state.pendingRequests == 0) {
-                idle = each.getKey();
-            }
-        }
-        return idle;
+    /// The connection to close for a new one; among equals the one that was used longest ago.
+    private Channel evictable() {
+        var crowded = busiestAddress(ADDRESS_SHARE, _ -> true);
+        var address = crowded != null ? crowded : busiestAddress(BROWSER_CONNECTIONS, state -> !state.authenticated);
+        return connections.entrySet().stream()
+                .filter(each -> address == null || each.getValue().address.equals(address))
+                .min(Comparator.comparingInt(each -> each.getValue().priority()))
+                .orElseThrow()
+                .getKey();
     }
 
-    /// The address with most unauthenticated connections; null when none has more than a browser.
-    private @Nullable String busiestAddress() {
-        var unauthenticatedByAddress = new HashMap<String, Integer>();
+    /// The address with most of the `counted` connections; null when none has more than `tolerated`.
+    private @Nullable String busiestAddress(int tolerated, Predicate<ConnectionState> counted) {
+        var countByAddress = new HashMap<String, Integer>();
         String busiest = null;
-        int highestCount = BROWSER_CONNECTIONS;
+        int highestCount = tolerated;
         for (var state : connections.values()) {
-            int count = state.authenticated ? 0 : unauthenticatedByAddress.merge(state.address, 1, Integer::sum);
+            int count = counted.test(state) ? countByAddress.merge(state.address, 1, Integer::sum) : 0;
             if (count > highestCount) {
                 highestCount = count;
                 busiest = state.address;

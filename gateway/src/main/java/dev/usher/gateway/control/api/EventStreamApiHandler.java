@@ -53,7 +53,8 @@ final class EventStreamApiHandler {
                 new Problem(
                         503,
                         "too_many_streams",
-                        "Too many event streams are open (expected: at most " + EventBroadcaster.STREAMS_MAX + ").",
+                        "Too many event streams are open (expected: at most " + EventBroadcaster.STREAMS_MAX + ", and "
+                                + EventBroadcaster.USER_STREAMS_MAX + " of one user).",
                         List.of(),
                         RETRY_AFTER);
             case CLOSED -> new Problem(503, "shutting_down", "The gateway is shutting down.", List.of(), RETRY_AFTER);

@@ -24,15 +24,15 @@ public final class Argon2 {
     public static PasswordHash hash(String password, Cost cost, RandomGenerator random) {
         var salt = new byte[SALT_BYTES];
         random.nextBytes(salt);
-        return PasswordHash.of(cost, salt, digest(password, cost, salt, HASH_BYTES));
+        return PasswordHash.of(cost, salt, digest(password, cost, salt, HASH_BYTES, new Argon2Memory()));
     }
 
-    static boolean matches(String password, PasswordHash hash) {
+    static boolean matches(String password, PasswordHash hash, Argon2Memory memory) {
         var expected = hash.hash();
-        return MessageDigest.isEqual(expected, digest(password, hash.cost(), hash.salt(), expected.length));
+        return MessageDigest.isEqual(expected, digest(password, hash.cost(), hash.salt(), expected.length, memory));
     }
 
-    private static byte[] digest(String password, Cost cost, byte[] salt, int bytes) {
+    private static byte[] digest(String password, Cost cost, byte[] salt, int bytes, Argon2Memory memory) {
         var generator = new Argon2BytesGenerator();
         generator.init(new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)
                 .withVersion(Argon2Parameters.ARGON2_VERSION_13)
@@ -40,6 +40,7 @@ public final class Argon2 {
                 .withIterations(cost.passes())
                 .withParallelism(cost.lanes())
                 .withSalt(salt)
+                .withBlockPool(memory.pool())
                 .build());
         var digest = new byte[bytes];
         generator.generateBytes(password.getBytes(StandardCharsets.UTF_8), digest);

@@ -49,15 +49,23 @@ final class FailedLoginThrottle {
         }
     }
 
-    synchronized void attemptSucceeded(String key) {
-        failures.remove(key);
+    /// Forgets the attempts of `key`, and returns how many there were.
+    synchronized int attemptSucceeded(String key) {
+        var previous = failures.remove(key);
+        return previous == null ? 0 : previous.count;
     }
 
     /// No longer counts an attempt, because its password was not checked.
     synchronized void attemptCancelled(String key) {
+        forget(key, 1);
+    }
+
+    synchronized void forget(String key, int attempts) {
         failures.computeIfPresent(
                 key,
-                (_, previous) -> previous.count <= 1 ? null : new Failures(previous.count - 1, previous.lastNanos));
+                (_, previous) -> previous.count <= attempts
+                        ? null
+                        : new Failures(previous.count - attempts, previous.lastNanos));
     }
 
     private long elapsedNanos(Failures previous) {

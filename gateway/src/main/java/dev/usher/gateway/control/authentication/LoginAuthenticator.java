@@ -37,7 +37,9 @@ public final class LoginAuthenticator implements AutoCloseable {
     private final LoginSessions sessions;
     private final FailedLoginThrottle emailThrottle;
     private final FailedLoginThrottle addressThrottle;
-    private final FailedLoginThrottle knownSourceThrottle;
+
+    /// By pair of address and account.
+    private final FailedLoginThrottle sourceThrottle;
 
     /// Pairs of address and account that have logged in, the latest last. Each has its own count of failures instead
     /// of the account's, so that strangers cannot lock it out. Guarded by `this`.
@@ -47,7 +49,7 @@ public final class LoginAuthenticator implements AutoCloseable {
         this.accounts = accounts;
         this.sessions = sessions;
         this.emailThrottle = new FailedLoginThrottle(sessions.ticker);
-        this.knownSourceThrottle = new FailedLoginThrottle(sessions.ticker);
+        this.sourceThrottle = new FailedLoginThrottle(sessions.ticker);
         this.addressThrottle = new FailedLoginThrottle(sessions.ticker);
     }
 
@@ -63,9 +65,10 @@ public final class LoginAuthenticator implements AutoCloseable {
         var accountKey = OperatorAccounts.accountKey(email);
         var addressKey = rateLimitKey(ip);
         var source = addressKey + " " + accountKey;
-        var throttleKeys = isKnownSource(source)
-                ? Map.of(knownSourceThrottle, source, addressThrottle, addressKey)
-                : Map.of(emailThrottle, accountKey, addressThrottle, addressKey);
+        boolean known = isKnownSource(source);
+        var throttleKeys = known
+                ? Map.of(sourceThrottle, source, addressThrottle, addressKey)
+                : Map.of(sourceThrottle, source, addressThrottle, addressKey, emailThrottle, accountKey);
         var remainingWait = startAttempt(throttleKeys);
         if (remainingWait.isPositive()) {
             return CompletableFuture.completedFuture(new LoginResult.TooManyFailures(remainingWait));
@@ -81,7 +84,11 @@ public final class LoginAuthenticator implements AutoCloseable {
                     LOG.log(Level.INFO, "login of {0} from {1} rejected", name, ip);
                     return CompletableFuture.completedFuture(new LoginResult.WrongCredentials());
                 }
-                throttleKeys.forEach(FailedLoginThrottle::attemptSucceeded);
+                // Failures with other accounts stay, or a login now and then would allow endless guesses.
+                addressThrottle.forget(addressKey, sourceThrottle.attemptSucceeded(source));
+                if (!known) {
+                    emailThrottle.attemptSucceeded(accountKey);
+                }
                 rememberSource(source);
                 return openSession(account.get(), ip);
             });

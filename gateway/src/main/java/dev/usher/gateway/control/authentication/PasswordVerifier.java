@@ -16,6 +16,7 @@ final class PasswordVerifier implements AutoCloseable {
 
     private static final long IDLE_SECONDS = 10;
 
+    private final Argon2Memory memory = new Argon2Memory();
     private final ThreadPoolExecutor executor = new ThreadPoolExecutor(
             THREADS,
             THREADS,
@@ -31,7 +32,7 @@ final class PasswordVerifier implements AutoCloseable {
 
     /// @throws RejectedExecutionException if too many passwords are waiting
     CompletableFuture<Boolean> verify(String password, PasswordHash hash) {
-        return CompletableFuture.supplyAsync(() -> Argon2.matches(password, hash), executor);
+        return CompletableFuture.supplyAsync(() -> Argon2.matches(password, hash, memory), executor);
     }
 
     /// Verifications that are still waiting never complete.

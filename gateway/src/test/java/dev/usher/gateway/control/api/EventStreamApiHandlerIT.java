@@ -96,8 +96,8 @@ class EventStreamApiHandlerIT {
     }
 
     @Test
-    void rejectsStreamsBeyondTheLimit() throws Exception {
-        for (int i = 0; i < EventBroadcaster.STREAMS_MAX; i++) {
+    void rejectsStreamsBeyondTheLimitOfOneUser() throws Exception {
+        for (int i = 0; i < EventBroadcaster.USER_STREAMS_MAX; i++) {
             assertThat(open("Authorization", "Bearer all").statusCode()).isEqualTo(200);
         }
 
@@ -106,6 +106,8 @@ class EventStreamApiHandlerIT {
         assertThat(response.statusCode()).isEqualTo(503);
         assertThat(response.headers().firstValue("Retry-After")).contains("5");
         assertThat(new JsonObject(response.body()).getString("code")).isEqualTo("too_many_streams");
+        assertThat(open("Authorization", "Bearer only-DEVICE_READ").statusCode())
+                .isEqualTo(200);
     }
 
     private HttpResponse<Stream<String>> open(String... headers) throws Exception {

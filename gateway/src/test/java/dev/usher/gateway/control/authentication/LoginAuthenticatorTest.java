@@ -170,6 +170,16 @@ class LoginAuthenticatorTest {
     }
 
     @Test
+    void aLoginDoesNotForgiveGuessesAtOtherAccounts() throws Exception {
+        for (int i = 0; i < FailedLoginThrottle.FREE_ATTEMPTS; i++) {
+            open(logins);
+            failLogins("user-" + i + "@example.com", IP, 1);
+        }
+
+        assertThat(get(logins.login("next@example.com", "guess", IP))).isInstanceOf(LoginResult.TooManyFailures.class);
+    }
+
+    @Test
     void failedLoginsDelayUnknownEmailAddressesToo() throws Exception {
         failLogins("eve@example.com", IP, FailedLoginThrottle.FREE_ATTEMPTS);
 

@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +27,9 @@ public final class EventBroadcaster implements AutoCloseable {
     /// Limit of open event streams.
     public static final int STREAMS_MAX = 64;
 
+    /// Those of one user or API token. A browser needs one for all its tabs.
+    public static final int USER_STREAMS_MAX = 16;
+
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
     private static final int INTERVALS_PER_SECOND = 5;
     private static final Duration REAUTHENTICATION_INTERVAL = Duration.ofSeconds(5);
@@ -38,7 +40,6 @@ public final class EventBroadcaster implements AutoCloseable {
     private final EventStreamDependencies dependencies;
     final EventReplayBuffer replayBuffer;
     final Set<ServerSentEventStream> streams = ConcurrentHashMap.newKeySet();
-    private final Semaphore freeStreams = new Semaphore(STREAMS_MAX);
     private final AtomicBoolean checkRequested = new AtomicBoolean();
     private ClusterStateForChangeEvents lastState = ClusterStateForChangeEvents.EMPTY;
     private volatile @Nullable InventoryConditions lastConditions;
@@ -102,11 +103,10 @@ public final class EventBroadcaster implements AutoCloseable {
         if (closed) {
             return SubscribeResult.CLOSED;
         }
-        if (!freeStreams.tryAcquire()) {
+        var stream = new ServerSentEventStream(eventLoop, request, replayBuffer, subscriber, streams::remove);
+        if (!addWithinLimits(stream)) {
             return SubscribeResult.FULL;
         }
-        var stream = new ServerSentEventStream(eventLoop, request, replayBuffer, subscriber, this::remove);
-        streams.add(stream);
         stream.open();
         if (closed) {
             stream.close();
@@ -114,10 +114,11 @@ public final class EventBroadcaster implements AutoCloseable {
         return SubscribeResult.OPEN;
     }
 
-    private void remove(ServerSentEventStream stream) {
-        if (streams.remove(stream)) {
-            freeStreams.release();
-        }
+    private synchronized boolean addWithinLimits(ServerSentEventStream stream) {
+        long ofUser = streams.stream()
+                .filter(other -> other.userName().equals(stream.userName()))
+                .count();
+        return streams.size() < STREAMS_MAX && ofUser < USER_STREAMS_MAX && streams.add(stream);
     }
 
     private void checkForChanges() {

@@ -55,6 +55,10 @@ final class ServerSentEventStream {
         this.onClosed = onClosed;
     }
 
+    String userName() {
+        return subscriber.user().name();
+    }
+
     /// Starts the response after the last event that the client received, or with a `reset` event if those
     /// after it cannot be replayed. Without a last event it starts with the next new one.
     void open() {

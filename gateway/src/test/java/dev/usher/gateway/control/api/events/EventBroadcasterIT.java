@@ -258,6 +258,7 @@ class EventBroadcasterIT {
     @Test
     void rejectsSubscribersAboveTheLimit() throws Exception {
         for (int i = 0; i < EventBroadcaster.STREAMS_MAX; i++) {
+            user = new ApiUser("user-" + i, ADMIN.email(), ADMIN.permissions());
             subscribe("");
         }
 
