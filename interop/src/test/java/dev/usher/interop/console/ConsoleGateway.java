@@ -20,9 +20,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
+
 /// The packaged gateway as a process, with a SQLite store, a control channel, every [ConsoleUser] and a plain
 /// listener `agents`. *Confined to one thread at a time.*
-
 final class ConsoleGateway implements AutoCloseable {
 
     /// The lowest cost, as every test logs in.
@@ -30,13 +30,15 @@ final class ConsoleGateway implements AutoCloseable {
                     ConsoleUser.PASSWORD, new PasswordHash.Cost(8, 1, 1), new SecureRandom())
             .reveal();
 
+    private static final String NO_TARGET = "{cluster: none, service: http}";
+
     private final ScratchFolder folder = new ScratchFolder();
     private final TokenValue apiToken = TokenValue.generate(new SecureRandom());
     private final int adminPort = FreePorts.reserveConsecutive(1);
     private final int controlPort = FreePorts.reserveConsecutive(1);
     private final int agentPort = FreePorts.reserveConsecutive(1);
     private final ConsoleApi api = new ConsoleApi("http://127.0.0.1:" + adminPort, apiToken.reveal());
-    private String routedCluster = "none";
+    private String target = NO_TARGET;
     private String declarations = "";
     private ChildJvm process;
 
@@ -69,12 +71,17 @@ final class ConsoleGateway implements AutoCloseable {
 
     /// Makes `cluster` the target of the listener.
     void route(String cluster) {
-        reconfigure(cluster, declarations);
+        route(cluster, "http");
+    }
+
+    /// Makes one service of `cluster` the target of the listener.
+    void route(String cluster, String service) {
+        reconfigure("{cluster: \"%s\", service: %s}".formatted(cluster, service), declarations);
     }
 
     /// Puts `yaml`, such as a `clusters` section, at the end of the configuration file.
     void declare(String yaml) {
-        reconfigure(routedCluster, yaml);
+        reconfigure(target, yaml);
     }
 
     /// Sends a request to the listener, as an Agent does, and returns its status.
@@ -84,6 +91,10 @@ final class ConsoleGateway implements AutoCloseable {
         var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + agentPort + path));
         return ConsoleApi.send(token.isEmpty() ? request : request.header("Authorization", "Bearer " + token))
                 .statusCode();
+    }
+
+    String log() {
+        return process.output();
     }
 
     /// Kills the gateway, and starts it again after `action`.
@@ -109,7 +120,7 @@ final class ConsoleGateway implements AutoCloseable {
 
     /// Deletes all Devices, clusters and Directors. The activity log stays.
     void clear() {
-        reconfigure("none", "");
+        reconfigure(NO_TARGET, "");
         for (var list : List.of("/devices", "/clusters", "/directors")) {
             api.items(list + "?limit=1000").forEach(item -> api.delete(list + "/" + item.getString("name")));
         }
@@ -123,11 +134,11 @@ final class ConsoleGateway implements AutoCloseable {
         }
     }
 
-    private void reconfigure(String cluster, String yaml) {
-        if (cluster.equals(routedCluster) && yaml.equals(declarations)) {
+    private void reconfigure(String newTarget, String yaml) {
+        if (newTarget.equals(target) && yaml.equals(declarations)) {
             return;
         }
-        routedCluster = cluster;
+        target = newTarget;
         declarations = yaml;
         var before = api.get("/status").getJsonObject("configuration");
         writeConfiguration();
@@ -151,7 +162,7 @@ final class ConsoleGateway implements AutoCloseable {
                   users: %s
                 control: {address: "127.0.0.1:%d", advertise: localhost, tls: {cert_file: gateway.crt, key_file: gateway.key}}
                 log: {access: {file: access.log}}
-                listeners: [{name: agents, address: "127.0.0.1:%d", target: {cluster: "%s", service: http}}]
+                listeners: [{name: agents, address: "127.0.0.1:%d", target: %s}]
                 %s""".formatted(
                         database(),
                         adminPort,
@@ -160,7 +171,7 @@ final class ConsoleGateway implements AutoCloseable {
                         users,
                         controlPort,
                         agentPort,
-                        routedCluster,
+                        target,
                         declarations));
     }
 

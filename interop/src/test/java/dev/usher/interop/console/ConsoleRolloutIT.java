@@ -111,7 +111,7 @@ class ConsoleRolloutIT extends BrowserTestCase {
         assertThat(page.getByLabel("Earlier updates").locator("tbody tr"))
                 .containsText(new String[] {"Undone", "Aborted"});
         assertUsable(page);
-        assertListed(page, "The update to 1.2.0 failed");
+        assertListed(page, "The update to 1.2.0 failed on director-");
     }
 
     private static void assertListed(Page page, String text) {

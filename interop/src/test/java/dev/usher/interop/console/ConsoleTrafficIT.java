@@ -83,6 +83,10 @@ class ConsoleTrafficIT extends BrowserTestCase {
 
         page.waitForCondition(() -> gateway().send("/status/500", "") == 500
                 && row(page, "busy").innerText().contains("Requests failing"));
+        gateway().route("busy", "htp");
+        assertThat(row(page, "busy"))
+                .containsText("routes to the service htp, which no Director has. They have: http.");
+        page.waitForCondition(() -> gateway().log().contains("no Director of cluster busy has, and answer 503: [htp]"));
         gateway().route("misspelt");
         assertThat(page.getByText("There is no cluster misspelt.")).isVisible();
     }

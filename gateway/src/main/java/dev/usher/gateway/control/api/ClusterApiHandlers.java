@@ -68,7 +68,7 @@ final class ClusterApiHandlers {
                         CLUSTER,
                         OperationAccessRule.of(CLUSTER_READ),
                         inventoryReader.readHandler(ClusterApiHandlers::show)),
-                patch(CLUSTER, update, change(ClusterApiHandlers::update, this::afterChange))
+                patch(CLUSTER, update, change(ClusterApiHandlers::update, this::changedResponse))
                         .withIfMatch()
                         .withDryRun(),
                 delete(
@@ -77,9 +77,9 @@ final class ClusterApiHandlers {
                                 change(ClusterApiHandlers::remove, (_, _) -> JsonResponse.noContent()))
                         .withIfMatch()
                         .withDryRun(),
-                post(CLUSTER + "/enable", update, change(ClusterApiHandlers::enable, this::afterChange))
+                post(CLUSTER + "/enable", update, change(ClusterApiHandlers::enable, this::changedResponse))
                         .withDryRun(),
-                post(CLUSTER + "/disable", update, change(ClusterApiHandlers::disable, this::afterChange))
+                post(CLUSTER + "/disable", update, change(ClusterApiHandlers::disable, this::changedResponse))
                         .withDryRun(),
                 get(
                         CLUSTER + "/config",
@@ -161,7 +161,7 @@ final class ClusterApiHandlers {
                 successResponse);
     }
 
-    private JsonResponse afterChange(ApiRequest request, ClusterRow row) {
+    private JsonResponse changedResponse(ApiRequest request, ClusterRow row) {
         return JsonResponse.ok(inventoryReader.jsonAfterChange(row))
                 .withHeader("ETag", IfMatchRevision.etag(row.revision()));
     }

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-/// Filters, sorts and counts clusters or Directors by their conditions. *Immutable.*
 
+/// Filters, sorts and counts clusters or Directors by their conditions. *Immutable.*
 record ConditionListQuery<T>(
         Function<T, String> name, Function<T, Condition> condition, Function<T, JsonObject> toJson) {
     static final String STATE = "state";

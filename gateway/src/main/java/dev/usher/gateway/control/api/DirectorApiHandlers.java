@@ -14,6 +14,7 @@ import dev.usher.gateway.control.api.ApiResponse.JsonResponse;
 import dev.usher.gateway.control.api.ApiResponse.Problem;
 import dev.usher.gateway.control.api.InventoryReader.InventoryView;
 import dev.usher.gateway.control.change.ChangeResult;
+import dev.usher.gateway.control.change.RuleViolation;
 import dev.usher.gateway.control.cluster.DirectorEditor;
 import dev.usher.gateway.control.cluster.DirectorInventory.InventoryDirector;
 import dev.usher.gateway.control.cluster.rules.NewClusterDirectorCandidates;
@@ -90,7 +91,7 @@ final class DirectorApiHandlers {
                         DIRECTOR,
                         OperationAccessRule.of(DIRECTOR_READ),
                         inventoryReader.readHandler(DirectorApiHandlers::show)),
-                patch(DIRECTOR, update, change(DirectorApiHandlers::update, this::afterChange))
+                patch(DIRECTOR, update, change(DirectorApiHandlers::update, this::changedResponse))
                         .withIfMatch()
                         .withDryRun(),
                 delete(
@@ -99,9 +100,9 @@ final class DirectorApiHandlers {
                                 change(DirectorApiHandlers::remove, (_, _) -> JsonResponse.noContent()))
                         .withIfMatch()
                         .withDryRun(),
-                post(DIRECTOR + "/enable", update, change(DirectorApiHandlers::enable, this::afterChange))
+                post(DIRECTOR + "/enable", update, change(DirectorApiHandlers::enable, this::changedResponse))
                         .withDryRun(),
-                post(DIRECTOR + "/disable", update, change(DirectorApiHandlers::disable, this::afterChange))
+                post(DIRECTOR + "/disable", update, change(DirectorApiHandlers::disable, this::changedResponse))
                         .withDryRun(),
                 post(DIRECTOR + "/enrolment-key", update, renewEnrolmentKey()).withDryRun(),
                 get(
@@ -157,11 +158,20 @@ final class DirectorApiHandlers {
         var candidates = NewClusterDirectorCandidates.candidates(view.context(), ApiListFilter.type(request)).stream()
                 .filter(candidate -> filter.matches(candidate.director().name().value(), true, true))
                 .toList();
-        Function<Candidate, String> key =
-                candidate -> (selectableFirst && candidate.reasons().isEmpty() ? "0 " : "1 ")
-                        + candidate.director().name();
+        Function<Candidate, String> key = candidate -> (selectableFirst ? rank(candidate) : 0) + " "
+                + candidate.director().name();
         return JsonResponse.ok(
                 CursorPagination.of(request).sortedPage(candidates, key, candidate -> json(candidate, view)));
+    }
+
+    /// Directors in a cluster come last: there can be many, and no change makes them selectable.
+    private static int rank(Candidate candidate) {
+        if (candidate.reasons().isEmpty()) {
+            return 0;
+        }
+        return candidate.reasons().stream().anyMatch(reason -> reason.code() == RuleViolation.Code.DIRECTOR_IN_CLUSTER)
+                ? 2
+                : 1;
     }
 
     private static JsonObject json(Candidate candidate, InventoryView view) {
@@ -238,7 +248,7 @@ final class DirectorApiHandlers {
                 successResponse);
     }
 
-    private JsonResponse afterChange(ApiRequest request, DirectorRow row) {
+    private JsonResponse changedResponse(ApiRequest request, DirectorRow row) {
         return JsonResponse.ok(inventoryReader.jsonAfterChange(row))
                 .withHeader("ETag", IfMatchRevision.etag(row.revision()));
     }

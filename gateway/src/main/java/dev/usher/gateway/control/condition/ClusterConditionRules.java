@@ -137,12 +137,18 @@ record ClusterConditionRules(
                         null);
             case FAILED ->
                 new Condition(
-                        State.UPDATE_FAILED,
-                        Severity.WARNING,
-                        Condition.sentence("The update to " + rollout.version() + " failed", rollout.reason()),
-                        rollout.changedEpochMillis());
+                        State.UPDATE_FAILED, Severity.WARNING, failureText(rollout), rollout.changedEpochMillis());
             case IDLE, SCHEDULED, COMPLETED, ABORTED, UNDONE -> Condition.HEALTHY;
         };
+    }
+
+    /// A failed rollout has a step while that step's Director is back at its previous version.
+    private static String failureText(RolloutProgress rollout) {
+        var failed = "The update to " + rollout.version() + " failed";
+        var step = rollout.step();
+        return step == null
+                ? Condition.sentence(failed, rollout.reason())
+                : Condition.sentence(failed + " on " + step.director() + ", which went back", step.text());
     }
 
     private Condition byDrift() {

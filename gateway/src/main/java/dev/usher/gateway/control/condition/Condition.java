@@ -2,11 +2,11 @@ package dev.usher.gateway.control.condition;
 
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+
 /// Whether a cluster or Director needs an operator, and why. *Immutable.*
 ///
 /// @param reason one or two sentences without times of day or traffic counts; null if it is healthy
 /// @param sinceEpochMillis null if this gateway does not know when it began
-
 public record Condition(
         State state,
         Severity severity,
@@ -17,10 +17,12 @@ public record Condition(
 
     public enum State {
         HEALTHY,
+        CONNECTED,
         STARTING,
         FORMING,
         DEGRADED,
         REQUESTS_FAILING,
+        SERVICE_MISSING,
         NO_QUORUM,
         DOWN,
         NOT_CONNECTED,

@@ -38,7 +38,7 @@ record DirectorConditionRules(
     }
 
     /// As in `refused 10.0.0.1:9000, Connection refused`, whose first word says nothing that the rest does not.
-    private static final Pattern CAUSE_AND_ADDRESS = Pattern.compile("^(?:refused|closed|reset) (\\S+), (.+)");
+    private static final Pattern ADDRESS_AND_DETAIL = Pattern.compile("^(?:refused|closed|reset|timeout) (\\S+), (.+)");
 
     /// What operators intend comes first: a Director may be down while it is updated or drained.
     Condition condition() {
@@ -66,7 +66,7 @@ record DirectorConditionRules(
                     Severity.ERROR,
                     Condition.sentence(
                             "Out of rotation",
-                            CAUSE_AND_ADDRESS.matcher(status.reason()).replaceFirst("$2 ($1)")),
+                            ADDRESS_AND_DETAIL.matcher(status.reason()).replaceFirst("$2 ($1)")),
                     status.healthSinceEpochMillis());
         }
         if (reported == DirectorRosterEntry.State.UNHEALTHY) {
@@ -101,7 +101,11 @@ record DirectorConditionRules(
                         linkSinceEpochMillis);
             case NO_CHANNEL ->
                 new Condition(State.NOT_CONNECTED, Severity.INACTIVE, "This gateway has no control channel.", null);
-            case CONNECTED, UNUSED -> whileServing();
+            case CONNECTED, UNUSED ->
+                status == null && reported != DirectorRosterEntry.State.HEALTHY
+                        ? new Condition(
+                                State.CONNECTED, Severity.OK, "Its health is checked once it is in a cluster.", null)
+                        : whileServing();
         };
     }
 

@@ -71,6 +71,9 @@ public final class InventoryConditions {
             var settings = cluster.view().settings();
             addCluster(
                     cluster, CredentialExpiry.of(settings, declared.listenerSettings(), tokens.get(settings.name())));
+            clusters.put(
+                    settings.name(),
+                    MissingServiceRule.apply(of(settings.name()), settings, declared.listenerSettings()));
         }
         for (var director : inventory.directors()) {
             if (director.cluster() == null) {

@@ -6,6 +6,7 @@ import dev.usher.gateway.control.cluster.DirectorWithCurrentState;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.membership.time.Timers;
@@ -13,6 +14,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 
 /// Publishes a new [ConfigurationSnapshot] when the configuration or the
@@ -31,6 +33,7 @@ public final class SnapshotPublisher {
     private ConfigurationSnapshot config = new ConfigurationSnapshot(0, Map.of(), Map.of(), false);
     private boolean changingStates;
     private Map<ListenerName, SortedSet<ClusterName>> unknownClusters = Map.of();
+    private Map<ClusterName, Set<ServiceName>> missingServices = Map.of();
 
     public SnapshotPublisher(ClusterStateTracker clusterStates, SnapshotHolder snapshots) {
         this.clusterStates = clusterStates;
@@ -74,6 +77,7 @@ public final class SnapshotPublisher {
         if (next.version() != current.version()) {
             snapshots.publish(before -> next);
             logUnknownClusters(next.unknownClusters());
+            logMissingServices(next.missingServices());
         }
     }
 
@@ -85,6 +89,17 @@ public final class SnapshotPublisher {
                     "listener {0} has routes to clusters that do not exist, and answers 503 there: {1}",
                     listener,
                     clusters));
+        }
+    }
+
+    private void logMissingServices(Map<ClusterName, Set<ServiceName>> now) {
+        if (!now.equals(missingServices)) {
+            missingServices = now;
+            now.forEach((cluster, services) -> LOG.log(
+                    Level.WARNING,
+                    "routes name services that no Director of cluster {0} has, and answer 503: {1}",
+                    cluster,
+                    services));
         }
     }
 

@@ -77,6 +77,10 @@ public record Cluster(
         return services.getOrDefault(service, Service.DEFAULT);
     }
 
+    boolean hasDirectorWith(ServiceName service) {
+        return directors.stream().anyMatch(director -> director.services().containsKey(service));
+    }
+
     public @Nullable Director director(DirectorName name) {
         for (var director : directors) {
             if (director.name().equals(name)) {

@@ -2,7 +2,11 @@ package dev.usher.gateway.core.snapshot;
 
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.model.ServiceName;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -48,6 +52,21 @@ public record ConfigurationSnapshot(
             }
         }
         return unknown;
+    }
+
+    /// By cluster, the services that routes name and that none of its Directors has.
+    public Map<ClusterName, Set<ServiceName>> missingServices() {
+        var missing = new HashMap<ClusterName, Set<ServiceName>>();
+        for (var listener : listeners.values()) {
+            for (var route : listener.routes()) {
+                var cluster = clusters.get(route.cluster());
+                if (cluster != null && !cluster.hasDirectorWith(route.service())) {
+                    missing.computeIfAbsent(cluster.name(), _ -> new HashSet<>())
+                            .add(route.service());
+                }
+            }
+        }
+        return missing;
     }
 
     public @Nullable ListenerPolicy listener(ListenerName name) {

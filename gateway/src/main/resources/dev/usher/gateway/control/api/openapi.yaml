@@ -1320,7 +1320,7 @@ components:
     User: {name: user, in: query, schema: {type: string}, description: "The whole e-mail address, in any case. A page may then have fewer entries than limit although more follow"}
     DirectorCluster: {name: cluster, in: query, schema: {type: string}, description: "Only the Directors of this cluster"}
     InstallationType: {name: installation_type, in: query, schema: {enum: [standalone, cluster]}, description: "Only those outside or inside clusters"}
-    CandidateSort: {name: sort, in: query, schema: {enum: [name, selectable], default: name}, description: "With selectable, those come first"}
+    CandidateSort: {name: sort, in: query, schema: {enum: [name, selectable], default: name}, description: "With selectable, those come first, and Directors in a cluster last"}
     ClusterView: {name: view, in: query, schema: {enum: [full, summary], default: full}, description: "With summary, each item is a ClusterSummary"}
     DeviceCluster: {name: cluster, in: query, schema: {type: string}, description: "Those assigned to this cluster or its Directors, which block its deletion"}
     DeviceDirector: {name: director, in: query, schema: {type: string}, description: "Those assigned to this Director"}
@@ -1458,8 +1458,8 @@ components:
         expires_at: {$ref: "#/components/schemas/Time"}
     ConditionState:
       anyOf:
-        - {description: Of a Director, enum: [healthy, requests_failing, starting, down, not_connected, never_connected, draining, drained, updating, rolled_back, outdated_configuration, disabled]}
-        - {description: Of a cluster, enum: [healthy, requests_failing, forming, degraded, no_quorum, down, updating, update_paused, update_waiting, update_failed, outdated_configuration, certificate_expiring, token_expiring, no_valid_token, disabled]}
+        - {description: Of a Director, enum: [healthy, connected, requests_failing, starting, down, not_connected, never_connected, draining, drained, updating, rolled_back, outdated_configuration, disabled]}
+        - {description: Of a cluster, enum: [healthy, requests_failing, service_missing, forming, degraded, no_quorum, down, updating, update_paused, update_waiting, update_failed, outdated_configuration, certificate_expiring, token_expiring, no_valid_token, disabled]}
     Condition:
       type: object
       description: Whether it needs an operator, as this gateway sees it

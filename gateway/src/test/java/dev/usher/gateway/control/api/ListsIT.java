@@ -60,7 +60,7 @@ class ListsIT {
         server.time.advance(Duration.ofMinutes(1));
         assertThat(condition("/directors/alone")).isEqualTo("not_connected error null");
         server.clusterStates().putSidecarReport(ALONE, REPORT);
-        assertThat(condition("/directors/alone")).isEqualTo("healthy ok null");
+        assertThat(condition("/directors/alone")).isEqualTo("connected ok null");
 
         server.clusterStates().removeSidecarReport(ALONE);
         var lost = Instant.ofEpochMilli(server.time.epochMillis());
@@ -155,6 +155,7 @@ class ListsIT {
 
         assertThat(first("/director-candidates?sort=selectable").getString("version"))
                 .isEqualTo("2.5.0");
+        assertThat(names("/director-candidates?sort=selectable")).startsWith("spare", "alone");
         assertThat(get("/director-candidates?search=D-").getInteger("total")).isEqualTo(3);
         assertThat(names("/devices?cluster=made")).containsExactly("at-d-1", "at-made");
         assertThat(names("/devices?director=alone")).containsExactly("at-alone");

@@ -27,6 +27,7 @@ class ConditionTest {
     @CsvSource(delimiter = '|', textBlock = """
             up                  | healthy ok null
             standalone          | healthy ok null
+            standalone unknown  | connected ok null
             unused              | healthy ok null
             unused down         | down error 2
             down lost           | down error 2
