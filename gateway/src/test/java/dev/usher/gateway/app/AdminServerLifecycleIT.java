@@ -80,7 +80,8 @@ class AdminServerLifecycleIT {
         }
         environment.put("USHER_CA", admin.key().toString());
         assertThatThrownBy(() -> new AdminApiClient(environment))
-                .hasMessage("USHER_CA: " + admin.key() + " (expected: a PEM file with certificates of authorities)");
+                .hasMessage("USHER_CA: " + admin.key()
+                        + " (expected: a PEM file with certificates of authorities that are valid now)");
     }
 
     @Test

@@ -16,25 +16,18 @@ import picocli.CommandLine.ParameterException;
 public final class CommandErrors {
 
     /// Flags that are not named like their key of the API, by the start of the JSON pointer.
-    private static final Map<String, String> FLAGS = Map.of(
-            "/tls/certificate",
-            "--tls-certificate",
-            "/tls/private_key",
-            "--tls-key",
-            "/tls/ca",
-            "--tls-ca",
-            "/access/restriction",
-            "--allow",
-            "/health/service",
-            "--health-service",
-            "/services",
-            "--service",
-            "/sources",
-            "--source",
-            "/listeners",
-            "--listener",
-            "/text",
-            "--search");
+    private static final Map<String, String> FLAGS = Map.ofEntries(
+            Map.entry("/tls/certificate", "--tls-certificate"),
+            Map.entry("/tls/private_key", "--tls-key"),
+            Map.entry("/tls/ca", "--tls-ca"),
+            Map.entry("/access/restriction", "--allow"),
+            Map.entry("/health/service", "--health-service"),
+            Map.entry("/health/check", "--health-check"),
+            Map.entry("/health/path", "--health-path"),
+            Map.entry("/services", "--service"),
+            Map.entry("/sources", "--source"),
+            Map.entry("/listeners", "--listener"),
+            Map.entry("/text", "--search"));
 
     private static final Pattern KEY = Pattern.compile("(?<![\\w.-])([a-z_]+): (accepted|true)?");
 
@@ -102,7 +95,8 @@ public final class CommandErrors {
                 .map(Map.Entry::getValue)
                 .findFirst()
                 .orElse("--" + key.replace('_', '-'));
-        return command.optionsMap().containsKey(flag)
+        var option = command.optionsMap().get(flag);
+        return option != null && !option.versionHelp()
                 ? flag
                 : command.positionalParameters().stream()
                         .map(ArgSpec::paramLabel)

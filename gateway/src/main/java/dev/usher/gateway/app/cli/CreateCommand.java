@@ -47,6 +47,17 @@ final class CreateCommand {
         return "";
     }
 
+    /// The same for `| sh`, which fails with the reason if there are no commands.
+    static String setupScript(OutputCommand command, JsonObject director) {
+        var commands = setupCommands(command, director);
+        return commands.isEmpty() ? failingCommands(director) : commands;
+    }
+
+    static String failingCommands(JsonObject director) {
+        var reason = escapeLine(setupProblem(director)).replace("'", "'\\''");
+        return "printf '%s\\n' 'No sidecar was started: " + reason + "' >&2; false\n";
+    }
+
     private static String setupProblem(JsonObject director) {
         return Objects.toString(
                 director.getJsonObject("setup", JsonObject.of()).getValue("problem"),
@@ -96,15 +107,7 @@ final class CreateCommand {
                     .put("address", address)
                     .put("port", port)
                     .put("services", services.isEmpty() ? null : services);
-            return print(
-                    create(ResourceKind.DIRECTOR, body),
-                    director -> first(setupCommands(this, director), failingCommands(director)));
-        }
-
-        /// Makes `| sh` fail with the reason why there are no setup commands.
-        static String failingCommands(JsonObject director) {
-            var reason = escapeLine(setupProblem(director)).replace("'", "'\\''");
-            return "printf '%s\\n' 'No sidecar was started: " + reason + "' >&2; false\n";
+            return print(create(ResourceKind.DIRECTOR, body), director -> setupScript(this, director));
         }
     }
 
@@ -160,6 +163,12 @@ final class CreateCommand {
                 description = "The service whose health is checked. Default: http.")
         private @Nullable String healthService;
 
+        @Option(names = "--health-check", paramLabel = "KIND", description = "http (default), tcp or grpc.")
+        private @Nullable String healthCheck;
+
+        @Option(names = "--health-path", paramLabel = "PATH", description = "For an http check. Default: /health.")
+        private @Nullable String healthPath;
+
         @Override
         public Integer call() throws IOException {
             boolean files = certificate != null || key != null || authority != null;
@@ -189,7 +198,7 @@ final class CreateCommand {
                     .put("tls", tls)
                     .put("plaintext", plaintext ? "accepted" : null)
                     .put("access", access)
-                    .put("health", healthService == null ? null : JsonObject.of("service", healthService));
+                    .put("health", JsonObject.of("service", healthService, "check", healthCheck, "path", healthPath));
             var created = create(ResourceKind.CLUSTER, body);
             noteUnrouted(apiClient(), List.of(body.getString("name")));
             return print(created, _ -> "");

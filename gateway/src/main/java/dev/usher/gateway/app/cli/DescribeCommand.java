@@ -43,6 +43,7 @@ final class DescribeCommand extends NamedObjectsCommand {
                         object.getJsonObject("tls", JsonObject.of()).getValue("not_after"))
                 .put("SOURCE", object.getValue("source"))
                 .put("REVISION", object.getValue("revision"))
+                .put("CONFIGURATION REVISION", object.getValue("config_revision"))
                 .put("CREATED", object.getValue("created_at"));
         summary.getMap().values().removeIf(value -> value == null || value.equals(""));
         var text = new StringBuilder(TextTable.format(summary));

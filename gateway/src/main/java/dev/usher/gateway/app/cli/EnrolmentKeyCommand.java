@@ -7,6 +7,7 @@ import dev.usher.gateway.app.client.AdminApiClient;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `usher enrolment-key DIRECTOR`: has a gateway create the key with which a Director's sidecar enrols.
@@ -19,16 +20,24 @@ final class EnrolmentKeyCommand extends ApiCommand {
     @Parameters(paramLabel = "DIRECTOR", converter = NameConverter.class, description = "Its name.")
     private String director = "";
 
+    @Option(names = "--setup", description = "Prints the commands for a new machine, with the key in them.")
+    private boolean setup;
+
     @Override
     public Integer call() throws IOException {
         var response = apiClient().post("/directors/" + director + "/enrolment-key", new JsonObject());
         var key = AdminApiClient.requireText(response, "enrolment_key");
+        if (setup) {
+            note("A new sidecar.yaml lacks what you had added to the old one, such as the section update.");
+            return print(response.put("name", director), answer -> CreateCommand.setupScript(this, answer));
+        }
         var text = switch (format) {
             case TABLE -> {
                 // Only the key on standard output, so that it can be written to a file.
                 if (response.getValue("note") instanceof String remark) {
                     note(remark);
                 }
+                note("For a machine without a sidecar, repeat this with --setup.");
                 yield escapeLine(key);
             }
             case JSON -> response.encode();

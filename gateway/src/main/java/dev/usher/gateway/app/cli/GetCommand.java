@@ -77,7 +77,7 @@ final class GetCommand extends ApiCommand {
             return print(
                     reader.client().get("/status"), status -> TextTable.format(SettingsDifference.flatten(status)));
         }
-        return watch ? watch(reader, query) : printOnce(reader, read(reader, query));
+        return watch ? watch(reader, query) : printOnce(reader, read(reader, query), !query.isEmpty());
     }
 
     private JsonObject read(ResourceReader reader, String query) throws IOException {
@@ -86,12 +86,12 @@ final class GetCommand extends ApiCommand {
         return names.isEmpty() ? reader.list(kind, query, count) : JsonObject.of("items", reader.named(kind, names));
     }
 
-    private int printOnce(ResourceReader reader, JsonObject page) throws IOException {
+    private int printOnce(ResourceReader reader, JsonObject page, boolean filtered) throws IOException {
         var items = AdminApiClient.items(page);
         if (format == Format.TABLE) {
             reader.addTraffic(kind, items);
             if (items.isEmpty()) {
-                note("No " + kind.plural() + " found.");
+                note("No " + kind.plural() + (filtered ? " match the filters." : " found."));
             }
         }
         var age = (names.isEmpty() ? page : items.getFirst()).getLong("age_seconds");

@@ -81,7 +81,7 @@ final class ResourceTable {
                 .put("DIRECTORS", directorCounts(cluster))
                 .put(
                         "QUORUM",
-                        quorum.getInteger("have") + " of " + quorum.getInteger("need") + " needed"
+                        quorum.getInteger("have") + " present, " + quorum.getInteger("need") + " needed"
                                 + (quorum.getBoolean("ok") ? "" : missing));
     }
 

@@ -126,9 +126,18 @@ final class WaitCommand extends ApiCommand {
         // Not the condition, which also warns of tokens and certificates of a cluster that works.
         var obstacle = directors.stream()
                 .filter(director -> !goal.name().equalsIgnoreCase(director.getString(key)))
-                .map(director -> director.getString("name") + " is " + director.getString(key))
+                .map(director -> director.getString("name") + " is "
+                        + (goal == Goal.CONNECTED ? director.getString(key) : health(director)))
                 .collect(Collectors.joining(", "));
         boolean quorum = object.getJsonObject("quorum", JsonObject.of()).getBoolean("ok", true);
         return first(obstacle, goal == Goal.HEALTHY && !quorum ? "no quorum" : "");
+    }
+
+    /// In the words of `usher get directors`, if its condition has a reason.
+    private static String health(JsonObject director) {
+        var condition = ResourceTable.condition(director);
+        return condition.getValue("reason") instanceof String reason
+                ? condition.getString("state") + " (" + reason + ")"
+                : director.getString("state");
     }
 }

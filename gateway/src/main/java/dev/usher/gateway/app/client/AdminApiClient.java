@@ -19,6 +19,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.CertificateNotYetValidException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,6 +44,7 @@ public final class AdminApiClient implements AutoCloseable {
     public static final Duration TIMEOUT_DEFAULT = BlockingHttpClient.TIMEOUT_DEFAULT;
 
     private static final int PAGE_MAX = 500;
+    private static final int PAGES_MAX = 1000;
 
     private final URI baseUrl;
     private final Map<String, String> credential;
@@ -100,10 +102,12 @@ public final class AdminApiClient implements AutoCloseable {
             var trusted = KeyStore.getInstance(KeyStore.getDefaultType());
             trusted.load(null, null);
             for (var certificate : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
-                trusted.setCertificateEntry(Integer.toString(trusted.size()), certificate);
+                if (isValidNow((X509Certificate) certificate)) {
+                    trusted.setCertificateEntry(Integer.toString(trusted.size()), certificate);
+                }
             }
             if (trusted.size() == 0) {
-                throw new IOException("no certificate in it");
+                throw new IOException("no valid certificate in it");
             }
             var trustManagers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             trustManagers.init(trusted);
@@ -112,8 +116,17 @@ public final class AdminApiClient implements AutoCloseable {
             return context;
         } catch (IOException | GeneralSecurityException | InvalidPathException e) {
             throw new IllegalArgumentException(
-                    setting + ": " + pemFile + " (expected: a PEM file with certificates of authorities)", e);
+                    setting + ": " + pemFile
+                            + " (expected: a PEM file with certificates of authorities that are valid now)",
+                    e);
         }
+    }
+
+    /// Java does not check the dates of a certificate that it is told to trust.
+    private static boolean isValidNow(X509Certificate certificate) {
+        long now = Ticker.system().epochMillis();
+        return certificate.getNotBefore().toInstant().toEpochMilli() <= now
+                && now <= certificate.getNotAfter().toInstant().toEpochMilli();
     }
 
     /// Sets the time for each later request, from connecting to the last byte of its response.
@@ -191,6 +204,9 @@ public final class AdminApiClient implements AutoCloseable {
             // An earlier cursor would lead to the same pages for ever.
             if (!seen.add(cursor) || !cursor.matches("[A-Za-z0-9_-]+")) {
                 throw new IOException("next_cursor: " + escapeLine(cursor) + " (expected: that of another page)");
+            }
+            if (seen.size() == PAGES_MAX) {
+                throw unexpected("a list of more than " + PAGES_MAX + " pages");
             }
             var page = get(query + Math.min(limit - items.size(), PAGE_MAX) + "&cursor=" + cursor);
             items.addAll(page.getJsonArray("items"));

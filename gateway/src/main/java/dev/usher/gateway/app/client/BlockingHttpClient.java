@@ -48,7 +48,8 @@ final class BlockingHttpClient implements AutoCloseable {
         var request = encode(method, target, headers, body);
         deadline.start(responseTimeout);
         var reused = connection != null && ticker.nanos() - answeredNanos < IDLE_MAX.toNanos() ? connection : null;
-        return method.equals("GET") ? sendRead(reused, request) : sendChange(reused, request);
+        boolean changesNothing = method.equals("GET") || "dry_run=true".equals(target.getRawQuery());
+        return changesNothing ? sendRead(reused, request) : sendChange(reused, request);
     }
 
     private Response sendRead(@Nullable Socket reused, byte[] request) throws IOException {

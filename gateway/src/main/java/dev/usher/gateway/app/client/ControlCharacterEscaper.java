@@ -10,14 +10,15 @@ public final class ControlCharacterEscaper {
 
     /// Control and formatting characters, line and paragraph separators, and codes without a character.
     private static final Pattern UNPRINTABLE =
-            Pattern.compile("[[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}\\p{Cn}]&&[\\x{0}-\\x{ffff}]]");
+            Pattern.compile("[[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}\\p{Cn}]&&[\\x{0}-\\x{ffff}]]|\\p{Cf}");
 
     private ControlCharacterEscaper() {}
 
     public static String escapeLine(String text) {
         return UNPRINTABLE
                 .matcher(text)
-                .replaceAll(match -> "\\\\u%04x".formatted((int) match.group().charAt(0)));
+                .replaceAll(match ->
+                        match.group().chars().mapToObj("\\\\u%04x"::formatted).collect(Collectors.joining()));
     }
 
     /// Keeps line feeds. In a quoted string of JSON or YAML, an escape stands for the character that it replaces.

@@ -53,7 +53,7 @@ final class TcpOrTlsConnector {
             if (!secure) {
                 return plain;
             }
-            return needsDefaultHandshake ? defaultHandshake(plain) : cheapHandshake(plain);
+            return needsDefaultHandshake ? defaultHandshake(plain) : x25519Handshake(plain);
         } catch (IOException e) {
             plain.close();
             if (needsDefaultHandshake || e instanceof SocketTimeoutException) {
@@ -78,7 +78,7 @@ final class TcpOrTlsConnector {
     /// Offers X25519 alone, where the default also computes a P-256 key. Java verifies the chain as always. Its check
     /// of the host name reads all public authorities, so with a private one the certificate must name the host
     /// exactly.
-    private Socket cheapHandshake(Socket plain) throws IOException {
+    private Socket x25519Handshake(Socket plain) throws IOException {
         P256VerificationProvider.installInCommand();
         boolean publicAuthorities = tls == null;
         var socket = handshake(plain, parameters -> {

@@ -212,8 +212,8 @@ class AdminCommandsIT {
         assertThat(usher("get", "clusters", "eu-west")).isZero();
 
         assertThat(out).hasToString("""
-                NAME     TYPE          STATE    UPDATE  DIRECTORS  QUORUM                  REQ/S  FAILED 15M  REASON
-                eu-west  self_managed  healthy  idle    3 up       0 of 2 needed, forming  -      0
+                NAME     TYPE          STATE    UPDATE  DIRECTORS  QUORUM                        REQ/S  FAILED 15M  REASON
+                eu-west  self_managed  healthy  idle    3 up       0 present, 2 needed, forming  -      0
                 """);
     }
 
@@ -221,15 +221,15 @@ class AdminCommandsIT {
     void aQuorumIsLostOnlyOnceThereWasOne() {
         clusterStates.updateRoster(ClusterFixtures.roster(1, State.HEALTHY, time.nanos()));
         usher("get", "clusters");
-        assertThat(out.toString()).contains("1 of 2 needed, forming").doesNotContain("needed, lost");
+        assertThat(out.toString()).contains("1 present, 2 needed, forming").doesNotContain("needed, lost");
 
         clusterStates.updateRoster(ClusterFixtures.roster(2, State.HEALTHY, time.nanos()));
         usher("get", "clusters");
-        assertThat(out.toString()).contains("2 of 2 needed ");
+        assertThat(out.toString()).contains("2 present, 2 needed ");
 
         clusterStates.updateRoster(ClusterFixtures.roster(1, State.HEALTHY, time.nanos()));
         usher("get", "clusters");
-        assertThat(out.toString()).contains("1 of 2 needed, lost");
+        assertThat(out.toString()).contains("1 present, 2 needed, lost");
     }
 
     @Test

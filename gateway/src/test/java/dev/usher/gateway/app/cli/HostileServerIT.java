@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,11 +55,13 @@ class HostileServerIT {
         var response = """
         200||{"enrolment_key": @, "note": @, "state": @, "value": @, "items": [{"id": "a", "name": @}],
          "in_flight": 1, "deadline": "2030-01-01T00:00:00Z", "connections_closed": 0, "gateways_unreachable": []}
-        """.replace("@", "\"\\u001b\\u009b\\nFORGED\"");
+        """.replace("@", "\"\\u001b\\u009b\\udb40\\udc41\\nFORGED\"");
 
         var result = run(command, Collections.nCopies(3, response));
 
-        assertThat(result.out() + result.err()).contains("FORGED").doesNotContain("\033", "\233", "\nFORGED");
+        assertThat(result.out() + result.err())
+                .contains("FORGED")
+                .doesNotContain("\033", "\233", Character.toString(0xe0041), "\nFORGED");
     }
 
     @ParameterizedTest
@@ -95,6 +98,14 @@ class HostileServerIT {
         assertThat(folder.resolve("usher/contexts.json")).content().contains('"' + cookie + '"');
     }
 
+    @ParameterizedTest
+    @CsvSource({"commands, start a sidecar", "problem, printf"})
+    void aSetupScriptHasTheCommandsOrFails(String key, String beginning) throws IOException {
+        var response = "201||{\"enrolment_key\": \"k\", \"setup\": {\"" + key + "\": \"start a sidecar\"}}";
+
+        assertThat(run("enrolment-key a --setup", List.of(response)).ok()).startsWith(beginning);
+    }
+
     @Test
     void pagingPassesEmptyPagesUntilACursorIsRepeated() throws IOException {
         var page = "200||{\"items\": [], \"next_cursor\": \"@\"}";
@@ -102,6 +113,15 @@ class HostileServerIT {
 
         assertThat(run("get activity", pages).failed(1)).startsWith("next_cursor: a");
         assertThat(requests).hasSize(3);
+    }
+
+    @Test
+    void anEndlessListEndsTheCommand() throws IOException {
+        var pages = IntStream.range(0, 1001)
+                .mapToObj(number -> "200||{\"items\": [], \"next_cursor\": \"c" + number + "\"}")
+                .toList();
+
+        assertThat(run("get devices", pages).failed(1)).contains("more than 1000 pages");
     }
 
     @ParameterizedTest

@@ -33,7 +33,8 @@ class ObjectCommandsIT extends CommandFixture {
         IntStream.rangeClosed(1, 3)
                 .forEach(n -> run("create director n-" + n + " --service http=80 --address 10.0.0." + n)
                         .ok());
-        assertThat(run("create cluster north --directors n-1,n-2,n-3 --allow 10.0.0.0/8 --require-tokens")
+        assertThat(run("create cluster north --directors n-1,n-2,n-3 --allow 10.0.0.0/8 --require-tokens"
+                                + " --health-path /up")
                         .failed(0))
                 .contains("No listener of this gateway routes to cluster north");
         assertThat(run("describe clusters").failed(0))
@@ -44,6 +45,7 @@ class ObjectCommandsIT extends CommandFixture {
 
         assertThat(run("describe cluster north").ok())
                 .contains("REASON", "FAILED 15M", "n-3", "branch", "firewall", "10.0.0.0/8", "CreatedCluster")
+                .containsPattern("health.path +/up")
                 .containsPattern("tls.enabled +true")
                 .containsPattern("tokens.enabled +true");
         Stream.of("director n-1", "device fw", "token branch")
@@ -66,6 +68,10 @@ class ObjectCommandsIT extends CommandFixture {
                 .isEqualTo("--clustr: unknown flag\nDid you mean --cluster? See 'usher create token --help'.\n");
         assertThat(run("create token x --cluster mian").failed(1)).startsWith("There is no cluster named mian.");
         assertThat(run("edit director d-1").failed(1)).contains("'usher edit cluster made'");
+        assertThat(run("create cluster abc --directors alone --health-check ping")
+                        .failed(1))
+                .contains("--health-check: \"ping\" (");
+        assertThat(run("rollout start made !").failed(1)).startsWith("VERSION: ");
         assertThat(run("get roofs").failed(2)).startsWith("KIND: roofs (");
         Stream.of("create", "context", "aply", "get devices --attention", "delete device", "edit token a")
                 .forEach(line -> assertThat(run(line).failed(2)).hasLineCount(2));
@@ -120,6 +126,8 @@ class ObjectCommandsIT extends CommandFixture {
     void waitEndsWithTheStateOrSaysWhatIsMissing() {
         assertThat(run("wait cluster eu-west --for connected --timeout 1s").failed(1))
                 .contains("after 1s: director-1 is not_connected");
+        assertThat(run("wait director alone --timeout 0s").failed(1))
+                .contains("alone is never_connected (Its sidecar has never connected.)");
         sleeper = _ -> connect("alone");
         assertThat(run("wait director alone --for connected").failed(0)).isEqualTo("director alone is connected\n");
     }
@@ -185,7 +193,7 @@ class ObjectCommandsIT extends CommandFixture {
     @Test
     void withoutSetupCommandsTheShellFailsWithTheReason() throws Exception {
         var hostile = JsonObject.of("setup", JsonObject.of("problem", "it's $(exit)"));
-        var script = run("create director new").ok() + CreateCommand.NewDirector.failingCommands(hostile);
+        var script = run("create director new").ok() + CreateCommand.failingCommands(hostile);
         var errors = folder.resolve("errors");
 
         var shell = new ProcessBuilder("sh", "-c", script)

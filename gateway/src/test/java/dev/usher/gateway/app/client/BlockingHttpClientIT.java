@@ -3,6 +3,7 @@ package dev.usher.gateway.app.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.gateway.testkit.TestCertificates.IssuedCertificate;
@@ -109,6 +110,16 @@ class BlockingHttpClientIT {
                 .containsExactly("GET /a on 1", "GET /cut on 1", "GET /cut on 2", "GET /a on 3", "POST /cut on 3");
     }
 
+    @Test
+    void anUnansweredDryRunIsNoPossibleChange() throws IOException {
+        try (var server = serve("localhost", "TLSv1.3", "x25519");
+                var client = client("localhost", server, authority)) {
+            assertThatIOException()
+                    .isThrownBy(() -> send(client, "PATCH", "/cut?dry_run=true"))
+                    .withMessage("the connection ended without a response");
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"LocalHost, TLSv1.3, x25519", "localhost, TLSv1.3, secp256r1", "localhost, TLSv1.2, secp256r1"})
     void otherServersGetTheDefaultHandshakeFromThenOn(String name, String protocol, String group) throws IOException {
@@ -175,6 +186,17 @@ class BlockingHttpClientIT {
                     .withMessageContaining(message)
                     .matches(e -> e.toString().contains("needs https") == scheme.equals("http"));
         }
+    }
+
+    @Test
+    void anExpiredCertificateIsNoAuthority() {
+        var expired = authority.issue(folder, "server", "EC", Instant.parse("2021-01-01T00:00:00Z"), "localhost");
+        var caFile = folder.resolve("ca.pem");
+        TestCertificates.write(caFile, TestCertificates.pem(expired.leaf()));
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> AdminApiClient.trustOnly("--ca-file", caFile.toString()))
+                .withMessageContaining("valid now");
     }
 
     private BlockingHttpClient client(String host, SSLServerSocket server, TestCertificates trusted) {
