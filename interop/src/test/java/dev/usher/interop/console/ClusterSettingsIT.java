@@ -111,6 +111,7 @@ class ClusterSettingsIT extends BrowserTestCase {
         gateway().route("tok");
         var form = new FormPage(open(path + "/access"));
         form.click("Turn on…");
+        form.assertShows("Without a valid token, every request is refused.");
         form.save(1);
         form.click("Create token");
         form.fill("Token name", "office", "Only from these sources", "nowhere", "Only on these listeners", "agents");
@@ -133,9 +134,9 @@ class ClusterSettingsIT extends BrowserTestCase {
         form.confirm("Revoke office");
         assertThat(form.row("office")).containsText("Revoked on");
         assertThat(gateway().send("/", token)).isEqualTo(401);
-        form.click("Edit sources");
+        form.click("Restrict access…");
         assertThat(form.field("Enable access restriction")).isFocused();
-        form.field("Enable access restriction").check();
+        assertThat(form.button("Add address")).isVisible();
         form.save(1);
         api().await(path, _ -> gateway().send("/", "") == 403);
     }
@@ -176,6 +177,26 @@ class ClusterSettingsIT extends BrowserTestCase {
                  "tokens": {"enabled": true}}"""));
         assertThat(first.row("10.0.0.3")).containsText("Single address");
         first.assertAccessibleAndFitsAPhone();
+    }
+
+    @Test
+    void theActivityLogHasASentenceForEachChangeAndFoldsMany() {
+        var path = createCluster("log");
+        api().patch(path, """
+                {"port": 9000, "access": {"tokens": {"enabled": true}, "restriction": {"sources": ["10.0.0.1"]}}}""");
+        api().patch(path, """
+                {"update": {"mode": "auto", "method": "immediate", "version": "1.0.0", "soak": "7s"}}""");
+        var form = new FormPage(open(path + "/activity"));
+        var soak = form.page().getByText("Set update.soak to 7s");
+
+        form.assertShows("Changed port from 8081 to 9000");
+        form.assertShows("Added source 10.0.0.1");
+        form.assertShows("Turned access tokens on");
+        form.assertShows("settings in update");
+        assertThat(soak).isHidden();
+        form.assertAccessibleAndFitsAPhone();
+        form.fill("Search activity", "soak");
+        assertThat(soak).isVisible();
     }
 
     @Test

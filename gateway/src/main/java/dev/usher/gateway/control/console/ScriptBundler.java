@@ -28,7 +28,7 @@ final class ScriptBundler {
             + "|export (?=(?:const|class|function|async function) (?<declared>[\\w$]+)))");
 
     private static final Pattern UNSUPPORTED =
-            Pattern.compile(STATEMENT_START + "(?:import|export)\\b.{0,40}|\\bimport(?:\\(|\\.meta).{0,40}");
+            Pattern.compile(STATEMENT_START + " *(?:import|export)\\b.{0,40}|\\bimport(?:\\(|\\.meta).{0,40}");
 
     private static final Pattern NAME = Pattern.compile("([\\w$]+)(?:\\s+as\\s+([\\w$]+))?");
     private static final Pattern SOURCE_MAP = Pattern.compile("(?m)^//# sourceMappingURL=.*");
@@ -69,7 +69,8 @@ final class ScriptBundler {
                 .replaceAll(statement -> Matcher.quoteReplacement(rewrite(path, statement, exports)));
         var unsupported = UNSUPPORTED.matcher(body);
         if (unsupported.find()) {
-            throw refusal(unsupported.group() + " (expected: names in braces, or export const, function or class)");
+            throw refusal(
+                    unsupported.group().strip() + " (expected: names in braces, or export const, function or class)");
         }
 
         var returned = exports.entrySet().stream()

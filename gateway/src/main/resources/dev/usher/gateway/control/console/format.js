@@ -48,35 +48,6 @@ export const capitalised = (text) =>
 
 export const sentence = (text) => capitalised(text).replace(/[^.?]$/, '$&.');
 
-const UPDATE_VERBS = {
-  StartedRollout: 'Started',
-  QueuedRollout: 'Queued',
-  PausedRollout: 'Paused',
-  ResumedRollout: 'Resumed',
-  AbortedRollout: 'Aborted',
-  UndidRollout: 'Undid',
-};
-
-/** The description of an entry of the activity log, in plainer words and with local times. */
-export const activityText = ({ action, description }) =>
-  capitalised(description)
-    .replace(/^Rollout \d+ to \S+; (\S+ from .+): done$/, 'Updated $1')
-    .replace(/^Rollout \d+ to (\S+); (completed|failed)\b/, 'The update to $1 $2')
-    .replace(/^Rollout \d+ to /, action in UPDATE_VERBS ? `${UPDATE_VERBS[action]} the update to ` : 'Update to ')
-    .replace(
-      /^type: (\w+); port: (\d+); directors: ([^;]+)/,
-      (_, type, port, names) => `${TYPES[type]}, port ${port}, Directors ${listing(names.split(', '))}`,
-    )
-    .replace(/^type: /, 'Type ')
-    .replace(
-      /(?:access\.)?(tls|restriction|tokens)\.enabled: (?:\w+ → )?(true|false)/g,
-      (_, name, value) => `${name === 'tls' ? 'TLS' : `access ${name}`} ${value === 'true' ? 'on' : 'off'}`,
-    )
-    .replace('; expires: never', ', valid without limit')
-    .replace('; expires:', ', valid until')
-    .replace(/ \([0-9a-f]{32}\)/, '')
-    .replace(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, time);
-
 export function address({ address: host, port }) {
   if (!host || !port) return host ?? '–';
   return `${host.includes(':') && !host.startsWith('[') ? `[${host}]` : host}:${port}`;

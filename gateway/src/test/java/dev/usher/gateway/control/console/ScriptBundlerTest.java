@@ -43,6 +43,7 @@ class ScriptBundlerTest {
             import { b } from "./main.js"; | /main.js > /a.js > /main.js: imports itself
             export let a = 1;              | /main.js > /a.js: export let a
             export default 1;              | /main.js > /a.js: export default
+            f(); export default 1;         | /main.js > /a.js: export default
             import * as b from "./b.js";   | /main.js > /a.js: import * as b
             await import("./b.js");        | /main.js > /a.js: import(
             """)

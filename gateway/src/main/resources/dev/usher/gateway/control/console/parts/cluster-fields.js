@@ -184,9 +184,10 @@ function sourceRow(form, sources, index) {
 export const sourceKind = (source) =>
   source.includes('/') ? 'CIDR block' : source.includes('-') ? 'Range' : 'Single address';
 
-/** How many addresses a source has; null for a range of IPv6 addresses, and for what is half typed. */
+/** How many addresses a source has; null for a range of IPv6 addresses, and for an incomplete IPv4 address. */
 export function addressCount(source) {
   const ipv6 = source.includes(':');
+  if (!ipv6 && !source.split('-').every((part) => /^\s*(\d+\.){3}\d/.test(part))) return null;
   if (source.includes('/')) {
     const hostBits = (ipv6 ? 128 : 32) - parseInt(source.split('/')[1]);
     return hostBits > 32 ? html`2<sup>${hostBits}</sup>` : hostBits >= 0 ? number(2 ** hostBits) : null;

@@ -46,11 +46,11 @@ export class ClusterForm extends Form {
   /** The form with the `fields()` in it, for what `load` has returned. */
   render({ cluster, activity }, fields) {
     // After a save, the page has the previous revision until it has loaded again.
-    const outdated =
+    const beforeSave =
       cluster.created_at === this.#latest?.cluster.created_at &&
       cluster.revision < this.#latest.cluster.revision &&
       this.busy;
-    if (!outdated) this.#latest = this.#version(cluster, activity);
+    if (!beforeSave) this.#latest = this.#version(cluster, activity);
     this.readOnly = !can('CLUSTER_UPDATE') || cluster.source === 'yaml';
     if (!this.#edits().length && this.#base?.key !== this.#latest.key) this.#reset();
     return html`
@@ -131,7 +131,9 @@ export class ClusterForm extends Form {
       'quiet',
     );
     if (!edits.length)
-      return html`<div class="save">${discard}<span class="muted">Nothing changes until you save.</span></div>`;
+      return html`
+        <div class="save">${otherErrors(this)} ${discard}<span class="muted">Nothing changes until you save.</span></div>
+      `;
     if (this.#base.key !== this.#latest.key && !this.busy)
       return html`<div class="save">${this.#conflict(discard)}</div>`;
     const describe = (pointer) =>

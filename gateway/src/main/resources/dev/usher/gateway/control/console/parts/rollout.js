@@ -56,7 +56,7 @@ export function rolloutSection(rollout, cluster) {
           <h2>Update ${from ? `from ${from} ` : ''}to ${to} ${HEADINGS[state]}</h2>
           ${isRunning(rollout) ? progressBar(rollout) : nothing}
           <p class="muted">${progress(rollout)} Started at ${time(rollout.started_at)} by ${rollout.started_by}.</p>
-          ${rollout.steps.length ? ledger(rollout.ledger) : nothing}
+          ${rollout.steps.length ? ledger(rollout) : nothing}
         </div>
         ${
           can('CLUSTER_UPDATE')
@@ -111,14 +111,17 @@ function progress(rollout) {
     : `${share}.`;
 }
 
-function ledger(counts) {
+function ledger(rollout) {
+  const counts = rollout.ledger;
   const received = counts.requests_in + counts.streams_in;
   if (!received && !counts.failed) return html`<p class="muted">No requests were counted meanwhile.</p>`;
+  const open = isRunning(rollout) ? received - counts.handed_over - counts.failed : 0;
   return html`
     <p class="result">
       <strong class=${counts.failed ? 'failures' : ''}>${count(counts.failed, 'request')} failed</strong>
       <span class="muted"
-        >${number(received)} received, ${number(counts.handed_over)} delivered, ${number(counts.retried)} retried,
+        >${number(received)} received, ${number(counts.handed_over)} delivered,
+        ${open > 0 ? `${number(open)} open or cancelled,` : nothing} ${number(counts.retried)} retried,
         ${number(counts.possibly_duplicated)} possibly duplicated.</span
       >
     </p>

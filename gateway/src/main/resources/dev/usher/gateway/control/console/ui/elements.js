@@ -13,6 +13,9 @@ const LOOKS = {
   waiting: ['off', 'waiting'],
 };
 
+// Lists leave out the reason of these states.
+const SELF_EXPLANATORY = ['connected', 'disabled'];
+
 export const logo = html`
   <svg width="14" height="14" aria-hidden="true">
     <path d="M0 0h4v14H0ZM5 7h4v7H5ZM10 0h4v14h-4Z" />
@@ -41,7 +44,7 @@ export const needsAttention = ({ severity }) => severity === 'error' || severity
 export const conditionCell = (condition) => html`
   ${conditionStatus(condition)}
   ${needsAttention(condition) && condition.since ? muted(`since ${time(condition.since)}`) : nothing}
-  ${condition.reason && condition.state !== 'disabled' ? html`<p class="why">${condition.reason}</p>` : nothing}
+  ${condition.reason && !SELF_EXPLANATORY.includes(condition.state) ? html`<p class="why">${condition.reason}</p>` : nothing}
 `;
 
 export function conditionNotice(condition, advice) {

@@ -1,8 +1,9 @@
 // The activity log: of everything, or as the fourth tab of a cluster.
 import { get } from '../api.js';
-import { activityText, clock, date, isToday } from '../format.js';
+import { clock, date, isToday } from '../format.js';
 import { html, nothing } from '../lit.js';
 import { query, urlWith } from '../page.js';
+import { activityDescription } from '../parts/activity-description.js';
 import { clusterPage } from '../parts/cluster-header.js';
 import { table } from '../ui/elements.js';
 import { filterSelect, PagedList, searchBox } from '../ui/list.js';
@@ -83,12 +84,15 @@ function entryTable(entries, cluster) {
         : html`<strong class="day">${isToday(at) ? 'Today, ' : ''}${date(at)}</strong>`;
     return html`${day} <time datetime=${at} title=${at}>${clock(at, true)}</time>`;
   };
+  // What a search has found must be visible.
+  const description = (entry) =>
+    html`<div title=${entry.description}>${activityDescription(entry, Boolean(query().text))}</div>`;
   return table(
     'Activity',
     entries,
     [
       ['Created at', createdAt],
-      ['Description', (entry) => html`<span title=${entry.description}>${activityText(entry)}</span>`, 'grow'],
+      ['Description', description, 'grow'],
       ['Action', filterLink('action'), 'muted line'],
       ['User', filterLink('user'), 'line who'],
       ['User IP', (entry) => entry.user_ip, 'muted wide-only'],

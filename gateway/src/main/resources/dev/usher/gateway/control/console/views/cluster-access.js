@@ -2,7 +2,7 @@
 import { can, nullWithoutStore, send } from '../api.js';
 import { capitalised, count, date, isToday, listing, number, time } from '../format.js';
 import { html, nothing } from '../lit.js';
-import { redraw } from '../page.js';
+import { query, redraw } from '../page.js';
 import { isValidToken } from '../parts/cluster-actions.js';
 import {
   accessBody,
@@ -17,7 +17,7 @@ import {
 import { ClusterForm } from '../parts/cluster-form.js';
 import { clusterPage } from '../parts/cluster-header.js';
 import { newTokenNotice } from '../ui/copy.js';
-import { button, muted, setting, status, table } from '../ui/elements.js';
+import { button, muted, notice, setting, status, table } from '../ui/elements.js';
 import { field } from '../ui/form.js';
 import { PagedList, searchBox } from '../ui/list.js';
 import { openDialog, toast } from '../ui/overlays.js';
@@ -62,8 +62,10 @@ export function clusterAccess(name) {
     const create = tokens && !form.readOnly ? button('Create token', () => askForToken(path, created)) : nothing;
     const { enabled } = cluster.access.tokens;
     const toggle = editButton(form, enabled ? 'Turn off…' : 'Turn on…', '/access/tokens/enabled', !enabled, 'quiet');
+    const locksOut = form.get('/access/tokens/enabled') && hasNoValidToken(tokens);
+    const warning = locksOut ? notice('warn', 'Without a valid token, every request is refused.') : nothing;
     return form.opened
-      ? [restrictionSection(form), tokensSection(form, tokenList(tokens), create)]
+      ? [restrictionSection(form), tokensSection(form, [warning, tokenList(tokens)], create)]
       : [
           restrictionSummary(form, cluster.access.restriction),
           setting(
@@ -90,6 +92,10 @@ export function clusterAccess(name) {
       ),
   };
 }
+
+/** False if this is not the whole list. */
+const hasNoValidToken = (tokens) =>
+  tokens && !tokens.filtered && !tokens.next_cursor && !query().cursor && !tokens.items.some(isValidToken);
 
 /** Shows the fields of both sections, with the focus and `value` in one of them. */
 function editButton(form, label, pointer, value, look) {
@@ -125,7 +131,9 @@ function restrictionSummary(form, { enabled, sources }) {
         ? button(`Show all ${number(sources.length)}`, () => form.set('showAllSources', true))
         : nothing,
     ],
-    editButton(form, 'Edit sources', '/access/restriction/enabled', enabled),
+    enabled || sources.length
+      ? editButton(form, 'Edit sources', '/access/restriction/enabled', enabled)
+      : editButton(form, 'Restrict access…', '/access/restriction/enabled', true),
   );
 }
 

@@ -16,8 +16,8 @@ const PACE = {
   drain_timeout: ['Drain timeout', 'Requests still open by then are cut', '60s'],
   health_timeout: ['Health timeout', 'A Director that is not healthy by then goes back', '5m'],
   soak: ['Soak', 'Healthy this long before the next one starts', '30s'],
-  canary: ['Canaries', 'Pauses after this many Directors; 0 for no pause', '0'],
 };
+const CANARY = { canary: ['Canaries', 'Pauses after this many Directors; 0 for no pause', '0'] };
 const METHODS = { '': 'Only by hand', immediate: 'Immediately', schedule: 'By schedule' };
 const POLICIES = { least_requests: 'Least requests', round_robin: 'Round robin' };
 
@@ -48,7 +48,10 @@ function read({ port, tls, plaintext, update, health, balancing, directors }) {
     '/update/method': ['Start', update?.method],
     '/update/version': ['Version', update?.version],
     ...Object.fromEntries(
-      Object.entries({ ...SCHEDULE, ...PACE }).map(([key, [label]]) => [`/update/${key}`, [label, update?.[key]]]),
+      Object.entries({ ...SCHEDULE, ...CANARY, ...PACE }).map(([key, [label]]) => [
+        `/update/${key}`,
+        [label, update?.[key]],
+      ]),
     ),
     '/health/check': ['Check', health.check],
     '/health/service': ['Service', health.service],
@@ -107,6 +110,10 @@ function sections(form, cluster) {
     Object.entries(keys).map(([key, [label, hint, placeholder]]) =>
       field(form, `/update/${key}`, label, { hint, placeholder }),
     );
+  const version = () =>
+    field(form, '/update/version', 'Version', {
+      hint: method === 'immediate' ? 'Saving starts the update to this version' : 'For all Directors',
+    });
   const column = (label, key, look) => [
     label,
     (director) =>
@@ -126,16 +133,10 @@ function sections(form, cluster) {
       html`
         <div class="fields">
           ${field(form, '/update/method', 'Start', { options: METHODS })}
-          ${method === 'schedule' ? updateFields(SCHEDULE) : nothing}
-          ${
-            method
-              ? field(form, '/update/version', 'Version', {
-                  hint: method === 'immediate' ? 'Saving starts the update to this version' : '',
-                })
-              : nothing
-          }
-          ${method ? updateFields(PACE) : nothing}
+          ${method ? [version(), updateFields(CANARY)] : nothing}
         </div>
+        ${method === 'schedule' ? html`<div class="fields">${updateFields(SCHEDULE)}</div>` : nothing}
+        ${method ? html`<div class="fields">${updateFields(PACE)}</div>` : nothing}
       `,
     )}
     ${healthSection(form, [

@@ -160,10 +160,6 @@ function wizard(form, candidates, next) {
 function detailsStep(form, { items, total }) {
   const chosen = form.get('/directors');
   const rows = [...chosen.filter(({ name }) => !items.some((item) => item.name === name)), ...items];
-  const tolerance =
-    chosen.length >= 3
-      ? `${chosen.length} chosen: quorum holds with ${Math.floor((chosen.length - 1) / 2)} down.`
-      : 'An odd number, 3 to 15. None can be added or removed later.';
   const changeType = () => {
     form.set('/directors', []);
     reload();
@@ -185,7 +181,7 @@ function detailsStep(form, { items, total }) {
     <section>
       <div class="head">
         <h2>Directors</h2>
-        ${muted(tolerance)}
+        ${muted(`${countHint(chosen.length)} None can be added or removed later.`)}
         <div class="end">${searchBox('Search Directors')}</div>
       </div>
       ${errorText(form.claimErrors('/directors', false))}
@@ -205,6 +201,12 @@ function detailsStep(form, { items, total }) {
       }
     </section>
   `;
+}
+
+function countHint(chosen) {
+  if (chosen < 3 || chosen > 15 || chosen % 2 === 0)
+    return `${chosen ? `${chosen} chosen. ` : ''}Choose an odd number, 3 to 15.`;
+  return `These ${chosen} keep their quorum with ${(chosen - 1) / 2} down.`;
 }
 
 function candidateTable(form, rows) {
@@ -238,7 +240,7 @@ function candidateTable(form, rows) {
     const error = form.claimErrors(`/directors/${position(row)}/name`);
     return html`
       <div id="availability-${row.name}">
-        ${error ? errorText(obstacles(row) || error) : obstacles(row) || 'Available'}
+        ${error ? errorText(obstacles(row) || error) : obstacles(row) || muted('Available')}
       </div>
     `;
   };

@@ -1,0 +1,68 @@
+// The description of an entry of the activity log, in plainer words and with local times.
+import { capitalised, listing, time, TYPES } from '../format.js';
+import { html } from '../lit.js';
+
+const CHANGES_SHOWN = 3;
+
+const UPDATE_VERBS = {
+  StartedRollout: 'Started',
+  QueuedRollout: 'Queued',
+  PausedRollout: 'Paused',
+  ResumedRollout: 'Resumed',
+  AbortedRollout: 'Aborted',
+  UndidRollout: 'Undid',
+};
+
+const SWITCH = /(?:access\.)?\b(tls|restriction|tokens)\.enabled: (?:\w+ → )?(true|false)/g;
+const switchText = (_, name, value) =>
+  `${name === 'tls' ? 'TLS' : `access ${name}`} ${value === 'true' ? 'on' : 'off'}`;
+
+/** Many changed settings are folded, unless `unfolded`. */
+export function activityDescription(entry, unfolded) {
+  const parts = entry.description.split('; ');
+  const settings = parts.map((part) => part.match(/^([\w.-]+): /)?.[1]);
+  if (!/^(Updated|Enabled|Disabled)/.test(entry.action) || !settings.every(Boolean)) return eventText(entry);
+  const list = html`<ul>
+    ${parts.map((part) => html`<li>${changeText(part)}</li>`)}
+  </ul>`;
+  if (parts.length <= CHANGES_SHOWN) return list;
+  const sections = [...new Set(settings.map((setting) => setting.split('.')[0]))];
+  return html`
+    <details ?open=${unfolded}>
+      <summary>Changed ${parts.length} settings in ${listing(sections)}</summary>
+      ${list}
+    </details>
+  `;
+}
+
+/** `change` is as in `health.path: /health → /ready`. */
+const changeText = (change) =>
+  change
+    .replace(SWITCH, (...match) => `Turned ${switchText(...match)}`)
+    .replace(/^enabled: \w+ → (\w+)$/, (_, value) => (value === 'true' ? 'Enabled' : 'Disabled'))
+    .replace(/^access\.restriction\.sources: ([+-].*)/, (_, sources) =>
+      capitalised(sources.replace(/(?<=^| )[+-]/g, (sign) => (sign === '+' ? 'added source ' : 'removed source '))),
+    )
+    .replace(/^(\S+): none → /, 'Set $1 to ')
+    .replace(/^(\S+): (.+) → none$/, 'Cleared $1, which was $2')
+    .replace(/^(\S+): (.+) → /, 'Changed $1 from $2 to ')
+    .replace(/^(\S+): replaced/, 'Replaced $1')
+    .replace(/^(\S+): removed/, 'Removed $1')
+    .replace(/^directors: /, 'Directors: ');
+
+const eventText = ({ action, description }) =>
+  capitalised(description)
+    .replace(/^Rollout \d+ to \S+; (\S+ from .+): done$/, 'Updated $1')
+    .replace(/^Rollout \d+ to (\S+); (completed|failed)\b/, 'The update to $1 $2')
+    .replace(/^Rollout \d+ to /, action in UPDATE_VERBS ? `${UPDATE_VERBS[action]} the update to ` : 'Update to ')
+    .replace(
+      /^type: (\w+); port: (\d+); directors: ([^;]+)/,
+      (_, type, port, names) => `${TYPES[type]}, port ${port}, Directors ${listing(names.split(', '))}`,
+    )
+    .replace(/^type: /, 'Type ')
+    .replace(SWITCH, switchText)
+    .replace(/: none → /g, ' ')
+    .replace('; expires: never', ', valid without limit')
+    .replace('; expires:', ', valid until')
+    .replace(/ \([0-9a-f]{32}\)/, '')
+    .replace(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, time);
