@@ -2,6 +2,7 @@ package dev.usher.membership.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.membership.time.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -17,6 +18,9 @@ class SidecarMainIT {
 
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
+    /// A sidecar also takes the next one.
+    private final int freePort = FreePorts.reserveConsecutive(2);
+
     @TempDir
     private Path folder;
 
@@ -31,7 +35,7 @@ class SidecarMainIT {
 
     @Test
     void anUnknownDirectorEndsWith78() throws IOException {
-        var code = run(configuration(28_081), "director-9");
+        var code = run(configuration(freePort), "director-9");
 
         assertThat(code).isEqualTo(78);
         assertThat(output.toString(StandardCharsets.UTF_8))
@@ -49,7 +53,7 @@ class SidecarMainIT {
     void aDataFolderInUseEndsWith1AndIsNamed() throws IOException {
         var data = folder.resolve("data");
         try (var lockedFolder = SidecarDataFolder.open(data, "director-1")) {
-            assertThat(run(configuration(28_081), "director-1")).isEqualTo(1);
+            assertThat(run(configuration(freePort), "director-1")).isEqualTo(1);
             assertThat(output.toString(StandardCharsets.UTF_8))
                     .contains("data_dir: " + lockedFolder.path() + ": a sidecar uses it already");
         }
@@ -59,7 +63,7 @@ class SidecarMainIT {
     void aFileAsDataFolderEndsWith1() throws IOException {
         Files.writeString(folder.resolve("data"), "");
 
-        assertThat(run(configuration(28_081), "director-1")).isEqualTo(1);
+        assertThat(run(configuration(freePort), "director-1")).isEqualTo(1);
         assertThat(output.toString(StandardCharsets.UTF_8)).contains("data_dir: ", "a file (expected: a folder)");
     }
 
