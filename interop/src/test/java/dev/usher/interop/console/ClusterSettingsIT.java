@@ -186,12 +186,14 @@ class ClusterSettingsIT extends BrowserTestCase {
                 {"port": 9000, "access": {"tokens": {"enabled": true}, "restriction": {"sources": ["10.0.0.1"]}}}""");
         api().patch(path, """
                 {"update": {"mode": "auto", "method": "immediate", "version": "1.0.0", "soak": "7s"}}""");
+        api().patch(path, "{\"services\": {\"http\": {\"tls\": {\"enabled\": true}}}}");
         var form = new FormPage(open(path + "/activity"));
         var soak = form.page().getByText("Set update.soak to 7s");
 
         form.assertShows("Changed port from 8081 to 9000");
         form.assertShows("Added source 10.0.0.1");
         form.assertShows("Turned access tokens on");
+        form.assertShows("Set services.http.tls.enabled to true");
         form.assertShows("settings in update");
         assertThat(soak).isHidden();
         form.assertAccessibleAndFitsAPhone();

@@ -13,7 +13,7 @@ const UPDATE_VERBS = {
   UndidRollout: 'Undid',
 };
 
-const SWITCH = /(?:access\.)?\b(tls|restriction|tokens)\.enabled: (?:\w+ → )?(true|false)/g;
+const SWITCH = /(?<![\w.-])(?:access\.)?(tls|restriction|tokens)\.enabled: (?:\w+ → )?(true|false)/g;
 const switchText = (_, name, value) =>
   `${name === 'tls' ? 'TLS' : `access ${name}`} ${value === 'true' ? 'on' : 'off'}`;
 
