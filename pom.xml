@@ -52,6 +52,7 @@
 
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
+    <jazzer.version>0.30.0</jazzer.version>
     <junit.version>5.13.4</junit.version>
     <jmh.version>1.37</jmh.version>
 

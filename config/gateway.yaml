@@ -5,8 +5,8 @@
 # Check a file with: usher validate gateway.yaml
 #
 # A gateway reads its file again on SIGHUP, and when the file or one that it names by ${file:...} has changed. If it finds
-# a mistake, it applies nothing. Clusters, users, API tokens, and a listener's target, routes, token and trusted_proxies can
-# change while it runs. A file with any other change is rejected, as that needs a restart.
+# a mistake, it applies nothing. Clusters, users, API tokens, and a listener's target, routes, token, trusted_proxies and
+# accept_from can change while it runs. A file with any other change is rejected, as that needs a restart.
 
 # The version of this format. Required: 1.
 version: 1
@@ -18,6 +18,9 @@ gateway:
   # Folder for the gateway's own files. With a store: a copy of it, used when the gateway starts while the store is away.
   # Default: data.
   data_dir: data
+  # Of how many source addresses each TCP and UDP listener keeps an account (usher get devices). Traffic of further ones is
+  # relayed all the same. 1..100000. Default: 10000.
+  device_accounts: 10000
   # What happens on SIGTERM.
   shutdown:
     # How long /readyz reports "not ready" before the listeners close. 0s..5m. Default: 5s.
@@ -120,11 +123,11 @@ log:
     # A path, or stdout. Default: stdout.
     file: stdout
 
-# Addresses that accept traffic from Agents. At least one.
+# Addresses that accept traffic from Agents and Devices. At least one.
 listeners:
     # Unique. Required.
   - name: agents
-    # http: HTTP/1.1, HTTP/2 and WebSocket. Default: http.
+    # http (HTTP/1.1, HTTP/2, gRPC and WebSocket), tcp or udp; the next listeners show the keys of those. Default: http.
     protocol: http
     # host:port, IPv6 as [address]:port; with port 0 the system chooses one. Required.
     address: 0.0.0.0:8443
@@ -195,6 +198,132 @@ listeners:
       # It also ends gRPC calls whose own deadline is later, and limits how long a WebSocket that the gateway closes may
       # take to deliver its last messages to the Director.
       response: 60s
+
+    # A listener for syslog over TLS. gateway/DEVICES.md explains TCP listeners.
+  - name: syslog-tls
+    # Required for this kind.
+    protocol: tcp
+    # Required.
+    address: 0.0.0.0:6514
+    # Without it, the connections are plain. Default: none.
+    tls:
+      # As for HTTP. Required.
+      certificates: [{cert_file: certs/gateway.crt, key_file: certs/gateway.key}]
+      # PEM. Each client must present a certificate that one of these authorities has signed. Loaded again when it
+      # changes. Default: none.
+      client_ca_file: certs/collectors-ca.crt
+    # In place of tls: the Director answers the handshake, and routes match its server name by `host`. Default: false.
+    tls_passthrough: false
+    # required: an HTTP CONNECT request with `Proxy-Authorization: Bearer TOKEN` comes before the data. first_line: the line
+    # `Bearer TOKEN` does. client_certificate: that takes the token's place. not_required. as_cluster: like required if the
+    # cluster requires tokens, which is then a mistake with framing or tls_passthrough. Default: as_cluster.
+    token: not_required
+    # The PROXY protocol.
+    proxy_protocol:
+      # Proxies that must begin each connection with a header of version 1 or 2: IP addresses, ranges, CIDR blocks. Others
+      # connect directly, and are refused if they send one. Default: [].
+      accept_from: [10.0.0.0/28]
+      # v2 is the same as source_address: proxy_v2. Default: none.
+      send: none
+    # How Directors learn a Device's address: none, proxy_v2, syslog_header (needs framing) or transparent (needs
+    # CAP_NET_ADMIN and routing). Default: none.
+    source_address: syslog_header
+    # Where syslog messages end: lf, octet_counted, or auto (as the first message shows). With none, bytes are relayed both
+    # ways, a connection ends with its Director, and the next three keys are not allowed. Default: none.
+    framing: auto
+    # Deals the messages of each connection out to all Directors; their order is lost. Default: false.
+    spread: false
+    # on: messages that a failed Director may not have read are sent again, and some arrive twice. off: they are not, and
+    # some are lost. Default: on.
+    resend: on
+    # Limits for the messages of one connection.
+    messages:
+      # Longer messages are truncated; the origin of syslog_header counts too. 480B..1MiB. Default: 64KiB.
+      max_size: 64KiB
+      # How much may wait for a Director before the Device is no longer read. 1KiB..1GiB. Default: 4MiB.
+      queue_size: 4MiB
+      # If no Director takes a message for this long and the queue is full, the Device's connection is closed. The queue of
+      # a closed connection is dropped after this time. 100ms..1d. Default: 5m.
+      queue_timeout: 5m
+      # After this much, the Director has to confirm: the gateway ends its output, waits for the Director to close, and
+      # connects again. It is about the most that is sent twice. 1KiB..1GiB. Default: 8MiB.
+      resend_window: 8MiB
+      # The same after this time; keep it below the Director's own idle timeout. 100ms..1d. Default: 30s.
+      confirm_interval: 30s
+      # A Director that neither reads nor confirms for this long is left. 100ms..1d. Default: 60s.
+      confirm_timeout: 60s
+    # Or routes, which can match only `host`: the server name of TLS. This cluster is one in the store.
+    target: {cluster: network, service: syslog_tcp}
+    # Limits.
+    limits:
+      # As for HTTP. Default: 10000.
+      connections: 10000
+      # Behind a proxy of accept_from, for each forwarded address. Default: 1000.
+      connections_per_source: 1000
+    # Timeouts.
+    timeouts:
+      # For the TLS handshake. Default: 10s.
+      handshake: 10s
+      # For the PROXY header, and for the token. Default: 10s.
+      header: 10s
+      # Without a byte in either direction. A Device that has vanished is noticed after 4 minutes in any case. 10ms..365d.
+      # Default: 1d.
+      idle: 1d
+      # To connect to a Director. Default: 2s.
+      connect: 2s
+      # Without framing: in place of idle, once one side has ended its output. Default: 60s.
+      response: 60s
+
+    # A listener for datagrams: syslog, flows or SNMP. gateway/UDP.md explains UDP listeners.
+  - name: flows
+    # Required for this kind. Needs Linux.
+    protocol: udp
+    # With 0.0.0.0 or [::], a reply leaves from the address that was asked. Required.
+    address: 0.0.0.0:2055
+    # A datagram has no token: as_cluster is a mistake if the cluster requires one; then say not_required.
+    # Default: as_cluster.
+    token: as_cluster
+    # Datagrams cannot be told apart by routes, so all go to one service; here of a cluster in the store. Required.
+    target: {cluster: collectors, service: flows}
+    # none: each datagram goes to the next Director. source: those of one address and port go to one Director.
+    # request_reply: as source, and the Director's replies go back. Default: source.
+    session: source
+    # netflow_v9, ipfix, sflow, or auto for all of them and NetFlow v5: each observation domain of an exporter is a
+    # session, and a Director gets its templates before its data. Needs session: source. Default: none.
+    flow: auto
+    # How Directors learn the Device's address: none, proxy_v2 (a header before each datagram), syslog_header (not for
+    # flows) or transparent (needs CAP_NET_ADMIN, and sessions). Default: none.
+    source_address: none
+    # Asked of the kernel for each socket, of which there is one for each processor. Without CAP_NET_ADMIN it grants at
+    # most net.core.rmem_max. 64KiB..512MiB. Default: 8MiB.
+    receive_buffer: 8MiB
+    # While datagrams arrive in quick succession, they are read at this interval, which saves most of the CPU time. At
+    # most 1ms is used for each MiB of receive buffer. 0s..20ms. Default: 1ms.
+    batch_delay: 1ms
+    # The cache of templates, options templates and options data; only with flow.
+    templates:
+      # For one observation domain of one exporter. 1KiB..1MiB. Default: 64KiB.
+      size_per_exporter: 64KiB
+      # For all together. Exporters that began less than a second ago get only the first half. 2KiB..1GiB. Default: 32MiB.
+      size: 32MiB
+      # How often a Director gets them again, in case it was restarted unnoticed. 100ms..1d. Default: 1m.
+      refresh: 1m
+    # Limits; gateway/UDP.md says what happens when one is reached.
+    limits:
+      # Each session has a socket, so at most half of the limit of open files is used. 1..1000000. Default: 10000.
+      sessions: 10000
+      # Sessions of one address. 1..1000000. Default: 1000.
+      sessions_per_source: 1000
+      # What may wait for Directors, for each processor; one session gets a quarter. 512KiB..1GiB. Default: 8MiB.
+      queue_size: 8MiB
+    # Timeouts.
+    timeouts:
+      # A session ends after this long without a datagram. Without flow the default is 1m. 100ms..1d. Default: 1h.
+      idle: 1h
+      # With request_reply, how long a drain or a shutdown waits for a reply. 100ms..1d. Default: 5s.
+      reply: 5s
+      # How long datagrams wait while no Director takes them. 100ms..1d. Default: 10s.
+      queue: 10s
 
 # Groups of Directors that get the traffic.
 clusters:

@@ -2,7 +2,11 @@ package dev.usher.gateway.app;
 
 import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.core.config.HttpListenerSettings;
+import dev.usher.gateway.core.config.ListenerProtocol;
 import dev.usher.gateway.core.config.ListenerSettings;
+import dev.usher.gateway.core.config.TcpListenerSettings;
+import dev.usher.gateway.core.config.UdpListenerSettings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -71,23 +75,57 @@ record ConfigurationDifference(List<String> restartRequired, List<String> reload
                 continue;
             }
             new FieldComparison<>(old, listener)
-                    .compare("protocol", ListenerSettings::protocol)
+                    .compare("protocol", each -> each.protocol().name())
                     .compare("address", ListenerSettings::address)
                     .compare("tls", ListenerSettings::tls)
-                    .compare("forward_credentials", ListenerSettings::forwardsCredentials)
                     .compare("limits", ListenerSettings::limits)
                     .compare("timeouts", ListenerSettings::timeouts)
-                    .compare("forwarded_header", ListenerSettings::forwardedHeader)
                     .changed()
+                    .forEach(part -> restartRequired.add(changed(path + "." + part)));
+            protocolChanges(old.protocol(), listener.protocol())
                     .forEach(part -> restartRequired.add(changed(path + "." + part)));
             var changed = new FieldComparison<>(old, listener)
                     .compare("routes", ListenerSettings::routes)
                     .compare("token", ListenerSettings::tokenRequirement)
-                    .compare("trusted_proxies", ListenerSettings::trustedProxies)
+                    .compare(
+                            listener.protocol() instanceof HttpListenerSettings
+                                    ? "trusted_proxies"
+                                    : "proxy_protocol.accept_from",
+                            ListenerSettings::trustedProxies)
                     .changed();
             addChanges("listener " + listener.name(), changed, reloadable);
         }
         unmatched.keySet().forEach(name -> restartRequired.add("listeners: " + name + " removed"));
+    }
+
+    /// The changed keys among those that only one protocol has.
+    private static List<String> protocolChanges(ListenerProtocol before, ListenerProtocol after) {
+        if (before.name() != after.name()) {
+            return List.of();
+        }
+        return switch (after) {
+            case HttpListenerSettings http ->
+                new FieldComparison<>((HttpListenerSettings) before, http)
+                        .compare("forward_credentials", HttpListenerSettings::forwardsCredentials)
+                        .compare("forwarded_header", HttpListenerSettings::forwardedHeader)
+                        .changed();
+            case TcpListenerSettings tcp ->
+                new FieldComparison<>((TcpListenerSettings) before, tcp)
+                        .compare("tls_passthrough", TcpListenerSettings::passesTlsThrough)
+                        .compare("source_address", TcpListenerSettings::sourceAddress)
+                        .compare("framing, spread, resend or messages", TcpListenerSettings::syslog)
+                        .changed();
+            case UdpListenerSettings udp ->
+                new FieldComparison<>((UdpListenerSettings) before, udp)
+                        .compare("source_address", UdpListenerSettings::sourceAddress)
+                        .compare("session", UdpListenerSettings::session)
+                        .compare("flow or templates", UdpListenerSettings::flows)
+                        .compare("receive_buffer", UdpListenerSettings::receiveBufferBytes)
+                        .compare("batch_delay", UdpListenerSettings::batchDelay)
+                        .compare("limits.queue_size", UdpListenerSettings::queueBytes)
+                        .compare("timeouts.queue", UdpListenerSettings::queueTimeout)
+                        .changed();
+        };
     }
 
     private static void clusters(List<ClusterSettings> before, List<ClusterSettings> after, List<String> reloadable) {

@@ -1,11 +1,12 @@
 package dev.usher.gateway.app;
 
 import dev.usher.gateway.core.config.ListenerSettings;
+import dev.usher.gateway.core.config.SourceAddressMode;
 import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.data.pipeline.BoundListener;
 import dev.usher.gateway.data.pipeline.DataPlane;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
-import io.netty.channel.Channel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ final class DataPlaneListeners implements AutoCloseable {
     private final List<ListenerSettings> settings;
     private final Map<ListenerName, ReloadableCertificates> certificates;
     private final DataPlane dataPlane;
-    private final List<Channel> sockets = new ArrayList<>();
+    private final List<BoundListener> sockets = new ArrayList<>();
     private volatile boolean listening;
 
     private DataPlaneListeners(
@@ -45,7 +46,8 @@ final class DataPlaneListeners implements AutoCloseable {
                 certificates.put(listener.name(), ReloadableCertificates.open(tls, SystemInstantSource.INSTANCE));
             }
         }
-        return new DataPlaneListeners(settings, certificates, dataPlane);
+        return new DataPlaneListeners(
+                UdpSessionLimits.apply(settings, UdpSessionLimits::openFilesMax), certificates, dataPlane);
     }
 
     /// Binds all listeners.
@@ -53,16 +55,21 @@ final class DataPlaneListeners implements AutoCloseable {
     /// @throws UncheckedIOException naming the listener that could not be bound
     void listen() {
         for (var listener : settings) {
-            var bound = dataPlane
-                    .listen(listener, certificates.get(listener.name()))
-                    .awaitUninterruptibly();
-            if (!bound.isSuccess()) {
-                var cause = bound.cause();
+            var problem = listener.protocol().sourceAddress() == SourceAddressMode.TRANSPARENT
+                    ? dataPlane.transparentSourceProblem()
+                    : null;
+            if (problem != null) {
+                throw new UncheckedIOException(new IOException("listener " + listener.name() + ": " + problem));
+            }
+        }
+        for (var listener : settings) {
+            try {
+                sockets.add(dataPlane.listen(listener, certificates.get(listener.name())));
+            } catch (IOException cause) {
                 throw new UncheckedIOException(new IOException(
                         "listener " + listener.name() + ": " + listener.address() + " (" + cause.getMessage() + ")",
                         cause));
             }
-            sockets.add(bound.channel());
         }
         listening = true;
     }
@@ -80,7 +87,7 @@ final class DataPlaneListeners implements AutoCloseable {
     /// Stops listening; open connections stay.
     void stopListening() {
         listening = false;
-        sockets.forEach(socket -> socket.close().awaitUninterruptibly());
+        sockets.forEach(socket -> socket.stopListening().run());
     }
 
     @Override

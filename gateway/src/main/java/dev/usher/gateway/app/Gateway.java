@@ -27,6 +27,7 @@ import dev.usher.gateway.data.observability.AccessLog;
 import dev.usher.gateway.data.observability.GatewayMeters;
 import dev.usher.gateway.data.pipeline.DataPlane;
 import dev.usher.gateway.data.pipeline.DataPlaneDependencies;
+import dev.usher.gateway.data.state.DeviceAccounts;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.DirectorStateRegistry;
 import dev.usher.gateway.data.tls.CertificateLoadException;
@@ -83,7 +84,8 @@ final class Gateway {
         var directorEvents = new DirectorEventBus();
         var clusterStates = new ClusterStateTracker(configuration.clusters(), ticker);
         var publisher = new SnapshotPublisher(clusterStates, snapshots);
-        var meters = new GatewayMeters(VersionCommand.currentVersion(), snapshots, directorStates);
+        var deviceAccounts = new DeviceAccounts(configuration.gateway().deviceAccounts(), ticker);
+        var meters = new GatewayMeters(VersionCommand.currentVersion(), snapshots, directorStates, deviceAccounts);
         var certificateReloader = new CertificateReloader(meters);
 
         // What the others use, and what lasts until they have stopped.
@@ -206,6 +208,7 @@ final class Gateway {
                 controlChannel::channel,
                 dataPlane.rebalancer()::request,
                 dataPlane.trafficRecorder()::history,
+                deviceAccounts::read,
                 meters::scrape,
                 List.of(
                         new ReadinessCondition(

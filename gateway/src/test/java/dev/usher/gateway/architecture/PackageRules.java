@@ -27,7 +27,7 @@ record PackageRules(String root) {
             Map.entry(
                     "gateway.core.exchange",
                     List.of("gateway.core.model", "gateway.core.net", "gateway.core.snapshot")),
-            Map.entry("gateway.core.status", List.of("gateway.core.model")),
+            Map.entry("gateway.core.status", List.of("gateway.core.model", "gateway.core.net")),
             Map.entry(
                     "gateway.core.config",
                     List.of(

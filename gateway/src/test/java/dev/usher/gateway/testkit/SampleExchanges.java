@@ -2,6 +2,7 @@ package dev.usher.gateway.testkit;
 
 import dev.usher.gateway.core.config.ClusterPolicies;
 import dev.usher.gateway.core.config.HealthSettings;
+import dev.usher.gateway.core.config.HttpListenerSettings;
 import dev.usher.gateway.core.config.ListenerLimits;
 import dev.usher.gateway.core.config.ListenerSettings;
 import dev.usher.gateway.core.config.ListenerSettings.TokenRequirement;
@@ -82,13 +83,11 @@ public final class SampleExchanges {
     public static ListenerSettings listenerSettings(ListenerLimits limits, ListenerTimeouts timeouts) {
         return new ListenerSettings(
                 new ListenerName("agents"),
-                ListenerSettings.Protocol.HTTP,
+                new HttpListenerSettings(HttpListenerSettings.ForwardedHeader.X_FORWARDED_FOR, false),
                 new HostAndPort("127.0.0.1", 0),
                 new ListenerTlsSettings(List.of(), MinVersion.TLS_1_2),
                 List.of(),
-                ListenerSettings.ForwardedHeader.X_FORWARDED_FOR,
                 ListenerSettings.TokenRequirement.AS_CLUSTER,
-                false,
                 List.of(),
                 limits,
                 timeouts);

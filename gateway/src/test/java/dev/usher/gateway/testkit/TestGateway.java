@@ -2,19 +2,23 @@ package dev.usher.gateway.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.gateway.core.config.UdpListenerSettings;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.net.IpAllowList;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
+import dev.usher.gateway.core.snapshot.TokenDigestIndex;
 import dev.usher.gateway.core.status.DirectorEvent;
 import dev.usher.gateway.core.status.DirectorEventBus;
 import dev.usher.gateway.data.drain.DirectorDrainer;
 import dev.usher.gateway.data.health.HealthMonitor;
 import dev.usher.gateway.data.observability.GatewayMeters;
+import dev.usher.gateway.data.pipeline.BoundListener;
 import dev.usher.gateway.data.pipeline.DataPlane;
 import dev.usher.gateway.data.pipeline.DataPlaneDependencies;
 import dev.usher.gateway.data.pipeline.NettyResources;
@@ -24,6 +28,7 @@ import dev.usher.gateway.data.state.DirectorRuntimeState.HealthStatus;
 import dev.usher.gateway.data.state.DirectorStateRegistry;
 import dev.usher.gateway.data.state.EndpointFailureListener;
 import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.state.MessageCounters;
 import dev.usher.membership.time.Ticker;
 import dev.usher.membership.time.Timers;
 import io.netty.channel.Channel;
@@ -36,7 +41,8 @@ import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.resolver.DefaultAddressResolverGroup;
-import java.net.InetSocketAddress;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +53,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /// A data plane without control plane, on its own event loops, in front of [StubDirector]s whose health the
 /// test sets.
@@ -71,7 +78,7 @@ public final class TestGateway implements AutoCloseable {
     private final ScheduledExecutorService scheduler =
             Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
     private final DataPlane dataPlane;
-    private final Channel listener;
+    private final BoundListener listener;
 
     TestGateway(TestGatewayOptions options) {
         this.options = options;
@@ -110,10 +117,11 @@ public final class TestGateway implements AutoCloseable {
         } else if (options.directorsUp) {
             options.directors.forEach(director -> setHealth(director, DirectorHealth.UP));
         }
-        this.listener = dataPlane
-                .listen(options.listenerSettings(LISTENER), options.certificates)
-                .syncUninterruptibly()
-                .channel();
+        try {
+            this.listener = dataPlane.listen(options.listenerSettings(LISTENER), options.certificates);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private void cutExchanges(DirectorRuntimeState director, RejectionCause cause) {
@@ -154,7 +162,12 @@ public final class TestGateway implements AutoCloseable {
     }
 
     public int port() {
-        return ((InetSocketAddress) listener.localAddress()).getPort();
+        return listener.port();
+    }
+
+    /// Accepts nothing more, as in a shutdown.
+    public void stopListening() {
+        listener.stopListening().run();
     }
 
     public DataPlane dataPlane() {
@@ -182,12 +195,39 @@ public final class TestGateway implements AutoCloseable {
         changeDirector(director, one -> one.withEligibility(eligibility, drainUntilNanos));
     }
 
+    /// Starts a drain whose deadline is `limit` from now.
+    public void drain(String director, Duration limit) {
+        long deadlineNanos = ticker.nanos() + limit.toNanos();
+        changeDirector(director, one -> one.withEligibility(Director.Eligibility.DRAINING, deadlineNanos));
+        awaitReauthorised();
+    }
+
+    /// Publishes a snapshot in which the cluster has another allow-list and other tokens.
+    public void changeAccess(@Nullable IpAllowList allowList, TokenDigestIndex tokens) {
+        changeCluster(cluster -> new Cluster(
+                cluster.name(),
+                cluster.enabled(),
+                cluster.directors(),
+                allowList,
+                cluster.tokensRequired(),
+                tokens,
+                cluster.balancingPolicy(),
+                cluster.rebalance(),
+                cluster.health(),
+                cluster.retries(),
+                cluster.services()));
+    }
+
     public void changeDirector(StubDirector director, UnaryOperator<Director> change) {
+        changeDirector(director.name(), change);
+    }
+
+    public void changeDirector(String name, UnaryOperator<Director> change) {
         changeCluster(cluster -> new Cluster(
                 cluster.name(),
                 cluster.enabled(),
                 cluster.directors().stream()
-                        .map(one -> one.name().toString().equals(director.name()) ? change.apply(one) : one)
+                        .map(one -> one.name().toString().equals(name) ? change.apply(one) : one)
                         .toList(),
                 cluster.allowList(),
                 cluster.tokensRequired(),
@@ -222,7 +262,7 @@ public final class TestGateway implements AutoCloseable {
         setHealth(director.name().toString(), health);
     }
 
-    private void setHealth(String director, DirectorHealth health) {
+    public void setHealth(String director, DirectorHealth health) {
         directorState(director).updateHealthCheckStatus(new HealthStatus(health, "set by the test", ticker.nanos()));
     }
 
@@ -230,8 +270,12 @@ public final class TestGateway implements AutoCloseable {
     ///
     /// @return how many were cut
     public int markDown(StubDirector director, RejectionCause cause) {
-        setHealth(director.name(), DirectorHealth.DOWN);
-        return resultOf(dataPlane.cut(directorState(director.name()), cause));
+        return markDown(director.name(), cause);
+    }
+
+    public int markDown(String director, RejectionCause cause) {
+        setHealth(director, DirectorHealth.DOWN);
+        return resultOf(dataPlane.cut(directorState(director), cause));
     }
 
     /// Publishes a snapshot with the one listener changed.
@@ -260,6 +304,11 @@ public final class TestGateway implements AutoCloseable {
         return options.allocator.takenBytes();
     }
 
+    /// Bytes in buffers that are in use.
+    public long usedBufferBytes() {
+        return options.allocator.usedBytes();
+    }
+
     /// The Director events that the data plane has emitted.
     public List<DirectorEvent> directorEvents() {
         return directorEvents;
@@ -268,6 +317,11 @@ public final class TestGateway implements AutoCloseable {
     /// The Directors of all endpoints that were ejected, in order.
     public List<DirectorRuntimeState> ejected() {
         return ejected;
+    }
+
+    /// How many messages of a TCP or UDP listener had this outcome.
+    public long messages(MessageCounters.Outcome outcome) {
+        return meters.listener(LISTENER).messages().of(outcome).sum();
     }
 
     /// All metrics in Prometheus text format.
@@ -300,6 +354,10 @@ public final class TestGateway implements AutoCloseable {
     @Override
     public void close() {
         try {
+            if (options.listenerSettings(LISTENER).protocol() instanceof UdpListenerSettings) {
+                // No Device ends its session.
+                stopListening();
+            }
             awaitIdle();
             ConnectionFaults.await("no downstream connection", () -> resultOf(dataPlane.downstreamConnections()) == 0);
             directorStates.all().forEach(dataPlane::closeIdleUpstream);
@@ -319,7 +377,7 @@ public final class TestGateway implements AutoCloseable {
 
     private void stop() {
         healthMonitor.close();
-        listener.close().syncUninterruptibly();
+        stopListening();
         options.stubs.forEach(StubDirector::close);
         scheduler.shutdownNow();
         var terminations = List.of(

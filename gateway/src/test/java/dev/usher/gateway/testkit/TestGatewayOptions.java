@@ -1,9 +1,11 @@
 package dev.usher.gateway.testkit;
 
 import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
+import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.core.config.HttpListenerSettings;
+import dev.usher.gateway.core.config.HttpListenerSettings.ForwardedHeader;
 import dev.usher.gateway.core.config.ListenerLimits;
 import dev.usher.gateway.core.config.ListenerSettings;
-import dev.usher.gateway.core.config.ListenerSettings.ForwardedHeader;
 import dev.usher.gateway.core.config.ListenerSettings.TokenRequirement;
 import dev.usher.gateway.core.config.ListenerTimeouts;
 import dev.usher.gateway.core.config.RebalanceSettings;
@@ -22,11 +24,14 @@ import dev.usher.gateway.core.snapshot.DirectorTls;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
+import dev.usher.gateway.data.tls.CertificateLoadException;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +66,7 @@ public final class TestGatewayOptions {
             Duration.ofSeconds(10));
     private ForwardedHeader forwardedHeader = ForwardedHeader.X_FORWARDED_FOR;
     private boolean forwardCredentials;
+    private @Nullable ListenerSettings configured;
     private BalancingPolicy policy = BalancingPolicy.ROUND_ROBIN;
     private RebalanceSettings rebalance = new RebalanceSettings(false, 100, Duration.ZERO, Duration.ZERO);
     private RetrySettings retries = RetrySettings.DEFAULT;
@@ -98,6 +104,13 @@ public final class TestGatewayOptions {
         return this;
     }
 
+    public TestGatewayOptions directors(SocketDirector... sockets) {
+        for (var socket : sockets) {
+            director(socket.name(), socket.port());
+        }
+        return this;
+    }
+
     /// Sets how the gateway speaks to the Directors.
     public TestGatewayOptions service(ServiceSettings.Protocol protocol, @Nullable DirectorTls directorTls) {
         service = new Cluster.Service(protocol, directorTls);
@@ -107,6 +120,29 @@ public final class TestGatewayOptions {
     /// Sets what the gateway presents to Directors that ask for a certificate.
     public TestGatewayOptions clientCertificate(X509ExtendedKeyManager certificate) {
         clientCertificate = certificate;
+        return this;
+    }
+
+    /// Uses the listener that `yaml` describes, as in `protocol: tcp, framing: lf`. Unless it says otherwise, it has
+    /// a free port on 127.0.0.1 and leads to the Directors of the test.
+    public TestGatewayOptions listener(String yaml) {
+        var text = "version: 1\nstore:\nlisteners: [{name: agents, %s%s%s}]"
+                .formatted(
+                        yaml.matches("(?s)(.*[ ,])?address:.*") ? "" : "address: '127.0.0.1:0', ",
+                        yaml.contains("target:") ? "" : "target: {cluster: eu-west, service: http}, ",
+                        yaml);
+        var settings = GatewayConfiguration.parse("test.yaml", text, Path.of(""), _ -> null)
+                .value()
+                .listeners()
+                .getFirst();
+        configured = settings;
+        trustedProxies = IpAllowList.of(settings.trustedProxies());
+        try {
+            var tls = settings.tls();
+            certificates = tls == null ? null : ReloadableCertificates.open(tls, InstantSource.system());
+        } catch (CertificateLoadException e) {
+            throw new AssertionError(e);
+        }
         return this;
     }
 
@@ -228,16 +264,17 @@ public final class TestGatewayOptions {
     }
 
     ListenerSettings listenerSettings(ListenerName name) {
+        if (configured != null) {
+            return configured;
+        }
         var defaults = SampleExchanges.listenerSettings(limits, timeouts);
         return new ListenerSettings(
                 name,
-                defaults.protocol(),
+                new HttpListenerSettings(forwardedHeader, forwardCredentials),
                 defaults.address(),
                 certificates == null ? null : defaults.tls(),
                 defaults.trustedProxies(),
-                forwardedHeader,
                 defaults.tokenRequirement(),
-                forwardCredentials,
                 defaults.routes(),
                 limits,
                 timeouts);
@@ -246,15 +283,21 @@ public final class TestGatewayOptions {
     ConfigurationSnapshot snapshot(ListenerName listener) {
         var tokenRequirement = tokens.isEmpty() ? TokenRequirement.AS_CLUSTER : TokenRequirement.REQUIRED;
         var route = new RoutingRule(RouteMatch.ALL, SampleClusters.EU_WEST, SampleClusters.HTTP);
-        var policyOfListener =
-                new ListenerPolicy(listener, List.of(route), connectionAllowList, trustedProxies, tokenRequirement);
+        var policyOfListener = configured == null
+                ? new ListenerPolicy(listener, List.of(route), connectionAllowList, trustedProxies, tokenRequirement)
+                : new ListenerPolicy(
+                        listener,
+                        configured.routes(),
+                        connectionAllowList,
+                        trustedProxies,
+                        configured.tokenRequirement());
         var check = SampleClusters.healthCheck(Duration.ofMillis(500), Duration.ofMillis(400));
         var cluster = new Cluster(
                 SampleClusters.EU_WEST,
                 true,
                 directors,
                 clusterAllowList,
-                false,
+                configured != null && !tokens.isEmpty(),
                 TokenDigestIndex.of(tokens),
                 policy,
                 rebalance,

@@ -38,12 +38,19 @@ final class ConsoleGateway implements AutoCloseable {
     private final int controlPort = FreePorts.reserveConsecutive(1);
     private final int agentPort = FreePorts.reserveConsecutive(1);
     private final ConsoleApi api = new ConsoleApi("http://127.0.0.1:" + adminPort, apiToken.reveal());
+    private final String moreListeners;
     private String target = NO_TARGET;
     private String declarations = "";
     private ChildJvm process;
 
     /// Starts the gateway and waits until it is ready.
     ConsoleGateway() throws IOException {
+        this("");
+    }
+
+    /// @param moreListeners items of a YAML list in brackets, with commas between them
+    ConsoleGateway(String moreListeners) throws IOException {
+        this.moreListeners = moreListeners;
         var authority = new TestMeshAuthority();
         var server = authority.server(Instant.EPOCH, Instant.parse("2090-01-01T00:00:00Z"), "localhost");
         folder.write("ca.crt", TestMeshAuthority.pem(authority.certificate()));
@@ -162,7 +169,7 @@ final class ConsoleGateway implements AutoCloseable {
                   users: %s
                 control: {address: "127.0.0.1:%d", advertise: localhost, tls: {cert_file: gateway.crt, key_file: gateway.key}}
                 log: {access: {file: access.log}}
-                listeners: [{name: agents, address: "127.0.0.1:%d", target: %s}]
+                listeners: [{name: agents, address: "127.0.0.1:%d", target: %s}, %s]
                 %s""".formatted(
                         database(),
                         adminPort,
@@ -172,6 +179,7 @@ final class ConsoleGateway implements AutoCloseable {
                         controlPort,
                         agentPort,
                         target,
+                        moreListeners,
                         declarations));
     }
 

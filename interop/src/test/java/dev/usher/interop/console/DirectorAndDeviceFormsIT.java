@@ -159,7 +159,7 @@ class DirectorAndDeviceFormsIT extends BrowserTestCase {
         form.click("Save");
         form.assertShows("somebody has changed type to router");
         form.confirm("Save");
-        assertThat(form.row("fw-1")).containsText(Pattern.compile("router\\s*Nothing"));
+        assertThat(form.row("fw-1")).containsText(Pattern.compile("router[\\s–]*Nothing"));
 
         form.choose("Actions for fw-1", "Delete Device…");
         form.confirm("Delete fw-1");

@@ -222,6 +222,9 @@ final class CreateCommand {
         @Option(names = "--type", required = true, paramLabel = "TYPE", description = "Free text, such as firewall.")
         private String type = "";
 
+        @Option(names = "--address", paramLabel = "IP", description = "The address that it sends from.")
+        private @Nullable String address;
+
         @Option(names = "--cluster", paramLabel = "CLUSTER", description = "The cluster that it sends to.")
         private @Nullable String cluster;
 
@@ -230,8 +233,11 @@ final class CreateCommand {
 
         @Override
         public Integer call() throws IOException {
-            var body =
-                    new JsonObject().put("type", type).put("cluster", cluster).put("director", director);
+            var body = new JsonObject()
+                    .put("type", type)
+                    .put("address", address)
+                    .put("cluster", cluster)
+                    .put("director", director);
             return print(create(ResourceKind.DEVICE, body), _ -> "");
         }
     }

@@ -2,6 +2,7 @@ package dev.usher.gateway.app.cli;
 
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.app.client.AdminApiException;
+import dev.usher.gateway.core.config.LogSettings.Format;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -57,6 +58,10 @@ final class DescribeCommand extends NamedObjectsCommand {
             settings.fieldNames().removeIf(key -> key.equals("name") || key.endsWith("].name"));
             text.append(related("Devices", ResourceKind.DEVICE, reader, "/devices?" + kind + "=" + name));
             text.append(section("Settings", TextTable.format(settings)));
+        }
+        if (kind == ResourceKind.DEVICE) {
+            text.append(
+                    related("Traffic at this gateway", kind, reader, DeviceAccountPrinter.PATH + "?device=" + name));
         }
         if (kind != ResourceKind.TOKEN) {
             var type = kind.name().charAt(0) + kind.toString().substring(1);

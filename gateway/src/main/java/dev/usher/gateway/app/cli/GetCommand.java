@@ -3,6 +3,7 @@ package dev.usher.gateway.app.cli;
 import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeText;
 
 import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.gateway.core.config.LogSettings.Format;
 import dev.usher.membership.address.NameSyntax;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -83,6 +84,9 @@ final class GetCommand extends ApiCommand {
     private JsonObject read(ResourceReader reader, String query) throws IOException {
         int count =
                 Objects.requireNonNullElse(limit, kind == ResourceKind.ACTIVITY ? ACTIVITY_DEFAULT : Integer.MAX_VALUE);
+        if (kind == ResourceKind.DEVICE && names.isEmpty()) {
+            return reader.client().getList(DeviceAccountPrinter.PATH + query, count);
+        }
         return names.isEmpty() ? reader.list(kind, query, count) : JsonObject.of("items", reader.named(kind, names));
     }
 
@@ -90,6 +94,7 @@ final class GetCommand extends ApiCommand {
         var items = AdminApiClient.items(page);
         if (format == Format.TABLE) {
             reader.addTraffic(kind, items);
+            DeviceAccountPrinter.notes(page).forEach(this::note);
             if (items.isEmpty()) {
                 note("No " + kind.plural() + (filtered ? " match the filters." : " found."));
             }
@@ -98,7 +103,9 @@ final class GetCommand extends ApiCommand {
         if (age != null) {
             note("The store is unreachable: this was its content " + age + " s ago.");
         }
-        return print(names.size() == 1 ? items.getFirst() : page, _ -> ResourceTable.format(kind, items));
+        boolean namedDevices = kind == ResourceKind.DEVICE && !names.isEmpty() && format == Format.TABLE;
+        var rows = namedDevices ? DeviceAccountPrinter.of(reader.client(), items) : items;
+        return print(names.size() == 1 ? items.getFirst() : page, _ -> ResourceTable.format(kind, rows));
     }
 
     private int watch(ResourceReader reader, String query) throws IOException, InterruptedException {
@@ -146,6 +153,8 @@ final class GetCommand extends ApiCommand {
         }
         before.keySet().stream()
                 .filter(key -> kind != ResourceKind.ACTIVITY && !rows.containsKey(key))
+                // The id of a Device gets a listener with its first data.
+                .filter(key -> rows.keySet().stream().noneMatch(id -> id.startsWith(key + "/")))
                 .forEach(key -> note(kind + " " + key + " is no longer listed"));
         return rows;
     }

@@ -14,7 +14,10 @@ import picocli.CommandLine.Option;
 /// The filters of `usher get`, which the gateway applies.
 final class ListFilterOptions {
 
-    @Option(names = "--search", paramLabel = "TEXT", description = "Part of the name, or of an activity.")
+    @Option(
+            names = "--search",
+            paramLabel = "TEXT",
+            description = "Part of the name, of a Device's address, or of an activity.")
     private String search = "";
 
     @Option(names = "--status", paramLabel = "STATUS", description = "enabled or disabled.")
@@ -41,6 +44,9 @@ final class ListFilterOptions {
 
     @Option(names = "--director", paramLabel = "DIRECTOR", description = "Only Devices of this Director.")
     private String director = "";
+
+    @Option(names = "--listener", paramLabel = "LISTENER", description = "Only Devices that send to this listener.")
+    private String listener = "";
 
     @Option(names = "--user", paramLabel = "EMAIL", description = "Only activity of this user.")
     private String user = "";
@@ -75,6 +81,7 @@ final class ListFilterOptions {
                 .put("--attention", attention ? "true" : "")
                 .put("--cluster", kind == ResourceKind.TOKEN ? "" : cluster)
                 .put("--director", director)
+                .put("--listener", listener)
                 .put("--user", user)
                 .put("--object", object)
                 .put("--action", action)
@@ -108,7 +115,7 @@ final class ListFilterOptions {
             case DIRECTOR ->
                 List.of("--search", "--status", "--state", "--type", "--attention", "--connection", "--cluster");
             case CLUSTER -> List.of("--search", "--status", "--state", "--type", "--attention");
-            case DEVICE -> List.of("--search", "--cluster", "--director");
+            case DEVICE -> List.of("--search", "--state", "--listener", "--cluster", "--director");
             case TOKEN -> List.of("--search", "--cluster");
             case ACTIVITY -> List.of("--search", "--user", "--object", "--action", "--since");
             case STATUS -> List.of();

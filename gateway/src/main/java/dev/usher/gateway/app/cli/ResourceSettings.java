@@ -37,7 +37,7 @@ final class ResourceSettings {
                                         .map(director -> pick(director, "name", "address", "port", "services"))
                                         .toList()))
                         .mergeIn(pick(object, "access", "balancing", "health", "retry", "services", "update"));
-            case DEVICE -> pick(object, "name", "type", "cluster", "director");
+            case DEVICE -> pick(object, "name", "type", "address", "cluster", "director");
             case TOKEN ->
                 pick(object, "name", "cluster", "listeners", "sources").put("expires", validity(object));
             case ACTIVITY, STATUS -> throw new IllegalArgumentException("kind: " + kind + " (expected: an object)");

@@ -35,7 +35,10 @@ final class ResourceTable {
         return switch (kind) {
             case DIRECTOR -> withTrafficAndReason(director(object), object);
             case CLUSTER -> withTrafficAndReason(cluster(object), object);
-            case DEVICE -> cells(object, "name", "type", "cluster", "director");
+            case DEVICE ->
+                object.containsKey("account")
+                        ? DeviceAccountPrinter.row(object)
+                        : cells(object, "name", "type", "address", "cluster", "director");
             case TOKEN ->
                 cells(object, "id", "name", "cluster", "source")
                         .put("EXPIRES", Objects.toString(object.getValue("expires_at"), "never"))

@@ -182,6 +182,10 @@ record RolloutFormatter(ZoneId zone) {
         lines.add("Started       " + time(status, "started_at") + " by " + text(status, "started_by"));
         lines.add("Traffic       " + counts(ledger, "requests_in", "streams_in", "handed_over"));
         lines.add("              " + counts(ledger, "failed", "retried", "possibly_duplicated"));
+        if (ledger.getValue("messages") instanceof JsonObject messages) {
+            lines.add("Messages      " + counts(messages, "received", "handed_over"));
+            lines.add("              " + counts(messages, "failed", "possibly_duplicated"));
+        }
         lines.add("Longest wait  " + duration(Duration.ofMillis(ledger.getLong("longest_wait_ms", 0L))));
         if (status.getValue("ended_at") != null) {
             lines.add("Total time    " + elapsed(status));

@@ -102,7 +102,12 @@ record QuickstartConfigRenderer(
                 .put("type", "managed")
                 .put("address", "127.0.0.1")
                 .put("port", ports.coordination(number))
-                .put("services", new JsonObject().put("http", ports.director(number)));
+                .put(
+                        "services",
+                        new JsonObject()
+                                .put("http", ports.director(number))
+                                .put("syslog", ports.directorSyslog(number))
+                                .put("syslog_udp", ports.directorSyslog(number)));
     }
 
     /// API request body that creates the cluster.
@@ -146,6 +151,7 @@ record QuickstartConfigRenderer(
                   Console password    %13$s
                   Address for agents  https://127.0.0.1:%2$d  (without TLS: http://127.0.0.1:%3$d)
                   Access token        %4$s
+                  Address for syslog  127.0.0.1:%14$d  (TCP and UDP; no token, only the allow-list applies)
                   Management API      http://127.0.0.1:%5$d  (API token: %6$s)
                   Metrics             http://127.0.0.1:%7$d/metrics
                   Logs and files      %8$s
@@ -165,6 +171,11 @@ record QuickstartConfigRenderer(
                 By WebSocket. The last line is a message from the Director:
 
                   curl -isS --http1.1 --cacert %9$s -H 'Authorization: Bearer %4$s' -H 'Connection: Upgrade' -H 'Upgrade: websocket' -H 'Sec-WebSocket-Version: 13' -H 'Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==' https://127.0.0.1:%2$d/hello | tr -cd ' -~\\n'
+
+                Send a syslog message by TCP and one by UDP, as a firewall does, and see who has sent what:
+                  logger --tcp --server 127.0.0.1 --port %14$d 'Hello by TCP'
+                  logger --udp --server 127.0.0.1 --port %14$d 'Hello by UDP'
+                  source %10$s && %11$s get devices
 
                 See what happens when a Director fails. Open a second terminal and keep sending requests:
 
@@ -204,7 +215,8 @@ record QuickstartConfigRenderer(
                 ShellQuoting.quote(directory.environmentFile().toString()),
                 ShellQuoting.quote(System.getProperty("usher.launcher", "usher")),
                 QuickstartUser.EMAIL,
-                user.password());
+                user.password(),
+                ports.syslog());
     }
 
     /// Renders `quickstart.env`: addresses, tokens and PIDs as shell variables. Scripts use their names.
@@ -243,7 +255,25 @@ record QuickstartConfigRenderer(
                 + (ipv6Enabled
                         ? listener("https-v6", "[::1]", ports.https(), true)
                                 + listener("http-v6", "[::1]", ports.http(), false)
-                        : "");
+                        : "")
+                + syslogListeners();
+    }
+
+    private String syslogListeners() {
+        return """
+                  # Syslog has no place for a token. The cluster's allow-list applies.
+                  - name: syslog-tcp
+                    protocol: tcp
+                    address: "127.0.0.1:%1$d"
+                    framing: auto
+                    token: not_required
+                    target: {cluster: quickstart, service: syslog}
+                  - name: syslog-udp
+                    protocol: udp
+                    address: "127.0.0.1:%1$d"
+                    token: not_required
+                    target: {cluster: quickstart, service: syslog_udp}
+                """.formatted(ports.syslog());
     }
 
     private String listener(String name, String host, int port, boolean tls) {

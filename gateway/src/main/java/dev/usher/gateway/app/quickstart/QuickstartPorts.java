@@ -1,6 +1,7 @@
 package dev.usher.gateway.app.quickstart;
 
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -30,6 +31,11 @@ record QuickstartPorts(int offset) {
         return 8080 + offset;
     }
 
+    /// For both TCP and UDP.
+    int syslog() {
+        return 5514 + offset;
+    }
+
     int admin() {
         return 8480 + offset;
     }
@@ -48,6 +54,11 @@ record QuickstartPorts(int offset) {
         return 9000 + offset + number;
     }
 
+    /// Port of sample Director `number` for syslog, by both TCP and UDP.
+    int directorSyslog(int number) {
+        return syslog() + number;
+    }
+
     /// Port of sidecar `number`, counted from 1, for the other sidecars and the gateway.
     int coordination(int number) {
         return 8081 + offset + 2 * (number - 1);
@@ -56,10 +67,22 @@ record QuickstartPorts(int offset) {
     /// Describes the first port that another process uses; null if all are free.
     @Nullable
     String firstPortInUse() {
+        var tcp = firstTcpPortInUse();
+        return tcp != null
+                ? tcp
+                : IntStream.rangeClosed(syslog(), directorSyslog(DIRECTOR_COUNT))
+                        .filter(port -> !isFreeForUdp(port))
+                        .mapToObj(port -> "UDP port " + port + " (syslog)")
+                        .findFirst()
+                        .orElse(null);
+    }
+
+    private @Nullable String firstTcpPortInUse() {
         return Stream.concat(
                         Stream.of(
                                 Map.entry(https(), "HTTPS for agents"),
                                 Map.entry(http(), "HTTP for agents"),
+                                Map.entry(syslog(), "syslog"),
                                 Map.entry(admin(), "management API"),
                                 Map.entry(control(), "control channel"),
                                 Map.entry(metrics(), "metrics")),
@@ -67,11 +90,20 @@ record QuickstartPorts(int offset) {
                                 .boxed()
                                 .flatMap(number -> Stream.of(
                                         Map.entry(director(number), "director-" + number),
+                                        Map.entry(directorSyslog(number), "syslog of director-" + number),
                                         Map.entry(coordination(number), "sidecar of director-" + number))))
                 .filter(port -> !isFree(InetAddress.getLoopbackAddress(), port.getKey()))
                 .map(port -> "port " + port.getKey() + " (" + port.getValue() + ")")
                 .findFirst()
                 .orElse(null);
+    }
+
+    private static boolean isFreeForUdp(int port) {
+        try (var _ = new DatagramSocket(port, InetAddress.getLoopbackAddress())) {
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     /// Whether `port` can be bound at `address`; false too if this machine lacks the address.

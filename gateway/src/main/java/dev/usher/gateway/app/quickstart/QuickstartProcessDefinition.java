@@ -26,7 +26,8 @@ record QuickstartProcessDefinition(String name, List<String> arguments) {
                                                 "" + ports.director(number),
                                                 directory
                                                         .installationDirectory("director-" + number)
-                                                        .toString()))))
+                                                        .toString(),
+                                                "" + ports.directorSyslog(number)))))
                 .toList();
     }
 

@@ -17,6 +17,8 @@ import java.util.concurrent.Semaphore;
 ///   the log records in them
 /// - a WebSocket with what it receives; at `/hello` with its name, and then it closes the WebSocket
 ///
+/// On a second port it counts syslog messages: see [SampleSyslogReceiver].
+///
 /// Three of them must start fast and need little memory. So it uses blocking sockets and a virtual thread for
 /// each connection, and loads libraries only when it gets HTTP/2 or OTLP. It starts with 0.3 s of CPU time and
 /// 49 MiB; a server of Vert.x took 0.8 s and 157 MiB, with the startup cache.
@@ -34,26 +36,29 @@ public final class SampleDirector implements AutoCloseable {
     private long requests;
     private long bytes;
     private long logRecords;
+    private long syslogMessages;
+    private long syslogBytes;
 
     SampleDirector(String name, int port) throws IOException {
         this.name = name;
         this.server = new ServerSocket(port, BACKLOG, InetAddress.ofLiteral("127.0.0.1"));
     }
 
-    /// `director NAME PORT [FOLDER]`, with a folder of [SampleDirectorReleases].
+    /// `director NAME PORT [FOLDER [SYSLOG_PORT]]`, with a folder of [SampleDirectorReleases].
     public static void main(String[] args) throws IOException, InterruptedException {
-        if (args.length != 2 && args.length != 3) {
-            System.err.println("usage: usher director NAME PORT [FOLDER]");
+        if (args.length < 2 || args.length > 4) {
+            System.err.println("usage: usher director NAME PORT [FOLDER [SYSLOG_PORT]]");
             System.exit(2);
         }
         ExitWhenQuickstartEnds.exitWhenReleased();
-        var folder = args.length == 3 ? Path.of(args[2]) : null;
+        var folder = args.length > 2 ? Path.of(args[2]) : null;
         if (folder != null
                 && Files.readString(folder.resolve("version")).strip().equals(SampleDirectorReleases.NEVER_HEALTHY)) {
             System.out.println(args[0] + ": this release hangs at its start on purpose, to show a rollback");
             new CountDownLatch(1).await();
         }
-        try (var director = new SampleDirector(args[0], Integer.parseInt(args[1]))) {
+        try (var director = new SampleDirector(args[0], Integer.parseInt(args[1]));
+                var _ = args.length == 4 ? SampleSyslogReceiver.start(director, Integer.parseInt(args[3])) : null) {
             System.out.println(args[0] + ": listening on 127.0.0.1:" + director.port());
             if (folder != null) {
                 Files.writeString(folder.resolve("pid"), ProcessHandle.current().pid() + "\n");
@@ -117,8 +122,14 @@ public final class SampleDirector implements AutoCloseable {
         logRecords += records;
     }
 
-    private synchronized String counters() {
-        return "{\"requests\":" + requests + ",\"bytes\":" + bytes + ",\"log_records\":" + logRecords + "}\n";
+    synchronized void countSyslogMessage(long length) {
+        syslogMessages++;
+        syslogBytes += length;
+    }
+
+    synchronized String counters() {
+        return "{\"requests\":" + requests + ",\"bytes\":" + bytes + ",\"log_records\":" + logRecords
+                + ",\"syslog_messages\":" + syslogMessages + ",\"syslog_bytes\":" + syslogBytes + "}\n";
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.DataPlaneDirectorStatuses;
+import dev.usher.gateway.core.status.ListenerDevices;
 import dev.usher.gateway.core.status.TrafficHistory;
 import dev.usher.membership.time.Ticker;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// @param declarations what the configuration file declares now
 /// @param controlChannel gives the server that sidecars connect to; null without one, or before it is open
 /// @param rebalance starts the rebalancing of a cluster at this gateway
+/// @param devices reads the accounts of Devices; called on a worker thread
 /// @param metrics renders the metrics in Prometheus' text format; called on a worker thread
 /// @param readinessChecks all of them must pass before the gateway is ready
 /// @param events sends changes to the subscribers of the event stream
@@ -35,6 +37,7 @@ public record AdminApiDependencies(
         Supplier<@Nullable ControlChannelServer> controlChannel,
         Consumer<ClusterName> rebalance,
         Supplier<TrafficHistory> traffic,
+        Supplier<List<ListenerDevices>> devices,
         Supplier<String> metrics,
         List<ReadinessCondition> readinessChecks,
         Ticker ticker,

@@ -33,6 +33,7 @@ final class ApiOperationTable {
         operations.addAll(new TrafficApiHandlers(inventoryReader, dependencies).operations());
         operations.addAll(new RolloutApiHandlers(storeHandlers).operations());
         operations.addAll(new DeviceApiHandlers(inventoryReader, storeHandlers).operations());
+        operations.add(new DeviceAccountApiHandler(inventoryReader, dependencies).operation());
         operations.addAll(new ActivityLogApiHandlers(storeHandlers).operations());
         return List.copyOf(operations);
     }

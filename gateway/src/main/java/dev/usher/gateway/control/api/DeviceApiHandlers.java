@@ -135,12 +135,13 @@ final class DeviceApiHandlers {
         return JsonResponse.ok(json(row)).withHeader("ETag", IfMatchRevision.etag(row.revision()));
     }
 
-    private static JsonObject json(DeviceRow row) {
+    static JsonObject json(DeviceRow row) {
         var director = row.director();
         var cluster = row.cluster();
         return new JsonObject()
                 .put("name", row.name())
                 .put("type", row.type())
+                .put("address", row.address())
                 .put("director", director == null ? null : director.value())
                 .put("cluster", cluster == null ? null : cluster.value())
                 .put("revision", row.revision())

@@ -121,7 +121,7 @@ final class DrainApiHandlers {
         var routes = user.hasPermission(Permission.CLUSTER_READ) ? listener.routes() : List.<RoutingRule>of();
         return new JsonObject()
                 .put("name", listener.name().value())
-                .put("protocol", listener.protocol().name().toLowerCase(Locale.ROOT))
+                .put("protocol", listener.protocol().name().toString().toLowerCase(Locale.ROOT))
                 .put("host", listener.address().host())
                 .put("port", listener.address().port())
                 .put("tls", listener.tls() != null)

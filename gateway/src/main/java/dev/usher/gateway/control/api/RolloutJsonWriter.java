@@ -103,7 +103,7 @@ final class RolloutJsonWriter {
     }
 
     private static JsonObject ledger(TrafficLedger ledger) {
-        return new JsonObject()
+        var json = new JsonObject()
                 .put("requests_in", ledger.requestsIn())
                 .put("streams_in", ledger.streamsIn())
                 .put("handed_over", ledger.handedOver())
@@ -111,6 +111,17 @@ final class RolloutJsonWriter {
                 .put("retried", ledger.retried())
                 .put("possibly_duplicated", ledger.possiblyDuplicated())
                 .put("longest_wait_ms", ledger.longestWaitMillis());
+        return ledger.messages().equals(TrafficLedger.Messages.NONE)
+                ? json
+                : json.put("messages", messages(ledger.messages()));
+    }
+
+    private static JsonObject messages(TrafficLedger.Messages messages) {
+        return new JsonObject()
+                .put("received", messages.received())
+                .put("handed_over", messages.handedOver())
+                .put("failed", messages.failed())
+                .put("possibly_duplicated", messages.possiblyDuplicated());
     }
 
     private static @Nullable String nullIfEmpty(String text) {

@@ -48,6 +48,7 @@ public final class DeviceEditor {
             }
             var description = new ChangeDescription()
                     .addText("type: " + row.type())
+                    .addChange("address", null, row.address())
                     .addChange("director", null, row.director())
                     .addChange("cluster", null, row.cluster());
             return ChangePlan.changed(
@@ -87,7 +88,13 @@ public final class DeviceEditor {
             return ChangePlan.unchanged(before, List.of());
         }
         var after = new DeviceRow(
-                row.name(), row.type(), row.director(), row.cluster(), before.revision() + 1, row.createdEpochMillis());
+                row.name(),
+                row.type(),
+                row.address(),
+                row.director(),
+                row.cluster(),
+                before.revision() + 1,
+                row.createdEpochMillis());
         return ChangePlan.changed(
                 after,
                 List.of(),

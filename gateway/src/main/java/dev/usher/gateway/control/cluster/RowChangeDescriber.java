@@ -70,6 +70,7 @@ final class RowChangeDescriber {
     static ChangeDescription between(DeviceRow from, DeviceRow to) {
         return new ChangeDescription()
                 .addChange("type", from.type(), to.type())
+                .addChange("address", from.address(), to.address())
                 .addChange("director", from.director(), to.director())
                 .addChange("cluster", from.cluster(), to.cluster());
     }

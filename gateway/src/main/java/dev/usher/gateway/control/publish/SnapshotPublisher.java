@@ -86,7 +86,7 @@ public final class SnapshotPublisher {
             unknownClusters = now;
             now.forEach((listener, clusters) -> LOG.log(
                     Level.WARNING,
-                    "listener {0} has routes to clusters that do not exist, and answers 503 there: {1}",
+                    "listener {0} has routes to clusters that do not exist, and refuses their traffic: {1}",
                     listener,
                     clusters));
         }

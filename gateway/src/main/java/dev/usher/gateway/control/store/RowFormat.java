@@ -191,6 +191,7 @@ public record RowFormat<T>(
             row -> columns(
                     "name", row.name(),
                     "type", row.type(),
+                    "address", row.address(),
                     "director", row.director(),
                     "cluster", row.cluster(),
                     "revision", row.revision(),
@@ -198,6 +199,7 @@ public record RowFormat<T>(
             columns -> new DeviceRow(
                     columns.text("name"),
                     columns.text("type"),
+                    columns.textOrNull("address"),
                     columns.nameOrNull("director", DirectorName::new),
                     columns.nameOrNull("cluster", ClusterName::new),
                     columns.number("revision"),

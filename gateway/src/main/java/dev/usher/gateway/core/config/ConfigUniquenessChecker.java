@@ -25,7 +25,8 @@ final class ConfigUniquenessChecker {
 
     private final boolean storeConfigured;
     private final Map<UniqueValue, String> pathsByValue = new HashMap<>();
-    private final List<Binding> bindings = new ArrayList<>();
+    private final List<Binding> tcpBindings = new ArrayList<>();
+    private final List<Binding> udpBindings = new ArrayList<>();
     private final Set<ClusterName> clusterNames = new HashSet<>();
     private final Set<ListenerName> listenerNames = new HashSet<>();
     private final Map<ClusterName, ClusterSettings> clusters = new HashMap<>();
@@ -66,6 +67,15 @@ final class ConfigUniquenessChecker {
     }
 
     void checkAddressFree(ConfigSection section, String key, @Nullable HostAndPort address) {
+        checkFree(tcpBindings, section, key, address);
+    }
+
+    void checkUdpAddressFree(ConfigSection section, String key, @Nullable HostAndPort address) {
+        checkFree(udpBindings, section, key, address);
+    }
+
+    private static void checkFree(
+            List<Binding> bindings, ConfigSection section, String key, @Nullable HostAndPort address) {
         if (address == null) {
             return;
         }

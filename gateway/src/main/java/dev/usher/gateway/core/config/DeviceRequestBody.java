@@ -2,6 +2,7 @@ package dev.usher.gateway.core.config;
 
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.net.IpRange;
 import dev.usher.membership.address.NameSyntax;
 import dev.usher.membership.configreader.ConfigSection;
 import java.util.regex.Pattern;
@@ -10,15 +11,19 @@ import org.jspecify.annotations.Nullable;
 /// Parsed body of an API request that creates or changes a Device. Null stands for a value that the request
 /// does not contain.
 ///
+/// @param addressGiven whether the request contains `address`, be it as `null`
 /// @param assignmentGiven whether the request contains `director` or `cluster`, be it as `null`
 public record DeviceRequestBody(
         @Nullable String name,
         @Nullable String type,
+        boolean addressGiven,
+        @Nullable String address,
         boolean assignmentGiven,
         @Nullable DirectorName director,
         @Nullable ClusterName cluster) {
 
     private static final Pattern TYPE = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N} ._/+-]{0,63}");
+    private static final Pattern ADDRESS = Pattern.compile("[0-9A-Fa-f.:]{2,45}");
     private static final String TYPE_EXPECTED =
             "1 to 64 letters, digits, spaces, '.', '_', '/', '+' or '-', the first one a letter or digit";
 
@@ -40,12 +45,15 @@ public record DeviceRequestBody(
     }
 
     private static DeviceRequestBody read(ConfigSection section, @Nullable String name, @Nullable String type) {
+        boolean containsAddress = section.containsKey("address");
+        var address = section.optional("address", "one IP address", DeviceRequestBody::parseAddress);
         boolean containsDirector = section.containsKey("director");
         boolean containsCluster = section.containsKey("cluster");
         var director = section.optional("director", NameSyntax.EXPECTED, DirectorName::new);
         var cluster = section.optional("cluster", NameSyntax.EXPECTED, ClusterName::new);
         section.rejectUnknownKeys();
-        return new DeviceRequestBody(name, type, containsDirector || containsCluster, director, cluster);
+        return new DeviceRequestBody(
+                name, type, containsAddress, address, containsDirector || containsCluster, director, cluster);
     }
 
     private static String parseName(String text) {
@@ -53,6 +61,13 @@ public record DeviceRequestBody(
             throw new IllegalArgumentException("not a name");
         }
         return text;
+    }
+
+    private static String parseAddress(String text) {
+        if (!ADDRESS.matcher(text).matches()) {
+            throw new IllegalArgumentException("not one address");
+        }
+        return IpRange.parse(text).first().toString();
     }
 
     private static String parseType(String text) {

@@ -13,14 +13,32 @@ public record ListenerLimits(int connections, int connectionsPerSource, int head
 
     private static final int CONNECTIONS_MAX = 1_000_000;
 
-    static ListenerLimits read(ConfigSection section) {
-        var connections = section.integer("connections", 10_000, 1, CONNECTIONS_MAX);
-        var perSource = section.integer("connections_per_source", 1_000, 1, CONNECTIONS_MAX);
+    /// Enough for a token with the other lines of a `CONNECT` request.
+    private static final int TCP_HEADER_BYTES = 8 << 10;
+
+    static ListenerLimits readForTcp(ConfigSection section) {
+        var limits = new ListenerLimits(
+                connections(section), connectionsPerSource(section), TCP_HEADER_BYTES, Long.MAX_VALUE);
+        section.rejectUnknownKeys();
+        return limits;
+    }
+
+    static ListenerLimits readForHttp(ConfigSection section) {
+        var connections = connections(section);
+        var perSource = connectionsPerSource(section);
         var headerBytes = section.size("header_size", 32 << 10, 1 << 10, 1 << 20);
         var bodyBytes = section.value(
                 "body_size", "a size such as 64MiB, or unlimited", ListenerLimits::parseBodySize, Long.MAX_VALUE);
         section.rejectUnknownKeys();
         return new ListenerLimits(connections, perSource, Math.toIntExact(headerBytes), bodyBytes);
+    }
+
+    private static int connections(ConfigSection section) {
+        return section.integer("connections", 10_000, 1, CONNECTIONS_MAX);
+    }
+
+    private static int connectionsPerSource(ConfigSection section) {
+        return section.integer("connections_per_source", 1_000, 1, CONNECTIONS_MAX);
     }
 
     private static long parseBodySize(String text) {

@@ -10,46 +10,52 @@ import org.jspecify.annotations.Nullable;
 
 /// One configured listener.
 ///
-/// @param tls null for unencrypted connections
-/// @param trustedProxies proxies whose forwarded client address is used
-/// @param forwardedHeader the field in which they forward it
-/// @param forwardsCredentials whether the access token is forwarded to the Director
+/// @param protocol with the settings that only it has
+/// @param tls null if the gateway does not terminate TLS
+/// @param trustedProxies proxies whose forwarded client address is used: from a header, or by the PROXY protocol
 /// @param routes tried in order; a single `target` is a route that matches everything
 public record ListenerSettings(
         ListenerName name,
-        Protocol protocol,
+        ListenerProtocol protocol,
         HostAndPort address,
         @Nullable ListenerTlsSettings tls,
         List<IpRange> trustedProxies,
-        ForwardedHeader forwardedHeader,
         TokenRequirement tokenRequirement,
-        boolean forwardsCredentials,
         List<RoutingRule> routes,
         ListenerLimits limits,
         ListenerTimeouts timeouts) {
-
     static final String SOURCE_EXPECTED = "an IP address, a range start-end or a CIDR block";
 
-    public enum Protocol {
-        HTTP
-    }
-
-    /// Header field in which trusted proxies forward the client's address. Only one is read: proxies may
-    /// pass on the other one as the client sent it.
-    public enum ForwardedHeader {
-        X_FORWARDED_FOR,
-        /// The field of RFC 7239.
-        FORWARDED
-    }
-
-    /// Whether requests need an access token.
+    /// Whether clients need an access token.
     public enum TokenRequirement {
         /// If the cluster requires one.
         AS_CLUSTER,
         /// Always, even if the cluster requires none.
         REQUIRED,
         /// Never, even if the cluster requires one.
-        NOT_REQUIRED
+        NOT_REQUIRED,
+        /// Always, as the first line of a TCP connection.
+        FIRST_LINE,
+        /// Never: the certificate that the TLS handshake has verified takes its place.
+        CLIENT_CERTIFICATE
+    }
+
+    /// Reads the keys that depend on the protocol.
+    interface ProtocolReader {
+        /// Null if the gateway does not terminate TLS.
+        @Nullable
+        ListenerTlsSettings tls();
+
+        List<IpRange> trustedProxies();
+
+        TokenRequirement tokenRequirement();
+
+        ListenerLimits limits(ConfigSection limits);
+
+        ListenerTimeouts timeouts(ConfigSection timeouts);
+
+        /// Called last. Reads the remaining keys, and adds a mistake if the protocol cannot tell `routes` apart.
+        ListenerProtocol protocol(List<RoutingRule> routes);
     }
 
     public ListenerSettings {
@@ -57,20 +63,38 @@ public record ListenerSettings(
         routes = List.copyOf(routes);
     }
 
+    /// The settings of a listener that is known to speak HTTP.
+    public HttpListenerSettings http() {
+        return (HttpListenerSettings) protocol;
+    }
+
+    /// The settings of a listener that is known to relay TCP.
+    public TcpListenerSettings tcp() {
+        return (TcpListenerSettings) protocol;
+    }
+
     static ListenerSettings read(ConfigSection section, ConfigUniquenessChecker registry) {
         var name = section.value("name", NameSyntax.EXPECTED, ListenerName::new);
-        var protocol = section.choice("protocol", Protocol.HTTP, "tcp", "udp");
+        var protocolName = section.choice("protocol", ListenerProtocol.Name.HTTP);
         var address = section.value("address", HostAndPort.EXPECTED, HostAndPort::parse);
-        var tls = section.optionalSection("tls", ListenerTlsSettings::read);
-        var trustedProxies = IpRangeListReader.read(section, "trusted_proxies");
-        var forwardedHeader = section.choice("forwarded_header", ForwardedHeader.X_FORWARDED_FOR);
-        var tokenRequirement = section.choice("token", TokenRequirement.AS_CLUSTER, "client_certificate", "first_line");
-        var forwardsCredentials = section.bool("forward_credentials", false);
+        ProtocolReader reader = switch (protocolName) {
+            case HTTP -> new HttpListenerSettings.Reader(section);
+            case TCP -> new TcpListenerSettingsReader(section);
+            case UDP -> new UdpListenerSettingsReader(section);
+        };
+        var tls = reader.tls();
+        var trustedProxies = reader.trustedProxies();
+        var tokenRequirement = reader.tokenRequirement();
         var routes = RoutingRule.readAll(section, registry);
-        var limits = section.section("limits", ListenerLimits::read);
-        var timeouts = section.section("timeouts", ListenerTimeouts::read);
-        List.of("proxy_protocol", "framing", "session", "source_address").forEach(section::rejectUnsupported);
-        declare(section, name.orNull(), address.orNull(), registry);
+        var limits = section.section("limits", reader::limits);
+        var timeouts = section.section("timeouts", reader::timeouts);
+        var protocol = reader.protocol(routes);
+        declare(section, name.orNull(), registry);
+        if (protocolName == ListenerProtocol.Name.UDP) {
+            registry.checkUdpAddressFree(section, "address", address.orNull());
+        } else {
+            registry.checkAddressFree(section, "address", address.orNull());
+        }
         section.rejectUnknownKeys();
         var listener = new ListenerSettings(
                 name.get(),
@@ -78,23 +102,16 @@ public record ListenerSettings(
                 address.get(),
                 tls,
                 trustedProxies,
-                forwardedHeader,
                 tokenRequirement,
-                forwardsCredentials,
                 routes,
                 limits.get(),
                 timeouts.get());
-        section.deferCheck(() -> new TokenConfigurationWarnings(section, listener, registry).report());
+        section.deferCheck(() -> new ListenerTokenCheck(section, listener, registry).report());
         return listener;
     }
 
-    private static void declare(
-            ConfigSection section,
-            @Nullable ListenerName name,
-            @Nullable HostAndPort address,
-            ConfigUniquenessChecker registry) {
+    private static void declare(ConfigSection section, @Nullable ListenerName name, ConfigUniquenessChecker registry) {
         registry.checkUnique(section, "name", "listener name", name);
-        registry.checkAddressFree(section, "address", address);
         if (name != null) {
             registry.declare(name);
         }

@@ -6,19 +6,28 @@ import java.time.Duration;
 /// Timeouts of a listener.
 ///
 /// @param handshake for the TLS handshake
-/// @param header from the first byte of a request to the end of its headers
-/// @param idle between two requests, or between two pieces of a body
+/// @param header from the first byte of a request to the end of its headers; by TCP for the PROXY header and the token
+/// @param idle between two requests, two pieces of a body, or any two bytes of a TCP connection
 /// @param connect for a connection to a Director
-/// @param response from the end of a request to the first byte of its response
+/// @param response from the end of a request to the first byte of its response; by TCP the idle time once one side has
+///     ended its output
 public record ListenerTimeouts(
         Duration handshake, Duration header, Duration idle, Duration connect, Duration response) {
-
     private static final Duration MIN = Duration.ofMillis(10);
 
-    static ListenerTimeouts read(ConfigSection section) {
+    static ListenerTimeouts readForHttp(ConfigSection section) {
+        return read(section, Duration.ofMinutes(5), Duration.ofDays(1));
+    }
+
+    /// Devices may be silent for hours, and lose a message if their connection was closed meanwhile.
+    static ListenerTimeouts readForTcp(ConfigSection section) {
+        return read(section, Duration.ofDays(1), Duration.ofDays(365));
+    }
+
+    private static ListenerTimeouts read(ConfigSection section, Duration idleDefault, Duration idleMax) {
         var handshake = section.duration("handshake", Duration.ofSeconds(10), MIN, Duration.ofMinutes(5));
         var header = section.duration("header", Duration.ofSeconds(10), MIN, Duration.ofMinutes(5));
-        var idle = section.duration("idle", Duration.ofMinutes(5), MIN, Duration.ofDays(1));
+        var idle = section.duration("idle", idleDefault, MIN, idleMax);
         var connect = section.duration("connect", Duration.ofSeconds(2), MIN, Duration.ofMinutes(5));
         var response = section.duration("response", Duration.ofSeconds(60), MIN, Duration.ofDays(1));
         section.rejectUnknownKeys();

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// @param bytesIn bytes of request body that were received, with the framing of chunks
 /// @param bytesOut bytes of response body, the Director's or the gateway's own
 /// @param retries how often it was tried again on another Director
+/// @param connection null for HTTP, and for a connection that was rejected
 public record AccessLogEntry(
         long startedAtMillis,
         ListenerName listener,
@@ -45,7 +46,17 @@ public record AccessLogEntry(
         long bytesIn,
         long bytesOut,
         int retries,
-        Timings timings) {
+        Timings timings,
+        @Nullable DeviceConnection connection) {
+    /// What only the line of a relayed TCP connection or a UDP session has.
+    ///
+    /// @param messages how many syslog messages or datagrams it brought; null without framing
+    /// @param lostMessages how many of them may have reached no Director
+    /// @param certificate the subject of the client's certificate
+    public record DeviceConnection(
+            @Nullable Long messages,
+            long lostMessages,
+            @Nullable String certificate) {}
 
     /// Duration of each stage in nanoseconds; -1 for a stage that was not reached.
     ///

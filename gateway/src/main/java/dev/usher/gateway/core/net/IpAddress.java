@@ -1,6 +1,7 @@
 package dev.usher.gateway.core.net;
 
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 
 /// An IPv4 or IPv6 address as two longs; IPv4 as its IPv4-mapped IPv6 address (RFC 4291, 2.5.5.2).
@@ -27,6 +28,16 @@ public record IpAddress(long high, long low) implements Comparable<IpAddress> {
             case 16 -> new IpAddress(buffer.getLong(), buffer.getLong());
             default -> throw new IllegalArgumentException("address of " + bytes.length + " bytes (expected: 4 or 16)");
         };
+    }
+
+    /// The same address for a socket.
+    public InetAddress toInetAddress() {
+        try {
+            return InetAddress.getByAddress(
+                    ByteBuffer.allocate(16).putLong(high).putLong(low).array());
+        } catch (UnknownHostException impossible) {
+            throw new IllegalStateException(impossible);
+        }
     }
 
     /// Whether this is an IPv4 address, mapped or not.

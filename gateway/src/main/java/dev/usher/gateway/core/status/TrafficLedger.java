@@ -10,6 +10,7 @@ package dev.usher.gateway.core.status;
 /// @param possiblyDuplicated attempts that broke off after data was sent, so that a Director may have what the
 /// gateway or the Agent sends again
 /// @param longestWaitMillis the longest time from a complete request to the start of its response
+/// @param messages what happened to syslog messages and datagrams
 public record TrafficLedger(
         long requestsIn,
         long streamsIn,
@@ -17,8 +18,27 @@ public record TrafficLedger(
         long failed,
         long retried,
         long possiblyDuplicated,
-        long longestWaitMillis) {
-    public static final TrafficLedger EMPTY = new TrafficLedger(0, 0, 0, 0, 0, 0, 0);
+        long longestWaitMillis,
+        Messages messages) {
+    public static final TrafficLedger EMPTY = new TrafficLedger(0, 0, 0, 0, 0, 0, 0, Messages.NONE);
+
+    /// The counts of syslog messages and datagrams. *Immutable.*
+    ///
+    /// @param handedOver written to a Director
+    /// @param failed dropped, or written to a Director that may not have read them and not sent again
+    /// @param possiblyDuplicated sent again, as a Director may not have read them
+    public record Messages(long received, long handedOver, long failed, long possiblyDuplicated) {
+
+        public static final Messages NONE = new Messages(0, 0, 0, 0);
+
+        Messages plus(Messages other) {
+            return new Messages(
+                    received + other.received,
+                    handedOver + other.handedOver,
+                    failed + other.failed,
+                    possiblyDuplicated + other.possiblyDuplicated);
+        }
+    }
 
     public TrafficLedger plus(TrafficLedger other) {
         return new TrafficLedger(
@@ -28,6 +48,7 @@ public record TrafficLedger(
                 failed + other.failed,
                 retried + other.retried,
                 possiblyDuplicated + other.possiblyDuplicated,
-                Math.max(longestWaitMillis, other.longestWaitMillis));
+                Math.max(longestWaitMillis, other.longestWaitMillis),
+                messages.plus(other.messages));
     }
 }

@@ -1,4 +1,4 @@
-/// What data plane and rosters observe of Directors and tokens, for the control plane.
+/// What data plane and rosters observe of Directors, tokens and Devices, for the control plane.
 ///
 /// Provided by data and control.roster, used by control; nothing here decides where traffic goes.
 @NullMarked

@@ -51,6 +51,24 @@ public final class TokenAuthenticationStage {
                 : checkToken(routed, token, nowMillis);
     }
 
+    /// Authenticates a connection by the token that it was accepted with, whose value is no longer known.
+    ///
+    /// @param token null if the connection has none
+    public static StageResult<AuthenticatedExchange> authenticateAgain(
+            RoutedExchange routed, @Nullable Token token, long nowMillis) {
+        if (!tokenRequired(routed)) {
+            return new StageResult.Passed<>(new AuthenticatedExchange(routed, token));
+        }
+        if (token == null) {
+            return new StageResult.Rejected<>(RejectionCause.TOKEN_MISSING, routed);
+        }
+        var digest = token.digest();
+        var current = routed.cluster().tokens().find(digest.first(), digest.second(), digest.third(), digest.fourth());
+        return current == null
+                ? new StageResult.Rejected<>(RejectionCause.TOKEN_UNKNOWN, routed)
+                : checkToken(routed, current, nowMillis);
+    }
+
     private static StageResult<AuthenticatedExchange> checkToken(RoutedExchange routed, Token token, long nowMillis) {
         if (nowMillis >= token.expiresAtMillis()) {
             return new StageResult.Rejected<>(RejectionCause.TOKEN_EXPIRED, routed);
@@ -66,10 +84,10 @@ public final class TokenAuthenticationStage {
         return token != null && nowMillis >= token.expiresAtMillis() && tokenRequired(exchange.routed());
     }
 
-    private static boolean tokenRequired(RoutedExchange routed) {
+    public static boolean tokenRequired(RoutedExchange routed) {
         return switch (routed.listener().tokenRequirement()) {
-            case REQUIRED -> true;
-            case NOT_REQUIRED -> false;
+            case REQUIRED, FIRST_LINE -> true;
+            case NOT_REQUIRED, CLIENT_CERTIFICATE -> false;
             case AS_CLUSTER -> routed.cluster().tokensRequired();
         };
     }

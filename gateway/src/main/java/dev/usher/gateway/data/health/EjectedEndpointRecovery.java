@@ -50,7 +50,7 @@ final class EjectedEndpointRecovery implements ProbeListener {
         ejection = current;
         check = newCheck;
         successesInARow = 0;
-        running = dependencies.scheduler().start(newCheck, this);
+        running = start(newCheck);
     }
 
     /// Goes on with `newCheck` if that has another target or other TLS settings: the old one may never pass.
@@ -59,8 +59,14 @@ final class EjectedEndpointRecovery implements ProbeListener {
             stop();
             check = newCheck;
             successesInARow = 0;
-            running = dependencies.scheduler().start(newCheck, this);
+            running = start(newCheck);
         }
+    }
+
+    private HealthCheckScheduler.RepeatedCheck start(HealthCheckTargetAndSchedule newCheck) {
+        return ejection != null && ejection.udp()
+                ? new DirectorUdpPortCheck(endpoint.address(), dependencies.timers(), this)
+                : dependencies.scheduler().start(newCheck, this);
     }
 
     synchronized void stop() {

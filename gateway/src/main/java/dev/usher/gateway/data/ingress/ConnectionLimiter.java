@@ -5,6 +5,7 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Counts a listener's connections, in total and for each source address, against its limits. Requests that share a
@@ -12,11 +13,15 @@ import org.jspecify.annotations.Nullable;
 public final class ConnectionLimiter {
 
     private final ListenerLimits limits;
+    private final Predicate<IpAddress> isProxy;
     private final AtomicInteger total = new AtomicInteger();
     private final ConcurrentHashMap<IpAddress, Integer> bySource = new ConcurrentHashMap<>();
 
-    public ConnectionLimiter(ListenerLimits limits) {
+    /// @param isProxy whether an address is exempt from the limit for each source, as the addresses that it forwards
+    ///     are counted instead
+    public ConnectionLimiter(ListenerLimits limits, Predicate<IpAddress> isProxy) {
         this.limits = limits;
+        this.isProxy = isProxy;
     }
 
     /// Adds one if the limits allow it.
@@ -26,16 +31,44 @@ public final class ConnectionLimiter {
         if (total.get() >= limits.connections()) {
             return RejectionCause.CONNECTION_LIMIT;
         }
-        if (bySource.getOrDefault(source, 0) >= limits.connectionsPerSource()) {
+        if (isFull(source)) {
             return RejectionCause.SOURCE_LIMIT;
         }
+        add(source);
+        return null;
+    }
+
+    /// Adds one whatever the limits say.
+    public void add(IpAddress source) {
         total.incrementAndGet();
         bySource.merge(source, 1, Integer::sum);
-        return null;
     }
 
     public void remove(IpAddress source, int count) {
         total.addAndGet(-count);
+        removeFromSource(source, count);
+    }
+
+    /// Counts a connection that was added for a proxy also for the address that the proxy forwards.
+    ///
+    /// @return null, or that the limit for this address is reached
+    public @Nullable RejectionCause tryAddForwarded(IpAddress source) {
+        if (isFull(source)) {
+            return RejectionCause.SOURCE_LIMIT;
+        }
+        bySource.merge(source, 1, Integer::sum);
+        return null;
+    }
+
+    public void removeForwarded(IpAddress source) {
+        removeFromSource(source, 1);
+    }
+
+    private boolean isFull(IpAddress source) {
+        return bySource.getOrDefault(source, 0) >= limits.connectionsPerSource() && !isProxy.test(source);
+    }
+
+    private void removeFromSource(IpAddress source, int count) {
         bySource.computeIfPresent(source, (_, before) -> before <= count ? null : before - count);
     }
 }

@@ -23,10 +23,10 @@ final class AccessLogRateLimiter {
     private final ConcurrentHashMap<RejectionCause, CauseCounter> counters = new ConcurrentHashMap<>();
     private final AtomicLong suppressedTotal = new AtomicLong();
 
-    /// Whether `entry` gets a line of its own. Requests always do; only bare connections are limited.
+    /// Whether `entry` gets a line of its own. Requests and relayed connections always do.
     boolean allowsLine(AccessLogEntry entry) {
         var cause = entry.cause();
-        if (cause == null || entry.method() != null || entry.status() != 0) {
+        if (cause == null || entry.method() != null || entry.status() != 0 || entry.connection() != null) {
             return true;
         }
         var counter = counterFor(cause);

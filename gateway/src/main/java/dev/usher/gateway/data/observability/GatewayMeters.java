@@ -1,11 +1,14 @@
 package dev.usher.gateway.data.observability;
 
+import dev.usher.gateway.core.config.GatewayProcessSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.ClusterUpdateStatus;
+import dev.usher.gateway.data.state.DeviceAccounts;
 import dev.usher.gateway.data.state.DirectorStateRegistry;
+import dev.usher.membership.time.Ticker;
 import io.micrometer.core.instrument.Clock;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
@@ -39,6 +42,7 @@ public final class GatewayMeters {
     final SnapshotHolder snapshots;
     final DirectorStateRegistry directorStates;
     final ConcurrentHashMap<ListenerName, ListenerMeters> listeners = new ConcurrentHashMap<>();
+    private final DeviceAccounts deviceAccounts;
     final LongAdder reloadsApplied = new LongAdder();
     final LongAdder reloadsRejected = new LongAdder();
     volatile Map<String, Instant> certificates = Map.of();
@@ -50,11 +54,29 @@ public final class GatewayMeters {
     volatile LongSupplier accessLogDropped = () -> 0;
     private @Nullable PrometheusMeterRegistry registry;
 
-    /// @param version this gateway's version, for `usher_build_info`
+    /// With the default limit of Device accounts, on the system's clock.
     public GatewayMeters(String version, SnapshotHolder snapshots, DirectorStateRegistry directorStates) {
+        this(
+                version,
+                snapshots,
+                directorStates,
+                new DeviceAccounts(GatewayProcessSettings.DEVICE_ACCOUNTS_DEFAULT, Ticker.system()));
+    }
+
+    /// @param version this gateway's version, for `usher_build_info`
+    public GatewayMeters(
+            String version,
+            SnapshotHolder snapshots,
+            DirectorStateRegistry directorStates,
+            DeviceAccounts deviceAccounts) {
+        this.deviceAccounts = deviceAccounts;
         this.version = version;
         this.snapshots = snapshots;
         this.directorStates = directorStates;
+    }
+
+    public DeviceAccounts deviceAccounts() {
+        return deviceAccounts;
     }
 
     /// The counters of `listener`; the same instance each time.

@@ -30,6 +30,15 @@ final class JsonAccessLogFormatter extends AccessLogFormatter {
         putText("detail", entry.detail(), FIELD_MAX);
         putKey("bytes_in").put(entry.bytesIn());
         putKey("bytes_out").put(entry.bytesOut());
+        var connection = entry.connection();
+        if (connection != null) {
+            var messages = connection.messages();
+            if (messages != null) {
+                putKey("messages").put(messages);
+                putKey("lost_messages").put(connection.lostMessages());
+            }
+            putText("certificate", connection.certificate(), FIELD_MAX);
+        }
         putKey("retries").put(entry.retries());
         var timings = entry.timings();
         putMillis("total_ms", timings.totalNanos());

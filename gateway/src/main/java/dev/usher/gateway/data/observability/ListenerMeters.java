@@ -2,9 +2,12 @@ package dev.usher.gateway.data.observability;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.data.state.DatagramCounters;
+import dev.usher.gateway.data.state.MessageCounters;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 
 /// Counts connections, TLS handshakes and rejections of one listener, and its exchanges by cluster.
 ///
@@ -24,7 +27,33 @@ public final class ListenerMeters {
     /// By the cluster's name.
     final ConcurrentHashMap<String, ExchangeMeters> byCluster = new ConcurrentHashMap<>(Map.of(UNROUTED, unrouted));
 
+    /// Null for an HTTP listener.
+    volatile @Nullable MessageCounters messages;
+
+    /// Null except for a UDP listener.
+    volatile @Nullable DatagramCounters datagrams;
+
     ListenerMeters() {}
+
+    /// The counters that only a UDP listener has; the same instance each time.
+    public synchronized DatagramCounters datagrams() {
+        var counters = datagrams;
+        if (counters == null) {
+            counters = new DatagramCounters();
+            datagrams = counters;
+        }
+        return counters;
+    }
+
+    /// The counters of a TCP or UDP listener; the same instance each time.
+    public synchronized MessageCounters messages() {
+        var counters = messages;
+        if (counters == null) {
+            counters = new MessageCounters();
+            messages = counters;
+        }
+        return counters;
+    }
 
     /// Counts a connection that the kernel accepted, even if it is rejected afterwards.
     public void connectionOpened() {
@@ -39,8 +68,13 @@ public final class ListenerMeters {
     /// Counts a connection or request that was rejected or aborted. An exchange with a
     /// response is counted by [ExchangeMeters#finished] as well.
     public void rejected(RejectionCause cause) {
+        rejected(cause, 1);
+    }
+
+    /// Counts several at once, such as the datagrams of a queue.
+    public void rejected(RejectionCause cause, int number) {
         var count = rejections.get(cause);
-        (count == null ? rejections.computeIfAbsent(cause, _ -> new LongAdder()) : count).increment();
+        (count == null ? rejections.computeIfAbsent(cause, _ -> new LongAdder()) : count).add(number);
     }
 
     public void handshakeFinished(boolean succeeded) {

@@ -4,7 +4,9 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.status.ClusterUpdateStatus;
+import dev.usher.gateway.core.status.DeviceStatus;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.state.MessageCounters;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
@@ -20,6 +22,7 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.DoubleStream;
 import java.util.stream.LongStream;
@@ -49,7 +52,9 @@ final class PrometheusMetricsCollector {
 
     MetricSnapshots collect() {
         addListenerMetrics();
+        UdpMetric.ALL.forEach(this::addUdpMetric);
         addExchangeMetrics();
+        addDeviceMetrics();
         addDirectorMetrics();
         addClusterMetrics();
         addRolloutMetrics();
@@ -96,12 +101,23 @@ final class PrometheusMetricsCollector {
         });
     }
 
+    private void addUdpMetric(UdpMetric udp) {
+        var metric = udp.isCounter() ? counter(udp.name(), udp.help()) : gauge(udp.name(), udp.help());
+        meters.listeners.forEach((name, listener) -> {
+            var counters = listener.datagrams;
+            if (counters != null) {
+                metric.add(udp.value().applyAsLong(counters), Labels.of("listener", name.value()));
+            }
+        });
+    }
+
     private void addExchangeMetrics() {
         var requests =
                 counter("usher_requests", "Finished requests, by class of HTTP status; none if no status was sent.");
         var grpcCalls = counter(
                 "usher_grpc_calls", "Finished gRPC calls by status, including those that the gateway rejected.");
-        var bytes = counter("usher_bytes", "Bytes of request bodies (in) and response bodies (out).");
+        var bytes = counter("usher_bytes", "Bytes from clients (in) and to them (out); by HTTP those of the bodies.");
+        var frames = counter("usher_frames", "Syslog messages and datagrams, by what happened to them.");
         var durations = HistogramSnapshot.builder()
                 .name("usher_request_duration_seconds")
                 .help("Time from the first byte of a request to the last byte of its response.");
@@ -134,12 +150,46 @@ final class PrometheusMetricsCollector {
                 bytesOut += exchanges.bytesOut.sum();
                 retriesByCluster.merge(cluster.getKey(), exchanges.retries.sum(), Long::sum);
             }
+            var messages = listener.getValue().messages;
+            if (messages != null) {
+                bytesIn += messages.bytesIn.sum();
+                bytesOut += messages.bytesOut.sum();
+                addFrames(frames, messages, listenerLabels);
+            }
             bytes.add(bytesIn, listenerLabels.add("direction", "in"));
             bytes.add(bytesOut, listenerLabels.add("direction", "out"));
         }
         retriesByCluster.remove(ListenerMeters.UNROUTED);
         var retries = counter("usher_retries", "Retries of requests on another Director.");
         retriesByCluster.forEach((cluster, count) -> retries.add(count, Labels.of("cluster", cluster)));
+    }
+
+    private static void addFrames(Metric frames, MessageCounters messages, Labels listener) {
+        for (var outcome : MessageCounters.Outcome.values()) {
+            frames.add(
+                    messages.of(outcome).sum(),
+                    listener.add("direction", "in")
+                            .add("outcome", outcome.name().toLowerCase(Locale.ROOT)));
+        }
+    }
+
+    private void addDeviceMetrics() {
+        var seen = gauge("usher_devices_seen", "Source addresses of which a listener has an account.");
+        var silent = gauge("usher_devices_silent", "Those of them that have sent nothing for much longer than usual.");
+        var notTracked =
+                counter("usher_devices_not_tracked", "Connections and sessions for whose account there was no room.");
+        var replaced = counter("usher_devices_replaced", "Accounts that were given up to make room for another.");
+        meters.listeners.forEach((name, listener) -> {
+            if (listener.messages != null) {
+                var labels = Labels.of("listener", name.value());
+                var accounts = meters.deviceAccounts().read(name);
+                seen.add(accounts.devices().size(), labels);
+                silent.add(
+                        accounts.devices().stream().filter(DeviceStatus::silent).count(), labels);
+                notTracked.add(accounts.notTracked(), labels);
+                replaced.add(accounts.replaced(), labels);
+            }
+        });
     }
 
     private void addDirectorMetrics() {

@@ -35,6 +35,10 @@ final class TextAccessLogFormatter extends AccessLogFormatter {
         }
         putName(" token=", entry.token());
         out.put(" in=").put(entry.bytesIn()).put(" out=").put(entry.bytesOut());
+        var connection = entry.connection();
+        if (connection != null) {
+            putConnection(connection);
+        }
         var timings = entry.timings();
         putTiming(" total=", timings.totalNanos());
         putTiming(" judge=", timings.authoriseNanos());
@@ -60,6 +64,19 @@ final class TextAccessLogFormatter extends AccessLogFormatter {
                 .put(" suppressed=")
                 .put(count)
                 .endLine();
+    }
+
+    private void putConnection(AccessLogEntry.DeviceConnection connection) {
+        putName(" messages=", connection.messages());
+        if (connection.lostMessages() > 0) {
+            out.put(" lost_messages=").put(connection.lostMessages());
+        }
+        var certificate = connection.certificate();
+        if (certificate != null) {
+            out.put(" certificate=\"")
+                    .putUntrusted(certificate, true, FIELD_MAX)
+                    .put('"');
+        }
     }
 
     private void putColumn(@Nullable String text, int limit) {

@@ -40,6 +40,16 @@ final class BufferMemoryMonitor {
         return scarce;
     }
 
+    /// Whether more than three eighths of the memory hold bytes that wait.
+    boolean nearlyScarce() {
+        return scarce || pendingBytes.get() > limitBytes / 4 * 3;
+    }
+
+    /// Whether less than a quarter of the memory holds bytes that wait.
+    boolean plentiful() {
+        return plentiful;
+    }
+
     /// How many bytes of one connection may wait for slow Directors: much less once all connections together hold a
     /// quarter of the memory.
     int heldBytesMax() {
@@ -52,7 +62,8 @@ final class BufferMemoryMonitor {
         scarce = true;
     }
 
-    /// Adds the change of the bytes pending on one event loop. Called ten times a second by each.
+    /// Adds the change of the bytes pending on one event loop. Called ten times a second by each, and for each batch
+    /// of syslog messages.
     void addPendingBytes(long change) {
         long total = pendingBytes.addAndGet(change);
         if (allocationFailed && ticker.nanos() - lastFailureNanos >= RECOVERY_NANOS) {

@@ -8,7 +8,9 @@ import dev.usher.gateway.core.snapshot.DirectorTls;
 import dev.usher.gateway.data.pipeline.UpstreamPools.EndpointPools;
 import dev.usher.gateway.data.relay.http.HttpExchange;
 import dev.usher.gateway.data.relay.http.UpstreamConnectionPool;
+import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
 import dev.usher.gateway.data.state.ClusterBalancingState;
+import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.EndpointOutlierDetector;
 import dev.usher.gateway.data.state.LatencyHistogram;
 import dev.usher.gateway.data.state.TrafficCounters;
@@ -42,6 +44,16 @@ final class ClusterConnectionPools {
         UpstreamConnectionPool pool(int index, HttpExchange exchange) {
             var both = Objects.requireNonNull(pools[index]);
             return usesHttp2(exchange) ? both.http2(exchange.isUnusual()) : both.http1();
+        }
+
+        /// Opens connections to `endpoint`, or is null if that is not one of this service.
+        @Nullable
+        UpstreamEndpoint connector(EndpointHealth endpoint) {
+            long bit = endpoints.bitOf(endpoint);
+            return bit == 0
+                    ? null
+                    : Objects.requireNonNull(pools[Long.numberOfTrailingZeros(bit)])
+                            .endpoint();
         }
 
         LatencyHistogram latency(int index) {

@@ -1,12 +1,13 @@
 package dev.usher.gateway.data.pipeline;
 
 import dev.usher.gateway.core.config.ListenerSettings;
+import dev.usher.gateway.core.config.TcpListenerSettings;
+import dev.usher.gateway.core.config.UdpListenerSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.status.TokenUsageProvider;
 import dev.usher.gateway.core.status.TrafficLedger;
 import dev.usher.gateway.data.ingress.AcceptedConnectionFilter;
-import dev.usher.gateway.data.relay.http.HttpExchange;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
 import dev.usher.membership.log.LogThrottle;
@@ -14,14 +15,15 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
+import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.InetSocketAddress;
 import java.util.IdentityHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -63,12 +65,30 @@ public final class DataPlane {
         }
     }
 
-    /// Binds a listener and serves its connections.
+    /// Binds a listener and serves it. Blocks; not for an event loop.
     ///
     /// @param certificates null for a listener without TLS
-    /// @return fails when the address cannot be bound
-    public ChannelFuture listen(ListenerSettings settings, @Nullable ReloadableCertificates certificates) {
-        var handler = new AcceptedHttpConnectionHandler(settings, certificates, this, shared);
+    /// @throws IOException when the address cannot be bound
+    public BoundListener listen(ListenerSettings settings, @Nullable ReloadableCertificates certificates)
+            throws IOException {
+        if (settings.protocol() instanceof UdpListenerSettings) {
+            return new UdpListenerBinder(settings, this, shared, netty).bind(states.values());
+        }
+        var bound = bindTcp(settings, certificates).awaitUninterruptibly();
+        if (!bound.isSuccess()) {
+            throw new IOException(bound.cause().getMessage(), bound.cause());
+        }
+        var socket = bound.channel();
+        return new BoundListener(
+                ((InetSocketAddress) socket.localAddress()).getPort(),
+                () -> socket.close().awaitUninterruptibly());
+    }
+
+    private ChannelFuture bindTcp(ListenerSettings settings, @Nullable ReloadableCertificates certificates) {
+        var admission = new ConnectionAdmission(settings, this, shared);
+        var handler = settings.protocol() instanceof TcpListenerSettings
+                ? new AcceptedTcpConnectionHandler(admission, certificates)
+                : new AcceptedHttpConnectionHandler(admission, certificates);
         return new ServerBootstrap()
                 .group(netty.acceptors(), netty.eventLoops())
                 .channelFactory(netty.serverChannelFactory())
@@ -77,9 +97,14 @@ public final class DataPlane {
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.SO_KEEPALIVE, true)
                 .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-                .handler(new AcceptedConnectionFilter(handler.limiter(), handler))
+                .handler(new AcceptedConnectionFilter(admission.limiter, admission))
                 .childHandler(handler)
                 .bind(settings.address().host(), settings.address().port());
+    }
+
+    /// What is missing for `source_address: transparent`; null if it works here. Blocks.
+    public @Nullable String transparentSourceProblem() {
+        return TransparentSocketCheck.problem(netty);
     }
 
     /// Cuts the exchanges in flight with `director`.
@@ -121,18 +146,14 @@ public final class DataPlane {
         shuttingDown = true;
     }
 
-    /// Closes downstream connections that have no request in flight, and WebSockets.
+    /// Closes downstream connections that have no request in flight, WebSockets, and those of syslog.
     public void closeIdleDownstream() {
-        states.values()
-                .forEach(state -> state.eventLoop.execute(() -> {
-                    state.httpState.closeIdle();
-                    state.httpState.closeWebSockets(_ -> true, RejectionCause.SHUTTING_DOWN);
-                }));
+        states.values().forEach(state -> state.eventLoop.execute(state::closeDownstream));
     }
 
     /// Number of exchanges in flight.
     public CompletableFuture<Integer> inFlight() {
-        return collect(state -> state.httpState.liveExchanges().size(), Integer::sum);
+        return collect(EventLoopState::inFlight, Integer::sum);
     }
 
     /// Number of open downstream connections.
@@ -144,7 +165,7 @@ public final class DataPlane {
     ///
     /// @return how many were cut
     public CompletableFuture<Integer> cutAll() {
-        return cut(_ -> true, RejectionCause.SHUTTING_DOWN);
+        return collect(state -> state.cutAll(RejectionCause.SHUTTING_DOWN), Integer::sum);
     }
 
     /// Reads the state of each event loop after it has applied the current snapshot, and so has cut all
@@ -197,9 +218,5 @@ public final class DataPlane {
         }
         internalErrors.log(suppressed -> LOG.log(Level.ERROR, "internal error on a connection" + suppressed, error));
         return RejectionCause.INTERNAL_ERROR;
-    }
-
-    private CompletableFuture<Integer> cut(Predicate<HttpExchange> filter, RejectionCause cause) {
-        return collect(state -> state.httpState.cut(filter, cause), Integer::sum);
     }
 }

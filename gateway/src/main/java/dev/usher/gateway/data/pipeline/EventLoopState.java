@@ -21,8 +21,11 @@ import io.netty.channel.EventLoop;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +48,9 @@ final class EventLoopState {
     final EventLoopTokenUsage tokenUsage = new EventLoopTokenUsage();
     final DirectorPicker picker;
     final HttpEventLoopState httpState;
+    final TcpExchangeRegistry tcpExchanges;
     private final UpstreamPools pools;
+    private final List<RelayGroup> relayGroups = new ArrayList<>();
     private volatile Map<ClusterName, ClusterConnectionPools> clusters = Map.of();
     private ConfigurationSnapshot currentSnapshot = ConfigurationSnapshot.EMPTY;
     private long periodicRuns;
@@ -66,7 +71,35 @@ final class EventLoopState {
         this.picker = new DirectorPicker(random);
         this.httpState = new HttpEventLoopState(shared.ticker(), random);
         this.pools = new UpstreamPools(httpState, netty, shared.clientCertificate(), eventLoop, eventLoopCount);
+        this.tcpExchanges = new TcpExchangeRegistry(shared.ticker());
+        register(tcpExchanges);
         var _ = Timers.on(eventLoop).every(PERIOD, this::runPeriodicTasks);
+    }
+
+    /// Tells `traffic` of snapshots, failed Directors and the shutdown from now on.
+    void register(RelayGroup traffic) {
+        relayGroups.add(traffic);
+    }
+
+    /// The exchanges, TCP connections and UDP sessions that a shutdown waits for.
+    int inFlight() {
+        return httpState.liveExchanges().size() + sumOverDevices(RelayGroup::inFlight);
+    }
+
+    /// Closes the connections of clients as soon as nothing is lost by that.
+    void closeDownstream() {
+        httpState.closeIdle();
+        httpState.closeWebSockets(_ -> true, RejectionCause.SHUTTING_DOWN);
+        relayGroups.forEach(RelayGroup::finish);
+    }
+
+    /// Cuts everything in flight, and returns how much that was.
+    int cutAll(RejectionCause cause) {
+        return httpState.cut(_ -> true, cause) + sumOverDevices(traffic -> traffic.cutAll(cause));
+    }
+
+    private int sumOverDevices(ToIntFunction<RelayGroup> count) {
+        return relayGroups.stream().mapToInt(count).sum();
     }
 
     /// The current snapshot; applied to this event loop first if it is new.
@@ -166,7 +199,7 @@ final class EventLoopState {
     int cut(DirectorRuntimeState director, RejectionCause cause) {
         int count = httpState.cut(exchange -> director.equals(exchange.director()), cause);
         pools.closeIdle(director);
-        return count;
+        return count + sumOverDevices(traffic -> traffic.cut(director, cause));
     }
 
     /// Applies a new snapshot to this event loop and cuts exchanges that it no longer allows.
@@ -188,7 +221,10 @@ final class EventLoopState {
         pools.closeUnused();
         // Deferred: this may run while a request is being authorised, and after a cut the connection parses
         // its next request.
-        eventLoop.execute(() -> httpState.liveExchanges().forEach(HttpExchange::reauthorise));
+        eventLoop.execute(() -> {
+            httpState.liveExchanges().forEach(HttpExchange::reauthorise);
+            relayGroups.forEach(RelayGroup::reauthorise);
+        });
     }
 
     private ClusterBalancingState balancingState(Cluster cluster, @Nullable ClusterConnectionPools previous) {
@@ -206,6 +242,8 @@ final class EventLoopState {
         currentSnapshot();
         httpState.checkTimeouts(memory.scarce(), memory.heldBytesMax());
         memory.addPendingBytes(httpState.takePendingBytesChange());
+        long nowNanos = shared.ticker().nanos();
+        relayGroups.forEach(traffic -> traffic.runPeriodicTasks(nowNanos));
         periodicRuns++;
         if (periodicRuns % 5 == 0) {
             pools.closeExpired();

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param peer the address at the other end of the connection
 record HttpRequestPipeline(
-        AcceptedHttpConnectionHandler listener,
+        ConnectionAdmission listener,
         ListenerSettings settings,
         EventLoopState state,
         DataPlane dataPlane,
@@ -122,12 +122,12 @@ record HttpRequestPipeline(
 
     @Override
     public @Nullable RejectionCause tryAddRequest() {
-        return listener.limiter().tryAdd(peer);
+        return listener.limiter.tryAdd(peer);
     }
 
     @Override
     public void removeRequests(int count) {
-        listener.limiter().remove(peer, count);
+        listener.limiter.remove(peer, count);
     }
 
     @Override
@@ -195,7 +195,8 @@ record HttpRequestPipeline(
                 summary.bytesIn(),
                 summary.bytesOut(),
                 summary.retries(),
-                summary.timings());
+                summary.timings(),
+                null);
     }
 
     @Override

@@ -52,11 +52,17 @@ public final class StreamRebalancer {
 
     private record EndpointKey(DirectorRuntimeState director, ServiceName service) {}
 
+    /// An HTTP stream or a syslog connection.
+    private interface MovableStream {
+        /// To be called on its event loop; does nothing if it can no longer move.
+        void moveTo(DirectorRuntimeState target, long nowNanos);
+    }
+
     /// The streams of one endpoint on one event loop; only that one may use the exchanges.
     private static final class Census {
         private final EndpointKey endpoint;
         private final Executor eventLoop;
-        private final List<HttpExchange> movable = new ArrayList<>();
+        private final List<MovableStream> movable = new ArrayList<>();
         private int streams;
 
         Census(EndpointKey endpoint, Executor eventLoop) {
@@ -101,7 +107,7 @@ public final class StreamRebalancer {
         if (counting == null && (!due.isEmpty() || periods % PERIODS_PER_COUNT == 0)) {
             // Queued behind the moves, so that no stream is picked twice.
             counting = dataPlane.collect(
-                    StreamRebalancer::count,
+                    this::count,
                     (one, other) -> Stream.concat(one.stream(), other.stream()).toList());
         }
     }
@@ -147,7 +153,7 @@ public final class StreamRebalancer {
         return services;
     }
 
-    private static List<Census> count(EventLoopState state) {
+    private List<Census> count(EventLoopState state) {
         var counts = new HashMap<EndpointKey, Census>();
         for (var exchange : state.httpState.liveExchanges()) {
             var director = exchange.director();
@@ -157,11 +163,30 @@ public final class StreamRebalancer {
                 var census = counts.computeIfAbsent(endpoint, key -> new Census(key, state.eventLoop));
                 census.streams++;
                 if (LongLivedStreamCloser.canMove(exchange)) {
-                    census.movable.add(exchange);
+                    census.movable.add((target, now) -> move(exchange, target, now));
                 }
             }
         }
+        state.tcpExchanges.forEach(exchange -> {
+            var director = exchange.relay.director();
+            if (director != null) {
+                var endpoint = new EndpointKey(
+                        director, exchange.authenticated().routed().service());
+                var census = counts.computeIfAbsent(endpoint, key -> new Census(key, state.eventLoop));
+                census.streams++;
+                if (exchange.relay.canMove()) {
+                    census.movable.add((target, _) -> exchange.relay.moveTo(target));
+                }
+            }
+        });
         return List.copyOf(counts.values());
+    }
+
+    private void move(HttpExchange exchange, DirectorRuntimeState target, long now) {
+        if (LongLivedStreamCloser.isStream(exchange) && LongLivedStreamCloser.canMove(exchange)) {
+            targets.add(exchange, target, now);
+            LongLivedStreamCloser.move(exchange);
+        }
     }
 
     private void onCounted(List<Census> counts, ConfigurationSnapshot snapshot, Set<ServiceKey> due, long now) {
@@ -201,12 +226,7 @@ public final class StreamRebalancer {
     /// Takes the stream from the event loop that has most of them.
     private void moveOne(List<Census> counts, DirectorRuntimeState target, long now) {
         var census = Collections.max(counts, Comparator.comparingInt(one -> one.movable.size()));
-        var exchange = census.movable.removeLast();
-        census.eventLoop.execute(() -> {
-            if (LongLivedStreamCloser.isStream(exchange) && LongLivedStreamCloser.canMove(exchange)) {
-                targets.add(exchange, target, now);
-                LongLivedStreamCloser.move(exchange);
-            }
-        });
+        var stream = census.movable.removeLast();
+        census.eventLoop.execute(() -> stream.moveTo(target, now));
     }
 }

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.pipeline;
 
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.status.TokenUsageProvider;
 import java.util.HashMap;
@@ -16,12 +17,8 @@ record TokenUsageCollector(DataPlane dataPlane) implements TokenUsageProvider {
         return dataPlane.collect(
                 state -> {
                     var counts = new HashMap<TokenDigest, Integer>();
-                    state.httpState.liveExchanges().forEach(exchange -> {
-                        var token = exchange.authenticated().token();
-                        if (token != null) {
-                            counts.merge(token.digest(), 1, Integer::sum);
-                        }
-                    });
+                    state.httpState.liveExchanges().forEach(exchange -> count(exchange.authenticated(), counts));
+                    state.tcpExchanges.forEach(exchange -> count(exchange.authenticated(), counts));
                     return counts;
                 },
                 TokenUsageCollector::sum);
@@ -38,6 +35,13 @@ record TokenUsageCollector(DataPlane dataPlane) implements TokenUsageProvider {
             one.addAll(other);
             return one;
         });
+    }
+
+    private static void count(AuthenticatedExchange exchange, Map<TokenDigest, Integer> counts) {
+        var token = exchange.token();
+        if (token != null) {
+            counts.merge(token.digest(), 1, Integer::sum);
+        }
     }
 
     private static Map<TokenDigest, Integer> sum(Map<TokenDigest, Integer> one, Map<TokenDigest, Integer> other) {

@@ -6,6 +6,7 @@ import dev.usher.gateway.data.pipeline.ClusterConnectionPools.ServicePools;
 import dev.usher.gateway.data.relay.http.DirectorStream;
 import dev.usher.gateway.data.relay.http.HttpExchange;
 import dev.usher.gateway.data.relay.http.UpstreamConnectionPool;
+import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.data.state.ClusterBalancingState;
 import dev.usher.gateway.data.state.InFlightSlot;
 import java.util.Objects;
@@ -93,7 +94,7 @@ final class UpstreamConnector implements UpstreamConnectionPool.ConnectCallback 
     }
 
     @Override
-    public void onConnectFailure(UpstreamConnectionPool.ConnectFailure connectFailure) {
+    public void onConnectFailure(ConnectFailure connectFailure) {
         var failedSlot = Objects.requireNonNull(slot);
         var cause = connectFailure.cause();
         var reason = connectFailure.reason();

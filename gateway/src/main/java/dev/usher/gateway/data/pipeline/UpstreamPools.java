@@ -5,7 +5,7 @@ import dev.usher.gateway.data.relay.http.Http1ConnectionPool;
 import dev.usher.gateway.data.relay.http.Http2ConnectionPool;
 import dev.usher.gateway.data.relay.http.HttpEventLoopState;
 import dev.usher.gateway.data.relay.http.UpstreamConnectionPool;
-import dev.usher.gateway.data.relay.http.UpstreamEndpoint;
+import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.LatencyHistogram;
 import dev.usher.gateway.data.tls.ClientTlsContexts;
@@ -52,6 +52,7 @@ final class UpstreamPools {
 
     /// The connections to one Director's port, which may speak both protocols, and the latency of their responses.
     record EndpointPools(
+            UpstreamEndpoint endpoint,
             UpstreamConnectionPool http1,
             UpstreamConnectionPool http2,
             UpstreamConnectionPool unusualHttp2,
@@ -98,6 +99,7 @@ final class UpstreamPools {
         var address = InetSocketAddress.createUnresolved(key.host, key.port);
         var endpoint = new UpstreamEndpoint(bootstrap, address, tlsHandlers(key.tls, key.host));
         return new EndpointPools(
+                endpoint,
                 new Http1ConnectionPool(loop, endpoint, http1Limits),
                 new Http2ConnectionPool(loop, endpoint, http2Limits),
                 new Http2ConnectionPool(loop, endpoint, http2Limits),

@@ -35,9 +35,10 @@ public final class EndpointHealth {
     /// Why an endpoint gets no requests.
     ///
     /// @param unreachable whether it accepts no connections; otherwise it fails one request after the other
+    /// @param udp whether it refused a datagram, so that a check by TCP says nothing about it
     /// @param reason explanation for people
     /// @param sinceNanos by the monotonic clock
-    public record Ejection(boolean unreachable, String reason, long sinceNanos) {}
+    public record Ejection(boolean unreachable, boolean udp, String reason, long sinceNanos) {}
 
     EndpointHealth(DirectorRuntimeState director, Address address) {
         this.director = director;
@@ -79,13 +80,22 @@ public final class EndpointHealth {
     ///
     /// @return whether this call ejected it
     public boolean ejectUnreachable(String reason, long nowNanos) {
+        return ejectUnreachable(new Ejection(true, false, reason, nowNanos));
+    }
+
+    /// The same because it refused a datagram.
+    public boolean ejectUdpPort(String reason, long nowNanos) {
+        return ejectUnreachable(new Ejection(true, true, reason, nowNanos));
+    }
+
+    private boolean ejectUnreachable(Ejection next) {
         var current = ejection.get();
-        return (current == null || !current.unreachable) && eject(current, new Ejection(true, reason, nowNanos));
+        return (current == null || !current.unreachable) && eject(current, next);
     }
 
     /// @return whether this call ejected it
     boolean ejectFailing(String reason, long nowNanos) {
-        return eject(null, new Ejection(false, reason, nowNanos));
+        return eject(null, new Ejection(false, false, reason, nowNanos));
     }
 
     /// Ejects nothing while health checks find the whole Director down, or have not checked it yet.

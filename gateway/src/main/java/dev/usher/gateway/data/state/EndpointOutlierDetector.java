@@ -41,6 +41,16 @@ public final class EndpointOutlierDetector {
         return Objects.requireNonNull(endpoints[index]);
     }
 
+    /// The index of `endpoint` as a bit set; 0 if it is not one of this service.
+    public long bitOf(EndpointHealth endpoint) {
+        for (int i = 0; i < endpoints.length; i++) {
+            if (endpoints[i] == endpoint) {
+                return 1L << i;
+            }
+        }
+        return 0;
+    }
+
     /// Those of `directors` that may get a request, as bit sets of indexes. Endpoints ejected for failed
     /// requests are among them only if there is no other.
     public long selectable(long directors) {

@@ -17,7 +17,11 @@ public final class TrafficCounters {
         HANDED_OVER,
         FAILED,
         RETRIED,
-        POSSIBLY_DUPLICATED
+        POSSIBLY_DUPLICATED,
+        MESSAGES_IN,
+        MESSAGES_HANDED_OVER,
+        MESSAGES_FAILED,
+        MESSAGES_POSSIBLY_DUPLICATED
     }
 
     /// Unused places, which keep the totals of two event loops out of one cache line.
@@ -29,7 +33,11 @@ public final class TrafficCounters {
     private final AtomicLong longestWaitNanos = new AtomicLong();
 
     public void increment(Count count) {
-        totals.setRelease(index(count), totals.getPlain(index(count)) + 1);
+        add(count, 1);
+    }
+
+    public void add(Count count, long amount) {
+        totals.setRelease(index(count), totals.getPlain(index(count)) + amount);
     }
 
     /// Records the time from a complete request to the start of its response.
@@ -48,7 +56,12 @@ public final class TrafficCounters {
                 take(Count.FAILED),
                 take(Count.RETRIED),
                 take(Count.POSSIBLY_DUPLICATED),
-                TimeUnit.NANOSECONDS.toMillis(longestWaitNanos.getAndSet(0)));
+                TimeUnit.NANOSECONDS.toMillis(longestWaitNanos.getAndSet(0)),
+                new TrafficLedger.Messages(
+                        take(Count.MESSAGES_IN),
+                        take(Count.MESSAGES_HANDED_OVER),
+                        take(Count.MESSAGES_FAILED),
+                        take(Count.MESSAGES_POSSIBLY_DUPLICATED)));
     }
 
     private long take(Count count) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class CertificateSelectionHandler extends AbstractSniHandler<@Nullable String> {
 
     /// The ClientHello of common clients has 200 to 2,000 bytes, post-quantum keys included.
-    private static final int CLIENT_HELLO_BYTES_MAX = 16 << 10;
+    static final int CLIENT_HELLO_BYTES_MAX = 16 << 10;
 
     private final ReloadableCertificates certificates;
 

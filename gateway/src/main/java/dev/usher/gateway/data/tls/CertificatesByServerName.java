@@ -3,6 +3,7 @@ package dev.usher.gateway.data.tls;
 import dev.usher.gateway.core.config.ListenerTlsSettings;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.ReferenceCountUtil;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,10 +25,19 @@ final class CertificatesByServerName {
     static CertificatesByServerName load(ListenerTlsSettings options) throws CertificateLoadException {
         var loaded = new CertificatesByServerName();
         var problems = new ArrayList<String>();
+        List<X509Certificate> clientAuthorities = List.of();
+        var authoritiesFile = options.clientAuthorities();
+        try {
+            clientAuthorities =
+                    authoritiesFile == null ? clientAuthorities : PemFileReader.readCertificates(authoritiesFile);
+        } catch (CertificateLoadException e) {
+            problems.addAll(e.problems());
+        }
         for (var files : options.certificates()) {
             try {
                 var certificate = CertificateWithKey.load(files);
-                loaded.add(certificate.served(), ServerTlsContextFactory.create(certificate, options.minVersion()));
+                loaded.add(
+                        certificate.served(), ServerTlsContextFactory.create(certificate, options, clientAuthorities));
             } catch (CertificateLoadException e) {
                 problems.addAll(e.problems());
             }

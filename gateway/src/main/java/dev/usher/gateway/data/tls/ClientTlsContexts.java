@@ -40,7 +40,7 @@ public final class ClientTlsContexts implements AutoCloseable {
 
     /// Creates the TLS handler of a new connection, which verifies the Director's certificate and its name.
     ///
-    /// @param protocol for ALPN
+    /// @param protocol for ALPN; empty for none
     /// @param address of the Director
     public SslHandler newHandler(ByteBufAllocator allocator, String protocol, String address) {
         var context = contexts.computeIfAbsent(protocol, this::create);
@@ -54,11 +54,14 @@ public final class ClientTlsContexts implements AutoCloseable {
                     .trustManager(tls.trustManager())
                     .protocols("TLSv1.3", "TLSv1.2")
                     .endpointIdentificationAlgorithm("HTTPS")
-                    .applicationProtocolConfig(new ApplicationProtocolConfig(
-                            Protocol.ALPN,
-                            SelectorFailureBehavior.NO_ADVERTISE,
-                            SelectedListenerFailureBehavior.ACCEPT,
-                            protocol))
+                    .applicationProtocolConfig(
+                            protocol.isEmpty()
+                                    ? null
+                                    : new ApplicationProtocolConfig(
+                                            Protocol.ALPN,
+                                            SelectorFailureBehavior.NO_ADVERTISE,
+                                            SelectedListenerFailureBehavior.ACCEPT,
+                                            protocol))
                     .option(OpenSslContextOption.USE_TASKS, true);
             var context = (clientCertificate == null ? builder : builder.keyManager(clientCertificate)).build();
             // In a resumed session neither side's certificate would be checked again.

@@ -70,8 +70,8 @@ public final class ReloadableCertificates implements CertificatesFromFiles, Auto
 
     @Override
     public List<Path> files() {
-        return options.certificates().stream()
-                .flatMap(files -> Stream.of(files.certificate(), files.key()))
+        var own = options.certificates().stream().flatMap(files -> Stream.of(files.certificate(), files.key()));
+        return Stream.concat(own, Stream.ofNullable(options.clientAuthorities()))
                 .toList();
     }
 
@@ -92,6 +92,14 @@ public final class ReloadableCertificates implements CertificatesFromFiles, Auto
     /// @param handshakeTimeout limit for the first byte to arrive, and then for the handshake
     public ChannelHandler tlsDetectingHandler(Duration handshakeTimeout, Consumer<ChannelHandlerContext> onPlainHttp) {
         return new PlainHttpDetector(this, handshakeTimeout.toMillis(), onPlainHttp);
+    }
+
+    /// Creates a handler that fires an `SniCompletionEvent` with the server name that the client asks for, and then
+    /// replaces itself by a TLS handler.
+    ///
+    /// @param handshakeTimeout limit for the ClientHello to arrive, and then for the handshake
+    public ChannelHandler serverNameReportingHandler(Duration handshakeTimeout) {
+        return new CertificateSelectionHandler(this, handshakeTimeout.toMillis());
     }
 
     ChannelHandler tlsHandler(ByteBufAllocator allocator, long timeoutMillis) {

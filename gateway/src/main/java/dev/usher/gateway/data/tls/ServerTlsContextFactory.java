@@ -1,10 +1,12 @@
 package dev.usher.gateway.data.tls;
 
+import dev.usher.gateway.core.config.ListenerTlsSettings;
 import dev.usher.gateway.core.config.ListenerTlsSettings.MinVersion;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolConfig.Protocol;
 import io.netty.handler.ssl.ApplicationProtocolConfig.SelectedListenerFailureBehavior;
 import io.netty.handler.ssl.ApplicationProtocolConfig.SelectorFailureBehavior;
+import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.OpenSslContextOption;
 import io.netty.handler.ssl.OpenSslServerSessionContext;
 import io.netty.handler.ssl.SslContext;
@@ -55,18 +57,25 @@ final class ServerTlsContextFactory {
 
     private ServerTlsContextFactory() {}
 
-    static SslContext create(CertificateWithKey certificate, MinVersion minVersion) throws CertificateLoadException {
+    /// @param clientAuthorities each client needs a certificate from one of them; empty if none is asked for
+    static SslContext create(
+            CertificateWithKey certificate, ListenerTlsSettings settings, List<X509Certificate> clientAuthorities)
+            throws CertificateLoadException {
+        var minVersion = settings.minVersion();
         try {
-            var context = SslContextBuilder.forServer(certificate.key(), certificate.chain())
+            var builder = SslContextBuilder.forServer(certificate.key(), certificate.chain())
                     .sslProvider(SslProvider.OPENSSL_REFCNT)
                     .trustManager(new RejectAllCertificates())
                     .protocols(minVersion == MinVersion.TLS_1_3 ? List.of("TLSv1.3") : List.of("TLSv1.3", "TLSv1.2"))
                     .ciphers(CIPHERS)
-                    .applicationProtocolConfig(ALPN)
+                    .applicationProtocolConfig(settings.servesHttp() ? ALPN : null)
                     .sessionCacheSize(SESSIONS_MAX)
                     .sessionTimeout(SESSION_SECONDS)
-                    .option(OpenSslContextOption.USE_TASKS, false)
-                    .build();
+                    .option(OpenSslContextOption.USE_TASKS, false);
+            if (!clientAuthorities.isEmpty()) {
+                builder.trustManager(clientAuthorities).clientAuth(ClientAuth.REQUIRE);
+            }
+            var context = builder.build();
             // Without given keys BoringSSL creates and rotates its own, new ones for each context.
             ((OpenSslServerSessionContext) context.sessionContext()).setTicketKeys();
             return context;

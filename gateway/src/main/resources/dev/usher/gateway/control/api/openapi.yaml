@@ -1157,6 +1157,34 @@ paths:
         "404": {$ref: "#/components/responses/NotFound"}
         "409": {$ref: "#/components/responses/Conflict"}
         "503": {$ref: "#/components/responses/Unavailable"}
+  /device-accounts:
+    get:
+      operationId: listDeviceAccounts
+      summary: What each Device has sent to this gateway
+      description: |
+        An item for each listener and source address, with the registered Device that has this `address`, if any; and one for each
+        registered Device that has sent nothing. Accounts are those of the gateway that answers, since its start. They need no store.
+      tags: [Devices]
+      x-permissions: [DEVICE_READ]
+      parameters:
+        - {$ref: "#/components/parameters/AccountSearch"}
+        - {$ref: "#/components/parameters/AccountState"}
+        - {$ref: "#/components/parameters/AccountDevice"}
+        - {$ref: "#/components/parameters/AccountListener"}
+        - {$ref: "#/components/parameters/AccountCluster"}
+        - {$ref: "#/components/parameters/AccountDirector"}
+        - {$ref: "#/components/parameters/Cursor"}
+        - {$ref: "#/components/parameters/Limit"}
+      responses:
+        "200":
+          description: Silent ones first; then by name, and those without one by address
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/DeviceAccounts"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "503": {$ref: "#/components/responses/Unavailable"}
   /devices:
     get:
       operationId: listDevices
@@ -1322,6 +1350,12 @@ components:
     InstallationType: {name: installation_type, in: query, schema: {enum: [standalone, cluster]}, description: "Only those outside or inside clusters"}
     CandidateSort: {name: sort, in: query, schema: {enum: [name, selectable], default: name}, description: "With selectable, those come first, and Directors in a cluster last"}
     ClusterView: {name: view, in: query, schema: {enum: [full, summary], default: full}, description: "With summary, each item is a ClusterSummary"}
+    AccountSearch: {name: search, in: query, schema: {type: string, maxLength: 64}, description: Part of the name or of the address}
+    AccountState: {name: state, in: query, schema: {enum: [active, silent, not_seen]}}
+    AccountDevice: {name: device, in: query, schema: {type: string}, description: Those of the registered Device with this name}
+    AccountListener: {name: listener, in: query, schema: {type: string}, description: Those at this listener}
+    AccountCluster: {name: cluster, in: query, schema: {type: string}, description: Those that send to this cluster or are assigned to it}
+    AccountDirector: {name: director, in: query, schema: {type: string}, description: Those that send to this Director or are assigned to it}
     DeviceCluster: {name: cluster, in: query, schema: {type: string}, description: "Those assigned to this cluster or its Directors, which block its deletion"}
     DeviceDirector: {name: director, in: query, schema: {type: string}, description: "Those assigned to this Director"}
     ListType: {name: type, in: query, schema: {$ref: "#/components/schemas/Type"}}
@@ -1410,7 +1444,7 @@ components:
             required: [name, protocol, host, port, tls, clusters]
             properties:
               name: {$ref: "#/components/schemas/Name"}
-              protocol: {enum: [http]}
+              protocol: {enum: [http, tcp, udp]}
               host: {type: string, description: "As configured, so it may be a wildcard address"}
               port: {type: integer}
               tls: {type: boolean}
@@ -1820,6 +1854,14 @@ components:
         retried: {type: integer, description: Attempts at another Director}
         possibly_duplicated: {type: integer, description: Attempts that broke off after data was sent}
         longest_wait_ms: {type: integer, description: The longest time from a complete request to the start of its response}
+        messages:
+          type: object
+          description: Syslog messages and datagrams; absent if there were none
+          properties:
+            received: {type: integer}
+            handed_over: {type: integer, description: Written to a Director}
+            failed: {type: integer, description: "Dropped, or written to a Director that may not have read them and not sent again"}
+            possibly_duplicated: {type: integer, description: "Sent again, as a Director may not have read them"}
     RolloutStep:
       type: object
       required: [number, director, state, ledger]
@@ -1882,6 +1924,7 @@ components:
       properties:
         name: {$ref: "#/components/schemas/Name"}
         type: {type: string, maxLength: 64, description: "Free text"}
+        address: {type: [string, "null"], description: "The IP address that it sends from, by which its accounts get its name; unique"}
         director: {type: [string, "null"]}
         cluster: {type: [string, "null"]}
     DeviceCreate:
@@ -1894,10 +1937,39 @@ components:
       properties:
         name: {$ref: "#/components/schemas/Name"}
         type: {type: string}
+        address: {type: [string, "null"]}
         director: {type: [string, "null"]}
         cluster: {type: [string, "null"]}
         revision: {type: integer}
         created_at: {$ref: "#/components/schemas/Time"}
+    DeviceAccount:
+      type: object
+      description: The keys of a Device, which are null or absent for a source that is not registered, and its account at one listener
+      required: [id, name, type, address, director, cluster, state, account]
+      properties:
+        id: {type: string, description: "Name or address, and listener; unique in the list"}
+        name: {type: [string, "null"]}
+        type: {type: [string, "null"]}
+        address: {type: [string, "null"]}
+        director: {type: [string, "null"], description: The Director that it is assigned to}
+        cluster: {type: [string, "null"], description: The cluster that it is assigned to}
+        revision: {type: integer}
+        created_at: {$ref: "#/components/schemas/Time"}
+        state:
+          enum: [active, silent, not_seen]
+          description: "`silent`: it has sent nothing for three times its usual gap, and for a minute. `not_seen`: it has no account"
+        account:
+          type: [object, "null"]
+          required: [listener, cluster, director, bytes, messages, connections, last_seen_at, usual_gap_ms]
+          properties:
+            listener: {type: string}
+            cluster: {type: [string, "null"], description: Where its data went last}
+            director: {type: [string, "null"], description: "The Director chosen last; null if its messages are dealt out to all"}
+            bytes: {type: integer}
+            messages: {type: integer, description: "Syslog messages and datagrams; 0 for TCP without framing"}
+            connections: {type: integer, description: Open TCP connections or UDP sessions}
+            last_seen_at: {$ref: "#/components/schemas/Time"}
+            usual_gap_ms: {type: [integer, "null"], description: "Its second longest recent gap; null until it was seen in five different minutes"}
     Activity:
       type: object
       required: [id, user, user_ip, object_type, object, action, description, created_at]
@@ -1936,6 +2008,17 @@ components:
       allOf:
         - $ref: "#/components/schemas/Page"
         - {type: object, properties: {items: {type: array, items: {$ref: "#/components/schemas/Token"}}}}
+    DeviceAccounts:
+      allOf:
+        - $ref: "#/components/schemas/Page"
+        - type: object
+          required: [gateway, silent, not_tracked, replaced]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/DeviceAccount"}}
+            gateway: {type: string, description: The gateway whose accounts these are}
+            silent: {type: integer, description: How many of those that match the filters are silent}
+            not_tracked: {type: integer, description: "Connections and sessions that got no account, because of `gateway.device_accounts`"}
+            replaced: {type: integer, description: "Accounts that were given up for new ones, because of `gateway.device_accounts`"}
     Devices:
       allOf:
         - $ref: "#/components/schemas/Page"

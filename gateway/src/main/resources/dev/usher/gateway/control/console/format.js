@@ -18,9 +18,21 @@ export const sum = (values) => values.reduce((total, value) => total + value, 0)
 export function duration(milliseconds) {
   if (milliseconds == null) return '–';
   if (milliseconds < 1000) return `${number(milliseconds)} ms`;
+  if (milliseconds >= 172_800_000) return `${number(Math.round(milliseconds / 86_400_000))} days`;
+  if (milliseconds >= 7_200_000) return `${number(Math.round(milliseconds / 3_600_000))} h`;
   return milliseconds < 120_000
     ? `${number(milliseconds / 1000)} s`
     : `${number(Math.round(milliseconds / 60_000))} min`;
+}
+
+export function ago(instant) {
+  const seconds = Math.floor((Date.now() - Date.parse(instant)) / 1000);
+  return seconds < 10 ? 'Just now' : `${duration(seconds * 1000)} ago`;
+}
+
+export function size(bytes) {
+  const power = Math.min(5, Math.floor(Math.log2(bytes || 1) / 10));
+  return `${number(bytes / 1024 ** power)} ${['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB'][power]}`;
 }
 
 export const clock = (instant, withSeconds) => new Date(instant).toTimeString().slice(0, withSeconds ? 8 : 5);

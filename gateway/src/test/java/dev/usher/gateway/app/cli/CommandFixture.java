@@ -22,6 +22,7 @@ import dev.usher.gateway.core.model.Permission;
 import dev.usher.gateway.core.net.IpAllowList;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.DirectorRosterEntry;
+import dev.usher.gateway.core.status.ListenerDevices;
 import dev.usher.membership.protocol.proto.Status;
 import dev.usher.membership.time.FakeTicker;
 import io.vertx.core.Vertx;
@@ -56,6 +57,7 @@ abstract class CommandFixture {
     CommandEnvironment.Sleeper sleeper = time::advance;
     FakeTicker commandTime = time;
     String url = "";
+    volatile List<ListenerDevices> devices = List.of();
 
     record Result(int code, String out, String err) {
 
@@ -96,7 +98,11 @@ abstract class CommandFixture {
                 () -> "",
                 List.of(),
                 time);
-        var server = AdminServer.start(vertx, AdminServerBinding.plainHttp("127.0.0.1", 0), null, dependencies)
+        var server = AdminServer.start(
+                        vertx,
+                        AdminServerBinding.plainHttp("127.0.0.1", 0),
+                        null,
+                        TestApiDependencies.withDevices(dependencies, () -> devices))
                 .await(1, TimeUnit.MINUTES);
         url = "http://127.0.0.1:" + server.port();
         environment.putAll(

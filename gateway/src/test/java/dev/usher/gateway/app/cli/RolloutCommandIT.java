@@ -42,7 +42,16 @@ class RolloutCommandIT {
         var step =
                 ended("d-2", "rolled_back").put("problem", "exit code 1").put("output", "unpacking\n\033[2Jno space");
         var failed = status("failed", ended("d-1", "done"), step).put("ended_at", "2026-12-01T02:01:05Z");
-        var counted = failed.copy().put("ledger", JsonObject.of("requests_in", 12345, "longest_wait_ms", 40));
+        var counted = failed.copy()
+                .put(
+                        "ledger",
+                        JsonObject.of(
+                                "requests_in",
+                                12345,
+                                "longest_wait_ms",
+                                40,
+                                "messages",
+                                JsonObject.of("received", 5000, "handed_over", 4997, "failed", 3)));
 
         assertThat(rollout(
                         "start eu --watch",
@@ -76,6 +85,8 @@ class RolloutCommandIT {
                 Started       2026-12-01 02:00:00 by ops
                 Traffic       12,345 requests in, 0 streams in, 0 handed over
                               0 failed, 0 retried, 0 possibly duplicated
+                Messages      5,000 received, 4,997 handed over
+                              3 failed, 0 possibly duplicated
                 Longest wait  40ms
                 Total time    1m 5s
 

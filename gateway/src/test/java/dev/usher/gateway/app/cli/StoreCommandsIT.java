@@ -38,9 +38,9 @@ class StoreCommandsIT extends CommandFixture {
         assertThat(usher("get", "devices")).isZero();
 
         assertThat(out).hasToString("""
-                NAME  TYPE      CLUSTER  DIRECTOR
-                fw-1  firewall  -        -
-                fw-2  firewall  made     -
+                NAME  TYPE      ADDRESS  STATE     LISTENER  CLUSTER  DIRECTOR  MESSAGES  BYTES  LAST SEEN
+                fw-1  firewall  -        not_seen  -         -        -         -         -      -
+                fw-2  firewall  -        not_seen  -         made     -         -         -      -
                 """);
     }
 

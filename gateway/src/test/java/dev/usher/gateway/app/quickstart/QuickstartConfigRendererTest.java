@@ -39,7 +39,13 @@ class QuickstartConfigRendererTest {
         assertThat(loaded.warnings()).isEmpty();
         assertThat(configuration.listeners())
                 .extracting(listener -> listener.address().toString())
-                .containsExactly("127.0.0.1:9443", "127.0.0.1:9080", "[::1]:9443", "[::1]:9080");
+                .containsExactly(
+                        "127.0.0.1:9443",
+                        "127.0.0.1:9080",
+                        "[::1]:9443",
+                        "[::1]:9080",
+                        "127.0.0.1:6514",
+                        "127.0.0.1:6514");
         assertThat(configuration.admin().address()).hasToString("127.0.0.1:9480");
         assertThat(requireNonNull(configuration.control()).address()).hasToString("127.0.0.1:9482");
         assertThat(requireNonNull(configuration.store()).databaseLocation())

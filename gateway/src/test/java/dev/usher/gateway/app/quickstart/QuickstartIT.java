@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -183,8 +184,33 @@ class QuickstartIT {
             assertThat(run(commands.get(3)))
                     .startsWith("HTTP/1.1 101 Switching Protocols\n")
                     .containsPattern("\n\n\\{\"director\":\"director-[123]\"}\n$");
-            assertThat(logRecords(quickstart)).isEqualTo(1);
+            assertThat(counted(quickstart, "log_records")).isEqualTo(1);
+            assertSyslogWorksAsPrinted(quickstart);
         }
+    }
+
+    private static void assertSyslogWorksAsPrinted(RunningQuickstart quickstart) {
+        var loggers = quickstart
+                .output()
+                .lines()
+                .filter(line -> line.startsWith("  logger "))
+                .toList();
+        var getDevices = quickstart
+                .output()
+                .lines()
+                .filter(line -> line.endsWith(" get devices"))
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(loggers)
+                .hasSize(2)
+                .allSatisfy(logger -> assertThat(run(logger + " && echo sent")).isEqualTo("sent\n"));
+
+        Eventually.holds(
+                "the Directors have both messages", TIMEOUT, () -> counted(quickstart, "syslog_messages") == 2);
+        assertThat(Assertions.assertDoesNotThrow(() -> run(getDevices)))
+                .containsPattern("127.0.0.1 +active +syslog-tcp +quickstart +director-[123] +1 +\\d+B ")
+                .containsPattern("127.0.0.1 +active +syslog-udp +quickstart +\\S+ +1 +\\d+B ");
     }
 
     /// The commands between the addresses and the part about failures.
@@ -212,11 +238,12 @@ class QuickstartIT {
         return output;
     }
 
-    private static long logRecords(RunningQuickstart quickstart) throws Exception {
+    private static long counted(RunningQuickstart quickstart, String counter) {
         long records = 0;
         for (int number = 1; number <= QuickstartPorts.DIRECTOR_COUNT; number++) {
             var url = quickstart.variable("USHER_DIRECTOR_" + number + "_URL");
-            records += new JsonObject(run("curl " + url + "/_count")).getLong("log_records");
+            records += new JsonObject(Assertions.assertDoesNotThrow(() -> run("curl " + url + "/_count")))
+                    .getLong(counter);
         }
         return records;
     }

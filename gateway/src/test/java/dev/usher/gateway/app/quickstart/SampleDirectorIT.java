@@ -50,7 +50,8 @@ class SampleDirectorIT {
                 + "GET /_count HTTP/1.1\r\nHost: a\r\n\r\n"
                 + "GET /_count HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n");
 
-        assertThat(response).endsWith("{\"requests\":2,\"bytes\":18,\"log_records\":0}\n");
+        assertThat(response)
+                .endsWith("{\"requests\":2,\"bytes\":18,\"log_records\":0,\"syslog_messages\":0,\"syslog_bytes\":0}\n");
         assertThat(response.split("HTTP/1.1 200 OK", -1)).hasSize(6);
     }
 

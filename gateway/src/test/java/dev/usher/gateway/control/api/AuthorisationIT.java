@@ -71,6 +71,7 @@ class AuthorisationIT {
             Map.entry("POST /directors/{name}/enrolment-key", "DIRECTOR_UPDATE"),
             Map.entry("GET /director-candidates", "CLUSTER_CREATE or DIRECTOR_READ"),
             Map.entry("GET /devices", "DEVICE_READ"),
+            Map.entry("GET /device-accounts", "DEVICE_READ"),
             Map.entry("POST /devices", "DEVICE_CREATE"),
             Map.entry("GET /devices/{name}", "DEVICE_READ"),
             Map.entry("PATCH /devices/{name}", "DEVICE_UPDATE"),

@@ -43,10 +43,32 @@ class DevicesIT {
                 .isEqualTo(new JsonObject()
                         .put("name", "fw-1")
                         .put("type", "firewall")
+                        .putNull("address")
                         .putNull("director")
                         .put("cluster", "made")
                         .put("revision", 1)
                         .put("created_at", device.getString("created_at")));
+    }
+
+    @Test
+    void accountsArePagedWithoutAStore() throws Exception {
+        var withoutStore = new TestAdminServer();
+        try {
+            var first = new JsonObject(withoutStore
+                    .call("GET", "/device-accounts?limit=3", "all", null)
+                    .body());
+            var rest = new JsonObject(withoutStore
+                    .call("GET", "/device-accounts?cursor=" + first.getString("next_cursor"), "all", null)
+                    .body());
+
+            assertThat(first.getMap())
+                    .containsEntry("total", 4)
+                    .containsEntry("silent", 1)
+                    .containsEntry("not_tracked", 7);
+            assertThat(rest.getJsonArray("items")).singleElement().asString().contains("192.0.2.10/udp");
+        } finally {
+            withoutStore.close();
+        }
     }
 
     @Test

@@ -144,9 +144,9 @@ class ListsIT {
         estate.storeDependencies()
                 .store()
                 .change(rows -> {
-                    rows.put(new DeviceRow("at-made", "switch", null, StoredTestEstate.MADE, 1, 1));
-                    rows.put(new DeviceRow("at-d-1", "switch", new DirectorName("d-1"), null, 1, 1));
-                    rows.put(new DeviceRow("at-alone", "switch", ALONE, null, 1, 1));
+                    rows.put(new DeviceRow("at-made", "switch", null, null, StoredTestEstate.MADE, 1, 1));
+                    rows.put(new DeviceRow("at-d-1", "switch", null, new DirectorName("d-1"), null, 1, 1));
+                    rows.put(new DeviceRow("at-alone", "switch", null, ALONE, null, 1, 1));
                     rows.logActivity(
                             new ActivityLogEntry("ada@example.com", "", "Device", "at-made", "CreatedDevice", ""));
                     return true;

@@ -71,6 +71,7 @@ class OpenApiExamplesIT {
             "listRollouts",
             "createDevice",
             "listDevices",
+            "listDeviceAccounts",
             "getDevice",
             "updateDevice",
             "deleteDevice",

@@ -85,9 +85,20 @@ class RolloutApiHandlersIT {
                         rows.putRecord(
                                 cluster, number, first.put("number", number).encode());
                     }
-                    rows.putLedger(cluster, 52, 1, "g1", new TrafficLedger(1, 1, 1, 1, 1, 1, 1));
-                    rows.putLedger(cluster, 52, 1, "g1", new TrafficLedger(1, 2, 3, 4, 5, 6, 7));
-                    rows.putLedger(cluster, 52, 1, "g2", new TrafficLedger(10, 20, 30, 40, 50, 60, 70));
+                    rows.putLedger(
+                            cluster, 52, 1, "g1", new TrafficLedger(1, 1, 1, 1, 1, 1, 1, TrafficLedger.Messages.NONE));
+                    rows.putLedger(
+                            cluster,
+                            52,
+                            1,
+                            "g1",
+                            new TrafficLedger(1, 2, 3, 4, 5, 6, 7, new TrafficLedger.Messages(9, 8, 1, 2)));
+                    rows.putLedger(
+                            cluster,
+                            52,
+                            1,
+                            "g2",
+                            new TrafficLedger(10, 20, 30, 40, 50, 60, 70, new TrafficLedger.Messages(90, 80, 10, 20)));
                     return true;
                 })
                 .join();
@@ -96,7 +107,12 @@ class RolloutApiHandlersIT {
         var rest = get(ROLLOUT + "s?cursor=" + page.getString("next_cursor"));
 
         assertThat(values(rest, "items", "id")).containsExactly("4", "3");
-        assertThat(get(ROLLOUT).getJsonObject("ledger").getMap().values()).containsExactly(11, 22, 33, 44, 55, 66, 70);
+        var ledger = get(ROLLOUT).getJsonObject("ledger");
+        assertThat(ledger.getJsonObject("messages"))
+                .isEqualTo(JsonObject.of("received", 99, "handed_over", 88, "failed", 11, "possibly_duplicated", 22));
+        assertThat(rest.encode()).doesNotContain("messages");
+        ledger.remove("messages");
+        assertThat(ledger.getMap().values()).containsExactly(11, 22, 33, 44, 55, 66, 70);
     }
 
     @Test

@@ -57,7 +57,7 @@ final class TestAdminServer {
         var timeouts = new LoginSessionSettings(Duration.ofMinutes(30), Duration.ofHours(12));
         logins = new LoginAuthenticator(TestOperators.accounts(), new InMemoryLoginSessions(timeouts, time));
         var trustedProxies = IpAllowList.of(List.of(IpRange.parse("127.0.0.1")));
-        dependencies = TestApiDependencies.of(
+        var base = TestApiDependencies.of(
                 new GatewayInfo("edge-1", "0.1.0", time.epochMillis()),
                 new ClusterStateTracker(List.of(ClusterFixtures.cluster(3)), time),
                 new SnapshotHolder(),
@@ -68,6 +68,7 @@ final class TestAdminServer {
                 () -> "usher_build_info 1\n",
                 List.of(),
                 time);
+        dependencies = TestApiDependencies.withDevices(base, SampleDeviceAccounts::all);
         server = AdminServer.start(vertx, new AdminServerBinding("127.0.0.1", 0, tls), null, dependencies)
                 .await(60, TimeUnit.SECONDS);
     }

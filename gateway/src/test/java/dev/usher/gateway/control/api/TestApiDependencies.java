@@ -7,6 +7,7 @@ import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.DataPlaneDirectorStatuses;
+import dev.usher.gateway.core.status.ListenerDevices;
 import dev.usher.gateway.core.status.TrafficHistory;
 import dev.usher.membership.time.Ticker;
 import java.util.List;
@@ -17,6 +18,26 @@ import org.jspecify.annotations.Nullable;
 public final class TestApiDependencies {
 
     private TestApiDependencies() {}
+
+    /// What [#of] has made, with these accounts of Devices.
+    public static AdminApiDependencies withDevices(AdminApiDependencies base, Supplier<List<ListenerDevices>> devices) {
+        return new AdminApiDependencies(
+                base.gatewayInfo(),
+                base.clusterStates(),
+                base.snapshots(),
+                base.directorStatusProvider(),
+                base.authentication(),
+                base.storeDependencies(),
+                base.declarations(),
+                () -> null,
+                base.rebalance(),
+                base.traffic(),
+                devices,
+                base.metrics(),
+                base.readinessChecks(),
+                base.ticker(),
+                base.events());
+    }
 
     public static AdminApiDependencies of(
             GatewayInfo gatewayInfo,
@@ -48,6 +69,7 @@ public final class TestApiDependencies {
                 () -> null,
                 _ -> {},
                 () -> TrafficHistory.empty(ticker.epochMillis()),
+                List::of,
                 metrics,
                 readinessChecks,
                 ticker,

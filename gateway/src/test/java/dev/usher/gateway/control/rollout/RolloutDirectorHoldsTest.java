@@ -86,7 +86,7 @@ class RolloutDirectorHoldsTest {
     @Test
     void trafficIsCountedForTheStepThatASidecarReports() {
         var ledgers = new UnsavedStepLedgers();
-        var traffic = new TrafficLedger(1, 0, 1, 0, 0, 0, 0);
+        var traffic = new TrafficLedger(1, 0, 1, 0, 0, 0, 0, new TrafficLedger.Messages(3, 2, 1, 0));
         var status = step(Phase.DRAINING);
         status.getUpdateStepBuilder().getUpdateBuilder().setRollout("7-1000").setStep(2);
         report(0, status);

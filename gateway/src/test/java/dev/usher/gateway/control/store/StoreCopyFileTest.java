@@ -203,8 +203,8 @@ class StoreCopyFileTest {
                                 List.of("192.0.2.1"),
                                 11L)),
                 List.of(
-                        new DeviceRow("fw-1", "firewall", null, WEST, 1, 12),
-                        new DeviceRow("fw-2", "firewall", director, null, 1, 13)),
+                        new DeviceRow("fw-1", "firewall", null, null, WEST, 1, 12),
+                        new DeviceRow("fw-2", "firewall", null, director, null, 1, 13)),
                 List.of(new DrainRow(director, "ops@example.com", 15, true, 14)),
                 List.of(
                         new SidecarAssignmentRow(director, WEST, 7, ""),

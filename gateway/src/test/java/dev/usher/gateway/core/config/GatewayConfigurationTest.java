@@ -90,7 +90,8 @@ class GatewayConfigurationTest {
                         Duration.ofSeconds(5),
                         Duration.ofSeconds(30),
                         new CertificateFileSettings(
-                                folder.resolve("certs/gateway.crt"), folder.resolve("certs/gateway.key"))));
+                                folder.resolve("certs/gateway.crt"), folder.resolve("certs/gateway.key")),
+                        10_000));
         assertThat(configuration.metricsAddress()).isEqualTo(new HostAndPort("127.0.0.1", 9464));
         assertThat(configuration.log())
                 .isEqualTo(
@@ -150,8 +151,8 @@ class GatewayConfigurationTest {
                     version: 1                | version: 2                     | 1:10: version: 2 (expected: 1)
                     version: 1                | verion: 1                      | 1:1: verion: unknown key (did you mean version?)
                     token: as_cluster         | token: client_certificate      | 5:12: listeners[0].token: client_certificate is not supported yet (expected: as_cluster, required, not_required)
-                    token: as_cluster         | protocol: udp                  | 5:15: listeners[0].protocol: udp is not supported yet (expected: http)
-                    token: as_cluster         | framing: lf                    | 5:5: listeners[0].framing: is not supported yet (expected: absent)
+                    token: as_cluster         | protocol: sctp                 | 5:15: listeners[0].protocol: sctp (expected: http, tcp, udp)
+                    token: as_cluster         | proxy_protocol: {send: v2}     | 5:5: listeners[0].proxy_protocol: is not supported yet (expected: absent)
                     token: as_cluster         | tls: {}                        | 5:10: listeners[0].tls.certificates: missing (expected: at least one of {cert_file, key_file})
                     token: as_cluster         | tls: {certificates: [{cert_file: gone.crt, key_file: certs/gateway.key}]} | 5:38: listeners[0].tls.certificates[0].cert_file: gone.crt (expected: a readable file)
                     token: as_cluster         | tls: {client_ca_file: a, certificates: [{cert_file: certs/gateway.crt, key_file: certs/gateway.key}]} | 5:11: listeners[0].tls.client_ca_file: is not supported yet (expected: absent)

@@ -41,7 +41,8 @@ final class SampleAccessLogEntries {
                 1024,
                 17,
                 0,
-                new Timings(10_000, 200_999, 900_000, 1_200_000));
+                new Timings(10_000, 200_999, 900_000, 1_200_000),
+                null);
     }
 
     /// A connection that was rejected before its first request.
@@ -66,7 +67,8 @@ final class SampleAccessLogEntries {
                 0,
                 0,
                 0,
-                Timings.NONE);
+                Timings.NONE,
+                null);
     }
 
     /// A request through a proxy that was rejected before it had a cluster.
@@ -91,6 +93,7 @@ final class SampleAccessLogEntries {
                 0,
                 0,
                 0,
-                new Timings(5_000, -1, -1, 20_000));
+                new Timings(5_000, -1, -1, 20_000),
+                null);
     }
 }

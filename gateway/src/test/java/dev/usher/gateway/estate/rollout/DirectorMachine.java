@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.gateway.app.Usher;
 import dev.usher.gateway.testkit.AdminApi;
 import dev.usher.gateway.testkit.BreakableTcpProxy;
+import dev.usher.gateway.testkit.ExternalProgram;
 import dev.usher.gateway.testkit.JavaProcess;
 import dev.usher.gateway.testkit.LocalPorts;
 import java.io.IOException;
@@ -40,6 +41,7 @@ final class DirectorMachine implements AutoCloseable {
 
     private final Path folder;
     private final int port = new LocalPorts().findFree();
+    private final int syslogPort = new LocalPorts().findFree();
     private final Map<RestartableGateway, BreakableTcpProxy> links = new LinkedHashMap<>();
     private @Nullable JavaProcess sidecar;
 
@@ -50,9 +52,11 @@ final class DirectorMachine implements AutoCloseable {
 
     /// Creates the Director by the API, and starts it and its sidecar.
     void start(AdminApi api, Driver driver) throws IOException {
-        var created = api.post("/api/v1/directors", """
-                {"name": "%s", "type": "managed", "address": "127.0.0.1", "port": %d, "services": {"http": %d}}
-                """.formatted(name(), new LocalPorts().findConsecutive(2), port));
+        var created = api.post(
+                "/api/v1/directors", """
+                {"name": "%s", "type": "managed", "address": "127.0.0.1", "port": %d,
+                 "services": {"http": %d, "syslog": %d}}
+                """.formatted(name(), new LocalPorts().findConsecutive(2), port, syslogPort));
         assertThat(created.status()).as(created.body()).isEqualTo(201);
         addRelease(FIRST_VERSION);
         var gateways = links.values().stream()
@@ -104,14 +108,15 @@ final class DirectorMachine implements AutoCloseable {
                 echo $$ > pid
                 exec '%s/bin/java' -Xmx32m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData \\
                     -Dio.netty.jfr.enabled=false -Dvertx.disableDnsResolver=true \\
-                    -cp '%s' %s "$PWD" %d %s >> director.log 2>&1
+                    -cp '%s' %s "$PWD" %d %s %d >> director.log 2>&1
                 """.formatted(
                         folder,
                         System.getProperty("java.home"),
                         System.getProperty("java.class.path"),
                         VersionedDirector.class.getName(),
                         port,
-                        version);
+                        version,
+                        syslogPort);
         var file = EstateFiles.write(folder.resolve("releases/" + version + "/director"), script);
         assertThat(file.toFile().setExecutable(true)).isTrue();
     }
@@ -135,6 +140,11 @@ final class DirectorMachine implements AutoCloseable {
 
     List<String> events() {
         return EstateFiles.lines(folder.resolve("events"));
+    }
+
+    /// Where the Director's [SyslogSequenceRecorder] writes.
+    Path syslogRecords() {
+        return folder.resolve(SyslogSequenceRecorder.FILE);
     }
 
     /// The version by the Director's own record; empty from its stop until it is healthy again.
@@ -176,6 +186,12 @@ final class DirectorMachine implements AutoCloseable {
         EstateFiles.lines(folder.resolve("pid")).stream()
                 .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)).stream())
                 .forEach(ProcessHandle::destroyForcibly);
+    }
+
+    /// Sends a signal such as `STOP` to the Director.
+    void signalDirector(String signal) {
+        var pid = EstateFiles.lines(folder.resolve("pid")).getFirst();
+        ExternalProgram.run(folder, "kill", "-" + signal, pid);
     }
 
     /// Starts a killed Director of [Driver#COMMAND] again.

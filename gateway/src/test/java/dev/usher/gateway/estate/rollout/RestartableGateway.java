@@ -10,6 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /// A gateway process that keeps its listeners and its control port when it is started again.
 /// *Thread-safe:* only the test's thread changes it.
@@ -19,11 +21,14 @@ final class RestartableGateway implements AutoCloseable {
     private final Map<String, Integer> listeners = new LinkedHashMap<>();
     private final Path folder;
     private final String storeUrl;
+    private final List<String> otherListeners;
     private volatile GatewayProcess process;
     private volatile boolean up;
     private volatile long upSinceNanos;
 
-    RestartableGateway(Path folder, String storeUrl, List<String> clusters) {
+    /// Each cluster gets an HTTP listener; `otherListeners` are YAML mappings.
+    RestartableGateway(Path folder, String storeUrl, List<String> clusters, List<String> otherListeners) {
+        this.otherListeners = otherListeners;
         this.folder = folder;
         this.storeUrl = storeUrl;
         clusters.forEach(cluster -> listeners.put(cluster, ports.findFree()));
@@ -31,10 +36,10 @@ final class RestartableGateway implements AutoCloseable {
     }
 
     private GatewayProcess launch() {
-        var entries = listeners.keySet().stream()
+        var http = listeners.keySet().stream()
                 .map(cluster -> "{name: %s, address: '127.0.0.1:%d', target: {cluster: %s, service: http}}"
-                        .formatted(cluster, port(cluster), cluster))
-                .toList();
+                        .formatted(cluster, port(cluster), cluster));
+        var entries = Stream.concat(http, otherListeners.stream()).toList();
         return GatewayProcess.startNamed(name(), folder, ports, "{ready_delay: 0s}", """
                 store: {url: "%s", secret_key: "%s"}
                 control:
@@ -64,6 +69,13 @@ final class RestartableGateway implements AutoCloseable {
     /// The Directors of a cluster as this gateway sees them.
     List<JsonObject> directors(String cluster) {
         return ObservedRollout.objects(api().get("/api/v1/clusters/" + cluster).json(), "directors");
+    }
+
+    /// Changes the configuration file, and sends SIGHUP.
+    void reload(UnaryOperator<String> change) {
+        var file = folder.resolve("gateway.yaml");
+        EstateFiles.write(file, change.apply(String.join("\n", EstateFiles.lines(file))));
+        process.process().signal("HUP");
     }
 
     boolean isUp() {

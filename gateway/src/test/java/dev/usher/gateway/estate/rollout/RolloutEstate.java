@@ -43,8 +43,9 @@ final class RolloutEstate implements AutoCloseable {
         new TestCertificates().issue(folder, "control", "127.0.0.1");
     }
 
-    void startOneGatewayOnSqlite(String cluster) throws IOException {
-        startGateway("edge-1", "sqlite:usher.db", List.of(cluster)).recover();
+    void startOneGatewayOnSqlite(String cluster, String... otherListeners) throws IOException {
+        startGateway("edge-1", "sqlite:usher.db", List.of(cluster), otherListeners)
+                .recover();
     }
 
     void startTwoGatewaysOnPostgresql(String... clusterNames) throws IOException, SQLException {
@@ -58,8 +59,10 @@ final class RolloutEstate implements AutoCloseable {
         gateways.forEach(RestartableGateway::recover);
     }
 
-    private RestartableGateway startGateway(String name, String url, List<String> clusterNames) throws IOException {
-        gateways.add(new RestartableGateway(Files.createDirectories(folder.resolve(name)), url, clusterNames));
+    private RestartableGateway startGateway(
+            String name, String url, List<String> clusterNames, String... otherListeners) throws IOException {
+        var home = Files.createDirectories(folder.resolve(name));
+        gateways.add(new RestartableGateway(home, url, clusterNames, List.of(otherListeners)));
         return gateways.getLast();
     }
 

@@ -12,7 +12,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A Director for HTTP/1.1, gRPC and WebSocket on one port: `VersionedDirector FOLDER PORT VERSION`.
+/// A Director for HTTP/1.1, gRPC and WebSocket on one port, and for syslog on another:
+/// `VersionedDirector FOLDER PORT VERSION SYSLOG_PORT`.
 ///
 /// It appends each event's number to `events` before it acknowledges it. On SIGTERM it ends at once, so whatever
 /// was not drained fails. The Directors of a cluster append to one file `lifecycle`, which so has the order of
@@ -32,12 +33,13 @@ public final class VersionedDirector {
         this.version = version;
     }
 
-    public static void main(String[] arguments) {
+    public static void main(String[] arguments) throws IOException {
         var director = new VersionedDirector(Path.of(arguments[0]), arguments[2]);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             director.recordLifecycle("down");
             Runtime.getRuntime().halt(0);
         }));
+        SyslogSequenceRecorder.start(director.folder, Integer.parseInt(arguments[3]));
         var options = new VertxOptions().setEventLoopPoolSize(1);
         options.getFileSystemOptions().setClassPathResolvingEnabled(false);
         Vertx.vertx(options)

@@ -28,12 +28,13 @@ public final class DeviceRules {
         if (context.devices().size() >= COUNT_MAX) {
             violations.add("", Code.LIMIT_REACHED, COUNT_MAX + " Devices (expected: at most " + COUNT_MAX + ")");
         }
+        checkAddress(context, body.address(), violations);
         checkAssignment(context, body, violations);
         var type = body.type();
         if (name == null || type == null || !violations.hasNoErrors()) {
             return null;
         }
-        return new DeviceRow(name, type, body.director(), body.cluster(), 1, now);
+        return new DeviceRow(name, type, body.address(), body.director(), body.cluster(), 1, now);
     }
 
     /// The Device `before` with the changes of `body`, or null if there are errors. A new assignment, to a
@@ -45,6 +46,9 @@ public final class DeviceRules {
                     "name",
                     Code.NAME_FIXED,
                     "name: " + body.name() + " (expected: " + before.name() + "; delete it and create another)");
+        }
+        if (!Objects.equals(body.address(), before.address())) {
+            checkAddress(context, body.address(), violations);
         }
         boolean assignmentChanges = body.assignmentGiven()
                 && !(Objects.equals(body.director(), before.director())
@@ -58,10 +62,22 @@ public final class DeviceRules {
         return new DeviceRow(
                 before.name(),
                 Objects.requireNonNullElse(body.type(), before.type()),
+                body.addressGiven() ? body.address() : before.address(),
                 body.assignmentGiven() ? body.director() : before.director(),
                 body.assignmentGiven() ? body.cluster() : before.cluster(),
                 before.revision(),
                 before.createdEpochMillis());
+    }
+
+    private static void checkAddress(
+            ValidationContext context, @Nullable String address, RuleViolationCollector violations) {
+        context.devices().stream()
+                .filter(device -> address != null && address.equals(device.address()))
+                .findFirst()
+                .ifPresent(other -> violations.add(
+                        "address",
+                        Code.ADDRESS_TAKEN,
+                        "address: " + address + " (expected: a unique address; Device " + other.name() + " has it)"));
     }
 
     private static void checkAssignment(

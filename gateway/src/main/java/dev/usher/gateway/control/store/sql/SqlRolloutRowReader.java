@@ -57,6 +57,11 @@ class SqlRolloutRowReader implements RolloutRowReader {
                 row.number("failed"),
                 row.number("retried"),
                 row.number("possibly_duplicated"),
-                row.number("longest_wait"));
+                row.number("longest_wait"),
+                new TrafficLedger.Messages(
+                        row.number("messages_in"),
+                        row.number("messages_handed_over"),
+                        row.number("messages_failed"),
+                        row.number("messages_possibly_duplicated")));
     }
 }

@@ -16,8 +16,10 @@ final class SqlRolloutRowWriter extends SqlRolloutRowReader implements RolloutRo
             on conflict (cluster, number) do update set record = excluded.record""";
     private static final String ADD_LEDGER = """
             insert into rollout_ledger (cluster, rollout, step, gateway,
-              requests_in, streams_in, handed_over, failed, retried, possibly_duplicated, longest_wait)
-            select cluster, number, ?, ?, ?, ?, ?, ?, ?, ?, ? from rollout where cluster = ? and number = ?""";
+              requests_in, streams_in, handed_over, failed, retried, possibly_duplicated, longest_wait,
+              messages_in, messages_handed_over, messages_failed, messages_possibly_duplicated)
+            select cluster, number, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?
+            from rollout where cluster = ? and number = ?""";
 
     private final SqlStatementRunner sql;
     private final ChangeCounterUpdater counters;
@@ -77,6 +79,10 @@ final class SqlRolloutRowWriter extends SqlRolloutRowReader implements RolloutRo
                 ledger.retried(),
                 ledger.possiblyDuplicated(),
                 ledger.longestWaitMillis(),
+                ledger.messages().received(),
+                ledger.messages().handedOver(),
+                ledger.messages().failed(),
+                ledger.messages().possiblyDuplicated(),
                 cluster,
                 rollout);
     }

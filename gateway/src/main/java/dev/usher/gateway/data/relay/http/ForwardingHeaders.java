@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.relay.http;
 
+import dev.usher.gateway.core.config.HttpListenerSettings.ForwardedHeader;
 import dev.usher.gateway.core.config.ListenerSettings;
-import dev.usher.gateway.core.config.ListenerSettings.ForwardedHeader;
 import dev.usher.gateway.core.net.IpAddress;
 
 /// Forwarding fields that describe one client connection, encoded once per connection.
@@ -31,6 +31,6 @@ record ForwardingHeaders(
                 HttpCharacters.bytes(peer),
                 HttpCharacters.bytes("for=" + node + ";proto=" + proto),
                 HttpCharacters.bytes(protoLine),
-                listener.forwardedHeader() == ForwardedHeader.FORWARDED);
+                listener.http().forwardedHeader() == ForwardedHeader.FORWARDED);
     }
 }

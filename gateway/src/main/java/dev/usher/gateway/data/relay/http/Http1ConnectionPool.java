@@ -1,6 +1,8 @@
 package dev.usher.gateway.data.relay.http;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.relay.socket.ConnectFailure;
+import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;

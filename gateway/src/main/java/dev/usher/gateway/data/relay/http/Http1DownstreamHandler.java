@@ -3,6 +3,8 @@ package dev.usher.gateway.data.relay.http;
 import dev.usher.gateway.core.config.ListenerSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.relay.socket.ChannelReading;
+import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -19,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 /// request is not read before the current one is answered, so a client that does not read its responses can
 /// send no more. *Confined to one event loop.*
 public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter implements ClientConnection {
-
     /// The rest of a rejected request's body is discarded, and the connection reused, if it is no longer.
     private static final long DISCARDED_BYTES_MAX = 64 * 1024;
 

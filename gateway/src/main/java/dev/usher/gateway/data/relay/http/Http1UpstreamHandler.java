@@ -1,5 +1,7 @@
 package dev.usher.gateway.data.relay.http;
 
+import dev.usher.gateway.data.relay.socket.ChannelReading;
+import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.relay.http;
 
 import static io.netty.handler.codec.http2.Http2Exception.connectionError;
 
+import dev.usher.gateway.data.relay.socket.ChannelReading;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;

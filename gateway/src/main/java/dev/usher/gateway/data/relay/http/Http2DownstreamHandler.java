@@ -3,6 +3,8 @@ package dev.usher.gateway.data.relay.http;
 import static io.netty.handler.codec.http2.Http2Exception.connectionError;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
+import dev.usher.gateway.data.relay.socket.OutputShutdown;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;

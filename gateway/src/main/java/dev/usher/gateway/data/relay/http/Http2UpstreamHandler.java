@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.relay.http;
 
+import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.socket.ChannelInputShutdownEvent;

@@ -122,7 +122,7 @@ public final class HttpExchange {
             case StageResult.Passed<AuthenticatedExchange>(var result) -> {
                 authenticated = result;
                 summary.authorisedNanos = now();
-                if (!context.settings().forwardsCredentials()) {
+                if (!context.settings().http().forwardsCredentials()) {
                     loop.credential.hideFromDirector(request.head(), result.token() != null);
                 }
                 request.head().ensureRequestId(loop.random);

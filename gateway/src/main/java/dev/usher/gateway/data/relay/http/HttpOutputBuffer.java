@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.relay.http;
 
+import dev.usher.gateway.data.relay.socket.OutputShutdown;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.relay.http;
 
-import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import java.time.Duration;
 
 /// Connections of one event loop to one port of one Director, for one protocol. *Confined to one event loop.*
@@ -18,12 +18,6 @@ public interface UpstreamConnectionPool {
 
         void onConnectFailure(ConnectFailure failure);
     }
-
-    /// Why there is no connection.
-    ///
-    /// @param cause the Director's fault if [RejectionCause#directorFailed]; else the gateway's own, such as a
-    /// connection limit
-    record ConnectFailure(RejectionCause cause, String reason) {}
 
     /// Provides a stream to the Director: at once where an open connection can take it, else on a new one.
     ///

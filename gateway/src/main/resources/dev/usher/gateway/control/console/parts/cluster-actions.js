@@ -117,7 +117,7 @@ async function askToDelete({ name }) {
           ? `${count(tokens.length, 'token')} will stop working, which closes ${count(connections, 'connection')}.`
           : nothing
       }
-      ${listeners.length ? `Requests for it on ${listing(listeners)} will be refused.` : nothing}
+      ${listeners.length ? `Traffic for it on ${listing(listeners)} will be refused.` : nothing}
     </p>
   `;
   confirmDeletion(`/clusters/${name}`, cluster, consequences, () => leaveFor(listUrl('/clusters')));

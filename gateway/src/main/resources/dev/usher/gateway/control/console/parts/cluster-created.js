@@ -1,6 +1,6 @@
 // The end of the wizard: the first token, and what is left to do.
 import { send } from '../api.js';
-import { address, objectUrl } from '../format.js';
+import { address, listing, objectUrl } from '../format.js';
 import { html, nothing } from '../lit.js';
 import { redraw } from '../page.js';
 import { commandBlock, newTokenNotice } from '../ui/copy.js';
@@ -102,8 +102,22 @@ export class ClusterCreated {
   }
 }
 
+const reachableAt = ({ host, port }) =>
+  address({ address: /^[0.:[\]]*$/.test(host) ? location.hostname : host, port });
+
+function deviceListeners(name) {
+  const described = (listener) =>
+    `${reachableAt(listener)} (${listener.tls ? 'TLS' : listener.protocol.toUpperCase()})`;
+  return html`
+    <p class="muted">
+      Point your Devices at ${listing(listenersOf(name).map(described))}. Each appears under Devices with its first data.
+    </p>
+  `;
+}
+
 function firstRequest({ name, access, health }) {
   const listener = listenersOf(name).find(({ protocol }) => protocol === 'http');
+  if (!listener && listenersOf(name).length) return deviceListeners(name);
   if (!listener) {
     return html`
       <p class="muted">
@@ -113,8 +127,7 @@ function firstRequest({ name, access, health }) {
       ${commandBlock(`{cluster: ${name}, service: ${health.service}}`, 'Copy target')}
     `;
   }
-  const host = /^[0.:[\]]*$/.test(listener.host) ? location.hostname : listener.host;
-  const url = `${listener.tls ? 'https' : 'http'}://${address({ address: host, port: listener.port })}/v1/logs`;
+  const url = `${listener.tls ? 'https' : 'http'}://${reachableAt(listener)}/v1/logs`;
   const token = access.tokens.enabled ? ' -H "Authorization: Bearer $USHER_TOKEN"' : '';
   return html`
     <p class="muted">

@@ -56,7 +56,7 @@ export function rolloutSection(rollout, cluster) {
           <h2>Update ${from ? `from ${from} ` : ''}to ${to} ${HEADINGS[state]}</h2>
           ${isRunning(rollout) ? progressBar(rollout) : nothing}
           <p class="muted">${progress(rollout)} Started at ${time(rollout.started_at)} by ${rollout.started_by}.</p>
-          ${rollout.steps.length ? ledger(rollout) : nothing}
+          ${rollout.steps.length ? [ledger(rollout), messageLedger(rollout.ledger)] : nothing}
         </div>
         ${
           can('CLUSTER_UPDATE')
@@ -114,7 +114,9 @@ function progress(rollout) {
 function ledger(rollout) {
   const counts = rollout.ledger;
   const received = counts.requests_in + counts.streams_in;
-  if (!received && !counts.failed) return html`<p class="muted">No requests were counted meanwhile.</p>`;
+  if (!received && !counts.failed) {
+    return counts.messages ? nothing : html`<p class="muted">No requests were counted meanwhile.</p>`;
+  }
   const open = isRunning(rollout) ? received - counts.handed_over - counts.failed : 0;
   return html`
     <p class="result">
@@ -123,6 +125,19 @@ function ledger(rollout) {
         >${number(received)} received, ${number(counts.handed_over)} delivered,
         ${open > 0 ? `${number(open)} open or cancelled,` : nothing} ${number(counts.retried)} retried,
         ${number(counts.possibly_duplicated)} possibly duplicated.</span
+      >
+    </p>
+  `;
+}
+
+function messageLedger({ messages }) {
+  if (!messages) return nothing;
+  return html`
+    <p class="result">
+      <strong class=${messages.failed ? 'failures' : ''}>${count(messages.failed, 'message')} failed</strong>
+      <span class="muted"
+        >${number(messages.received)} received, ${number(messages.handed_over)} delivered,
+        ${number(messages.possibly_duplicated)} possibly duplicated.</span
       >
     </p>
   `;
@@ -232,6 +247,11 @@ export const rolloutHistory = (rollouts) =>
             ['Started', (rollout) => time(rollout.started_at), 'muted'],
             ['By', (rollout) => rollout.started_by, 'muted wide-only'],
             ['Failed requests', (rollout) => number(rollout.ledger.failed), 'number wide-only'],
+            rollouts.some((rollout) => rollout.ledger.messages) && [
+              'Failed messages',
+              (rollout) => number(rollout.ledger.messages?.failed),
+              'number wide-only',
+            ],
           ])}
         </section>
       `;

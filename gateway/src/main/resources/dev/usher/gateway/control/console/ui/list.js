@@ -20,9 +20,12 @@ export class PagedList {
   #skipped = {};
   #order = { search: null, names: [] };
 
-  /** `filters` names the parameters that pass from the URL to the API; `fixed` ones are always sent. */
+  /**
+   * `filters` names the parameters that pass from the URL to the API; `fixed` ones are always sent.
+   * Rows come from `source`, which is `path` unless a view sets another.
+   */
   constructor(path, noun, filters, fixed = {}) {
-    Object.assign(this, { path, noun, filters, fixed });
+    Object.assign(this, { path, source: path, noun, filters, fixed });
   }
 
   async load() {
@@ -30,7 +33,7 @@ export class PagedList {
     const parameters = query();
     if (pathname === this.path) sessionStorage.setItem(pathname, urlWith({ cursor: null }).slice(pathname.length));
     const chosen = Object.fromEntries([...this.filters, 'cursor'].map((name) => [name, parameters[name]?.trim()]));
-    const read = (cursor) => get(this.path, { ...chosen, ...this.fixed, cursor, limit: PAGE_ROWS });
+    const read = (cursor) => get(this.source, { ...chosen, ...this.fixed, cursor, limit: PAGE_ROWS });
     let result = await read(chosen.cursor);
     // The activity log is searched piece by piece. Pieces without a match are passed over, and not read a second time.
     if (this.#skipped.href !== href) this.#skipped = { href };
@@ -45,14 +48,14 @@ export class PagedList {
 
   /** The rows in the order that they had when the list opened, so that none jumps while somebody reads. */
   steadyRows({ items, search }) {
-    const byName = new Map(items.map((item) => [item.name, item]));
+    const byName = new Map(items.map((item) => [item.id ?? item.name, item]));
     const known = search === this.#order.search ? this.#order.names.filter((name) => byName.has(name)) : [];
     this.#order = { search, names: [...new Set([...known, ...byName.keys()])] };
     return this.#order.names.map((name) => byName.get(name));
   }
 
-  /** How many there are, and how many need somebody. */
-  summary(result) {
+  /** How many there are, and how many need somebody; or `more` in place of that. */
+  summary(result, more = nothing) {
     const { total, attention, items } = result;
     const unsorted = this.steadyRows(result).some((row, index) => row !== items[index]);
     const sort = () => {
@@ -66,7 +69,7 @@ export class PagedList {
     return html`
       <span class="count">
         ${unsorted ? button('Sort again', sort, 'quiet') : nothing}
-        <span role="status">${count(total, this.noun)}${attention ? only : nothing}</span>
+        <span role="status">${count(total, this.noun)}${attention ? only : more}</span>
         ${result.filtered && items.length ? html`<a href=${location.pathname}>Clear filters</a>` : nothing}</span
       >
     `;

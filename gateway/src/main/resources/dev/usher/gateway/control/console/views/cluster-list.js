@@ -55,7 +55,7 @@ export function clusterList() {
 const brokenRoute = ({ listener, cluster }) =>
   notice(
     'warn',
-    html`<strong>There is no cluster ${cluster}.</strong> The listener ${listener} refuses the requests for it.`,
+    html`<strong>There is no cluster ${cluster}.</strong> The listener ${listener} refuses the traffic for it.`,
   );
 
 const createButton = () =>

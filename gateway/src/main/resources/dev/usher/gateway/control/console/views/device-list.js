@@ -1,36 +1,42 @@
-// All Devices, and where each is assigned.
+// The registered Devices and all other senders, each with what it has sent to this gateway.
 import { can, get, send } from '../api.js';
+import { ago, duration, number, size, time } from '../format.js';
 import { html, nothing } from '../lit.js';
+import { page, query, urlWith } from '../page.js';
 import { askToEdit, confirmDeletion } from '../parts/object-dialog.js';
-import { button, link, muted, table } from '../ui/elements.js';
+import { button, link, muted, notice, status, table } from '../ui/elements.js';
 import { field } from '../ui/form.js';
-import { PagedList, searchBox } from '../ui/list.js';
+import { filterSelect, PagedList, searchBox } from '../ui/list.js';
 import { actionsMenu, openDialog, perform, toast } from '../ui/overlays.js';
 
+const STATES = { active: 'Active', silent: 'Silent', not_seen: 'Not seen' };
+const SEVERITIES = { active: 'ok', silent: 'warning', not_seen: 'waiting' };
+const ABSENT = html`<span class="muted absent">–</span>`;
+
 const COLUMNS = [
-  ['Name', (device) => device.name],
-  ['Type', (device) => device.type, 'line'],
-  ['Assigned to', assignment, 'grow'],
-  [
-    'Actions',
-    (device) =>
-      actionsMenu(
-        [
-          can('DEVICE_UPDATE') && { label: 'Edit…', run: () => askForDevice(device) },
-          can('DEVICE_DELETE') && { label: 'Delete Device…', run: () => askToDelete(device), apart: true },
-        ],
-        device.name,
-      ),
-    'menu',
-  ],
+  ['Device', (row) => row.name ?? row.address, 'wraps'],
+  ['State', stateCell, 'grow'],
+  ['Type', (row) => row.type ?? 'Not registered', 'muted widest-only'],
+  ['Address', (row) => row.address ?? ABSENT, 'wraps widest-only'],
+  ['Listener', (row) => row.account?.listener ?? ABSENT, 'line labelled'],
+  ['Sends to', destination, 'line wraps'],
+  ['Messages', ({ account }) => (account?.messages ? number(account.messages) : ABSENT), 'number line labelled'],
+  ['Bytes', ({ account }) => (account ? size(account.bytes) : ABSENT), 'number wide-only'],
+  ['Last seen', lastSeen, 'number line labelled'],
+  ['Actions', (row) => actionsMenu(actions(row), row.name ?? row.address), 'menu'],
 ];
 
 export function deviceList() {
-  const list = new PagedList('/devices', 'Device', ['search', 'cluster', 'director']);
+  const list = new PagedList('/devices', 'Device', ['search', 'state', 'listener', 'cluster', 'director']);
+  list.source = '/device-accounts';
   const rows = (result) => html`
-    <div class="filters" role="search">${searchBox('Search Devices')} ${list.summary(result)}</div>
-    ${result.items.length ? table('Devices', list.steadyRows(result), COLUMNS) : list.nothingFound()}
+    <div class="filters" role="search">
+      ${searchBox('Search Devices')} ${filterSelect('State', 'state', STATES)} ${listenerFilter()}
+      ${list.summary(result, silentLink(result))}
+    </div>
+    ${result.items.length ? table('Devices', list.steadyRows(result), COLUMNS, 'devices') : list.nothingFound()}
     ${list.pager(result)}
+    ${result.items.length ? origin(result) : nothing}
   `;
   return {
     title: 'Devices',
@@ -40,13 +46,14 @@ export function deviceList() {
         <h1>Devices</h1>
         ${can('DEVICE_CREATE') ? button('Add Device', () => perform(askForDevice), 'primary end') : nothing}
       </div>
+      ${result.not_tracked || result.replaced ? limitNotice() : nothing}
       ${
         result.total || result.filtered
           ? rows(result)
           : html`
               <p class="empty">
-                There is no Device yet. Add your firewalls and switches, so that nobody deletes the cluster that they
-                send to.
+                There is no Device yet. Whatever sends to a TCP or UDP listener appears here. Add your firewalls and
+                switches to see them by name, and so that nobody deletes the cluster that they send to.
               </p>
             `
       }
@@ -54,31 +61,93 @@ export function deviceList() {
   };
 }
 
-function assignment({ cluster, director }) {
+function listenerFilter() {
+  const names = (page.status?.listeners ?? []).filter(({ protocol }) => protocol !== 'http').map(({ name }) => name);
+  const options = Object.fromEntries(names.map((name) => [name, name]));
+  return names.length > 1 ? filterSelect('Listener', 'listener', options) : nothing;
+}
+
+const silentLink = ({ silent }) =>
+  silent && query().state !== 'silent'
+    ? html`, <a href=${urlWith({ state: 'silent', cursor: null })}>${number(silent)} silent</a>`
+    : nothing;
+
+const origin = ({ gateway }) => html`<p class="hint source">Traffic is that of gateway ${gateway} since its start.</p>`;
+
+const limitNotice = () =>
+  notice(
+    'warn',
+    html`<strong>Some senders may be missing here.</strong> A listener has had more than
+      <code>gateway.device_accounts</code> allows. Their data is relayed all the same.`,
+  );
+
+function stateCell({ state, account, address }) {
+  const why =
+    state === 'silent'
+      ? `Usual gap: ${duration(Math.max(1000, account.usual_gap_ms))}`
+      : !account && !address && 'Has no address';
+  return html`${status(SEVERITIES[state], STATES[state])} ${why ? html`<p class="why">${why}</p>` : nothing}`;
+}
+
+function lastSeen({ account }) {
+  return account ? html`<span title=${time(account.last_seen_at)}>${ago(account.last_seen_at)}</span>` : ABSENT;
+}
+
+/** Where its data goes; and where it is assigned, if that is another place. */
+function destination({ account, cluster, director }) {
+  if (!account?.cluster) return assignment(cluster, director);
+  const elsewhere = (cluster && cluster !== account.cluster) || (director && director !== account.director);
+  return html`
+    ${account.director ? link('directors', account.director) : 'All Directors'} ${muted('of')}
+    ${link('clusters', account.cluster)}
+    ${elsewhere ? html`<p class="muted">Assigned to ${cluster ?? director}</p>` : nothing}
+  `;
+}
+
+function assignment(cluster, director) {
   if (cluster) return html`${muted('Cluster')} ${link('clusters', cluster)}`;
   return director ? html`${muted('Director')} ${link('directors', director)}` : muted('Nothing');
 }
 
-/** Without `device`, for a new one. */
-async function askForDevice(device) {
+function actions(row) {
+  if (!row.name) {
+    const values = { '/address': row.address, '/cluster': row.account.cluster };
+    return [can('DEVICE_CREATE') && { label: 'Add as Device…', run: () => askForDevice(null, values) }];
+  }
+  return [
+    can('DEVICE_UPDATE') && { label: 'Edit…', run: () => askForDevice(row) },
+    can('DEVICE_DELETE') && { label: 'Delete Device…', run: () => askToDelete(row), apart: true },
+  ];
+}
+
+/** Without `device`, for a new one, whose form starts with `values`. */
+async function askForDevice(device, values = {}) {
   const clusters = can('CLUSTER_READ') ? (await get('/clusters', { view: 'summary', limit: 1000 })).items : [];
   const fields = (form) => html`
     ${device ? nothing : field(form, '/name', 'Name')}
     ${field(form, '/type', 'Type', { hint: 'Free text, such as firewall' })}
+    ${field(form, '/address', 'Address', { hint: 'Optional. The IP address that it sends from' })}
     ${field(form, '/cluster', 'Cluster', { list: 'cluster-names' })}
     <datalist id="cluster-names">${clusters.map(({ name }) => html`<option value=${name}></option>`)}</datalist>
     ${field(form, '/director', 'Director', { hint: 'A standalone Director, in place of a cluster' })}
   `;
-  const read = ({ type, cluster, director }) => ({ '/type': type, '/cluster': cluster, '/director': director });
+  const read = ({ type, address, cluster, director }) => ({
+    '/type': type,
+    '/address': address,
+    '/cluster': cluster,
+    '/director': director,
+  });
   const write = (form) => ({
     name: form.text('/name'),
     type: form.text('/type') ?? '',
+    address: form.text('/address') ?? null,
     cluster: form.text('/cluster') ?? null,
     director: form.text('/director') ?? null,
   });
   if (device) return askToEdit(`/devices/${device.name}`, device, { read, fields, write });
   openDialog({
     title: 'Add Device',
+    values,
     body: fields,
     confirm: 'Add Device',
     async run(form) {

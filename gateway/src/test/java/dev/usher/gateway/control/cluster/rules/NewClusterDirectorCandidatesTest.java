@@ -42,7 +42,7 @@ class NewClusterDirectorCandidatesTest {
 
     @Test
     void onlyDirectorsNotPreviouslyConfiguredCanBeSelected() {
-        var device = new DeviceRow("fw-1", "firewall", FREE, null, 1, 0);
+        var device = new DeviceRow("fw-1", "firewall", null, FREE, null, 1, 0);
         var declarations = new DeclaredClustersAndListeners(List.of(), Set.of(), Set.of(FREE));
         var context =
                 new ValidationContext(List.of(director(true)), List.of(), List.of(device), declarations, _ -> true);

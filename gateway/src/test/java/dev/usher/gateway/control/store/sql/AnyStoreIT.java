@@ -41,7 +41,7 @@ abstract class AnyStoreIT extends AnyStoreActivityLogIT {
 
     @Test
     void rowsComeBackAsTheyWerePut() throws Exception {
-        var device = new DeviceRow("fw-1", "firewall", null, new ClusterName("west"), 3, 7);
+        var device = new DeviceRow("fw-1", "firewall", "192.0.2.7", null, new ClusterName("west"), 3, 7);
         var valid = token("t2", "west", "ci", 2);
         change(changes -> {
             List.of("a", "B", "c").forEach(name -> changes.put(director(name)));

@@ -150,7 +150,7 @@ class QueryPlansIT {
         changes.put(new DrainRow(new DirectorName("a"), "a@b", 1, false, 1));
         changes.put(new ClusterOverrideRow(new ClusterName("east"), false, 1));
         changes.put(token("t", "west", "ci", 1));
-        changes.put(new DeviceRow("fw", "firewall", null, null, 1, 1));
+        changes.put(new DeviceRow("fw", "firewall", null, null, null, 1, 1));
         changes.put(new CertificateAuthorityAndEnrolmentRows.EnrolmentRow("a", "d", 0, null));
         changes.logActivity(created("a"));
         return 0;

@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.usher.gateway.control.store.DeviceRow;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.StoreCopyCache;
 import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.status.TrafficLedger;
 import dev.usher.membership.time.Eventually;
 import dev.usher.membership.time.Ticker;
 import java.io.ByteArrayOutputStream;
@@ -25,6 +28,7 @@ import java.util.Objects;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import java.util.logging.StreamHandler;
+import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -184,6 +188,33 @@ class SqliteStoreIT extends AnyStoreIT {
             assertThat(store.availability().problem()).contains("not a database");
         }
         assertThat(Files.readString(letter)).isEqualTo(text);
+    }
+
+    @Test
+    void ledgersAndDevicesOfSchema11StayReadable() throws Exception {
+        var old = folder.resolve("old.db");
+        var migrations = "classpath:" + SqlSchemaMigrator.MIGRATIONS_FOLDER;
+        Flyway.configure()
+                .dataSource("jdbc:sqlite:" + old, "", "")
+                .locations(migrations + "every", migrations + "sqlite")
+                .table("schema_history")
+                .placeholders(Map.of("known", "0"))
+                .target("11")
+                .load()
+                .migrate();
+        try (var connection = DriverManager.getConnection("jdbc:sqlite:" + old);
+                var statement = connection.createStatement()) {
+            statement.execute("insert into rollout_ledger values ('west', 1, 1, 'g', 1, 2, 3, 4, 5, 6, 7)");
+            statement.execute("insert into device (name, type, revision, created) values ('fw', 'firewall', 1, 2)");
+        }
+
+        try (var store = SqlStore.open(new DatabaseLocation.Sqlite(old), Ticker.system())) {
+            assertThat(store.read(rows -> rows.rollouts().ledgers(new ClusterName("west"), 1))
+                            .join())
+                    .containsEntry(1, new TrafficLedger(1, 2, 3, 4, 5, 6, 7, TrafficLedger.Messages.NONE));
+            assertThat(store.read(rows -> rows.devices()).join())
+                    .containsExactly(new DeviceRow("fw", "firewall", null, null, null, 1, 2));
+        }
     }
 
     @Test

@@ -3,6 +3,8 @@ package dev.usher.gateway.data.relay.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.relay.socket.ConnectFailure;
+import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
 import dev.usher.membership.time.FakeTicker;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.DefaultEventLoop;
@@ -42,15 +44,15 @@ class UpstreamConnectionPoolTest {
                 new HttpEventLoopState(new FakeTicker(), new Random(7)),
                 new UpstreamEndpoint(bootstrap, address, null),
                 new UpstreamConnectionPool.Limits(1, Duration.ofMinutes(1)));
-        var failure = new CompletableFuture<UpstreamConnectionPool.ConnectFailure>();
+        var failure = new CompletableFuture<ConnectFailure>();
 
         eventLoop.execute(() -> pool.connect(Duration.ofSeconds(1), new FailureCallback(failure)));
 
         assertThat(failure.get(10, TimeUnit.SECONDS))
-                .isEqualTo(new UpstreamConnectionPool.ConnectFailure(RejectionCause.OVERLOADED, "director-1.example"));
+                .isEqualTo(new ConnectFailure(RejectionCause.OVERLOADED, "director-1.example"));
     }
 
-    private record FailureCallback(CompletableFuture<UpstreamConnectionPool.ConnectFailure> failure)
+    private record FailureCallback(CompletableFuture<ConnectFailure> failure)
             implements UpstreamConnectionPool.ConnectCallback {
 
         @Override
@@ -59,7 +61,7 @@ class UpstreamConnectionPoolTest {
         }
 
         @Override
-        public void onConnectFailure(UpstreamConnectionPool.ConnectFailure reason) {
+        public void onConnectFailure(ConnectFailure reason) {
             failure.complete(reason);
         }
     }

@@ -1,4 +1,4 @@
-package dev.usher.gateway.data.relay.http;
+package dev.usher.gateway.data.relay.socket;
 
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -8,18 +8,18 @@ import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.ssl.SslHandler;
 
 /// Half-closes one connection after everything that was written to it. *Confined to one event loop.*
-final class OutputShutdown {
+public final class OutputShutdown {
 
     private final Channel channel;
     private boolean started;
     private boolean complete;
 
-    OutputShutdown(Channel channel) {
+    public OutputShutdown(Channel channel) {
         this.channel = channel;
     }
 
     /// Starts it, and calls `then` afterwards, unless the connection broke. Does nothing when called again.
-    void start(Runnable then) {
+    public void start(Runnable then) {
         if (started) {
             return;
         }
@@ -37,13 +37,13 @@ final class OutputShutdown {
         });
     }
 
-    boolean complete() {
+    public boolean complete() {
         return complete;
     }
 
     /// Resets the connection without a TLS close_notify, so that the client does not take a partial response
     /// for complete.
-    void reset() {
+    public void reset() {
         channel.config().setOption(ChannelOption.SO_LINGER, 0);
         channel.unsafe().close(channel.unsafe().voidPromise());
     }

@@ -1,4 +1,4 @@
-package dev.usher.gateway.data.relay.http;
+package dev.usher.gateway.data.relay.socket;
 
 import java.io.IOException;
 

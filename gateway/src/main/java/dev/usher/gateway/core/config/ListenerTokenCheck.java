@@ -5,17 +5,30 @@ import dev.usher.membership.configreader.ConfigSection;
 import java.util.LinkedHashSet;
 import java.util.Objects;
 
-/// Warns of valid but dangerous token settings of a listener and the clusters behind it.
-record TokenConfigurationWarnings(ConfigSection section, ListenerSettings listener, ConfigUniquenessChecker registry) {
+/// Reports token settings of a listener and the clusters behind it that cannot work, and warns of dangerous ones.
+record ListenerTokenCheck(ConfigSection section, ListenerSettings listener, ConfigUniquenessChecker registry) {
 
     void report() {
         var names = new LinkedHashSet<>(
                 listener.routes().stream().map(RoutingRule::cluster).toList());
-        names.stream().map(registry::cluster).filter(Objects::nonNull).forEach(this::warn);
+        names.stream().map(registry::cluster).filter(Objects::nonNull).forEach(this::check);
     }
 
-    private void warn(ClusterSettings cluster) {
+    private void check(ClusterSettings cluster) {
         var tokens = cluster.access().tokens();
+        if (listener.tokenRequirement() == TokenRequirement.CLIENT_CERTIFICATE) {
+            return;
+        }
+        if (listener.tokenRequirement() == TokenRequirement.AS_CLUSTER
+                && !listener.protocol().carriesTokens()) {
+            if (tokens.enabled()) {
+                section.addMistake(
+                        "token",
+                        "cluster " + cluster.name() + " requires tokens, which the Devices of this listener cannot send"
+                                + " (expected: not_required; the cluster's allow-list still applies)");
+            }
+            return;
+        }
         if (listener.tokenRequirement() == TokenRequirement.NOT_REQUIRED) {
             if (tokens.enabled()) {
                 section.addWarning(
@@ -25,8 +38,8 @@ record TokenConfigurationWarnings(ConfigSection section, ListenerSettings listen
             }
             return;
         }
-        if (listener.tokenRequirement() == TokenRequirement.REQUIRED
-                && tokens.list().isEmpty()) {
+        boolean alwaysRequired = listener.tokenRequirement() != TokenRequirement.AS_CLUSTER;
+        if (alwaysRequired && tokens.list().isEmpty()) {
             section.addWarning(
                     "token", "required, but cluster " + cluster.name() + " has no token: every request is rejected");
         }
@@ -38,7 +51,7 @@ record TokenConfigurationWarnings(ConfigSection section, ListenerSettings listen
                     "requests to cluster " + cluster.name() + " need no token, although it has some: its"
                             + " access.tokens.enabled is false");
         }
-        var tokensRequired = tokens.enabled() || listener.tokenRequirement() == TokenRequirement.REQUIRED;
+        var tokensRequired = tokens.enabled() || alwaysRequired;
         if (tokensRequired && listener.tls() == null && !listener.address().isLoopback()) {
             section.addWarning(
                     "address", "without tls, the tokens for cluster " + cluster.name() + " are sent unencrypted");

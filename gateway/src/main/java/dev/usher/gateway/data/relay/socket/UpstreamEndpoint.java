@@ -1,19 +1,24 @@
-package dev.usher.gateway.data.relay.http;
+package dev.usher.gateway.data.relay.socket;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.relay.http.UpstreamConnectionPool.ConnectFailure;
 import dev.usher.membership.probe.TlsFailureDescriber;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.EventLoop;
+import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.net.BindException;
+import java.net.InetAddress;
 import java.net.SocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -23,8 +28,11 @@ import org.jspecify.annotations.Nullable;
 /// One port of one Director: opens connections to it, with TLS if its service has it. *Confined to one event loop.*
 public final class UpstreamEndpoint {
 
-    static final String HTTP1 = "http/1.1";
-    static final String HTTP2 = "h2";
+    public static final String HTTP1 = "http/1.1";
+    public static final String HTTP2 = "h2";
+
+    /// For connections that negotiate nothing by ALPN.
+    public static final String NO_PROTOCOL = "";
 
     private final Bootstrap bootstrap;
     private final SocketAddress address;
@@ -33,7 +41,7 @@ public final class UpstreamEndpoint {
     /// Creates the TLS handler of a new connection, which verifies the Director.
     public interface TlsHandlerFactory {
 
-        /// @param protocol what is negotiated by ALPN: `http/1.1` or `h2`
+        /// @param protocol what is negotiated by ALPN: `http/1.1`, `h2` or [#NO_PROTOCOL]
         SslHandler create(ByteBufAllocator allocator, String protocol);
     }
 
@@ -54,12 +62,12 @@ public final class UpstreamEndpoint {
                 .option(ChannelOption.AUTO_CLOSE, false);
     }
 
-    EventLoop eventLoop() {
+    public EventLoop eventLoop() {
         return (EventLoop) bootstrap.config().group();
     }
 
     /// Whether connections use TLS.
-    boolean encrypted() {
+    public boolean encrypted() {
         return tls != null;
     }
 
@@ -68,21 +76,62 @@ public final class UpstreamEndpoint {
     /// @param protocol [#HTTP1] or [#HTTP2]
     /// @param timeout for the connection and again for the TLS handshake
     /// @param done gets null once the connection can be used, or why there is none
-    void open(ChannelHandler handler, String protocol, Duration timeout, Consumer<@Nullable ConnectFailure> done) {
-        int timeoutMillis = Math.toIntExact(timeout.toMillis());
-        bootstrap
-                .clone()
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, timeoutMillis)
-                .handler(tls == null ? handler : new TlsInitializer(tls, protocol, timeoutMillis, handler))
-                .connect(address)
-                .addListener((ChannelFuture connected) -> {
-                    if (eventLoop().inEventLoop()) {
-                        onConnected(connected, protocol, done);
-                    } else {
-                        // Not even a channel could be created.
-                        eventLoop().execute(() -> onConnected(connected, protocol, done));
-                    }
-                });
+    public void open(
+            ChannelHandler handler, String protocol, Duration timeout, Consumer<@Nullable ConnectFailure> done) {
+        var options = withTimeout(timeout)
+                .handler(tls == null ? handler : initializer(handler, protocol, timeout, new byte[0]));
+        report(options.connect(address), protocol, done);
+    }
+
+    /// Opens a connection for relayed bytes, whose two directions end independently.
+    ///
+    /// @param preface written first, outside TLS
+    /// @param foreignSource an address of another host to connect from; null for the gateway's own
+    public void openForRelay(
+            ChannelHandler handler,
+            byte[] preface,
+            @Nullable InetAddress foreignSource,
+            Duration timeout,
+            Consumer<@Nullable ConnectFailure> done) {
+        var options = withTimeout(timeout)
+                .option(ChannelOption.ALLOW_HALF_CLOSURE, true)
+                .handler(initializer(handler, NO_PROTOCOL, timeout, preface));
+        if (foreignSource != null) {
+            options.option(EpollChannelOption.IP_TRANSPARENT, true).localAddress(foreignSource, 0);
+        }
+        report(options.connect(address), NO_PROTOCOL, done);
+    }
+
+    private Bootstrap withTimeout(Duration timeout) {
+        return bootstrap.clone().option(ChannelOption.CONNECT_TIMEOUT_MILLIS, Math.toIntExact(timeout.toMillis()));
+    }
+
+    private ChannelHandler initializer(ChannelHandler handler, String protocol, Duration timeout, byte[] preface) {
+        return new ChannelInitializer<>() {
+            @Override
+            protected void initChannel(Channel channel) {
+                if (preface.length > 0) {
+                    channel.pipeline().addLast(new PrefaceWriter(preface));
+                }
+                if (tls != null) {
+                    var tlsHandler = tls.create(channel.alloc(), protocol);
+                    tlsHandler.setHandshakeTimeoutMillis(timeout.toMillis());
+                    channel.pipeline().addLast(tlsHandler);
+                }
+                channel.pipeline().addLast(handler);
+            }
+        };
+    }
+
+    private void report(ChannelFuture connecting, String protocol, Consumer<@Nullable ConnectFailure> done) {
+        connecting.addListener((ChannelFuture connected) -> {
+            if (eventLoop().inEventLoop()) {
+                onConnected(connected, protocol, done);
+            } else {
+                // Not even a channel could be created.
+                eventLoop().execute(() -> onConnected(connected, protocol, done));
+            }
+        });
     }
 
     private static void onConnected(ChannelFuture connected, String protocol, Consumer<@Nullable ConnectFailure> done) {
@@ -142,25 +191,20 @@ public final class UpstreamEndpoint {
         return false;
     }
 
-    private static final class TlsInitializer extends ChannelInitializer<Channel> {
+    /// Queues some bytes before the connection is open, so that they leave with its first flush.
+    private static final class PrefaceWriter extends ChannelOutboundHandlerAdapter {
+        private final byte[] preface;
 
-        private final TlsHandlerFactory tls;
-        private final String protocol;
-        private final int timeoutMillis;
-        private final ChannelHandler handler;
-
-        TlsInitializer(TlsHandlerFactory tls, String protocol, int timeoutMillis, ChannelHandler handler) {
-            this.tls = tls;
-            this.protocol = protocol;
-            this.timeoutMillis = timeoutMillis;
-            this.handler = handler;
+        PrefaceWriter(byte[] preface) {
+            this.preface = preface;
         }
 
         @Override
-        protected void initChannel(Channel channel) {
-            var tlsHandler = tls.create(channel.alloc(), protocol);
-            tlsHandler.setHandshakeTimeoutMillis(timeoutMillis);
-            channel.pipeline().addLast(tlsHandler, handler);
+        public void connect(
+                ChannelHandlerContext ctx, SocketAddress remote, SocketAddress local, ChannelPromise promise) {
+            ctx.write(Unpooled.wrappedBuffer(preface));
+            ctx.connect(remote, local, promise);
+            ctx.pipeline().remove(this);
         }
     }
 }

@@ -1,0 +1,69 @@
+package dev.usher.gateway.app.cli;
+
+import dev.usher.gateway.app.client.AdminApiClient;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/// Reads and formats what Devices have sent to the gateway that answers.
+final class DeviceAccountPrinter {
+
+    static final String PATH = "/device-accounts";
+
+    private static final List<String> UNITS = List.of("KiB", "MiB", "GiB", "TiB", "PiB");
+
+    private DeviceAccountPrinter() {}
+
+    /// The rows of registered Devices: one for each listener that they send to.
+    static List<JsonObject> of(AdminApiClient client, List<JsonObject> devices) throws IOException {
+        var rows = new ArrayList<JsonObject>();
+        for (var name : ResourceReader.names(devices)) {
+            rows.addAll(AdminApiClient.items(client.getList(PATH + "?device=" + name, Integer.MAX_VALUE)));
+        }
+        return rows;
+    }
+
+    /// Cluster and Director are those that it sends to; without an account, those that it is assigned to.
+    static JsonObject row(JsonObject item) {
+        var account = item.getValue("account") instanceof JsonObject found ? found : JsonObject.of();
+        var target = account.isEmpty() ? item : account;
+        boolean dealtOut = account.getValue("cluster") != null && account.getValue("director") == null;
+        return new JsonObject()
+                .put("NAME", item.getValue("name"))
+                .put("TYPE", item.getValue("type"))
+                .put("ADDRESS", item.getValue("address"))
+                .put("STATE", item.getValue("state"))
+                .put("LISTENER", account.getValue("listener"))
+                .put("CLUSTER", target.getValue("cluster"))
+                .put("DIRECTOR", dealtOut ? "(all)" : target.getValue("director"))
+                .put("MESSAGES", account.getValue("messages"))
+                .put("BYTES", account.getValue("bytes") instanceof Number bytes ? size(bytes.longValue()) : null)
+                .put(
+                        "LAST SEEN",
+                        account.getValue("last_seen_at") instanceof String time
+                                ? time.replaceFirst("\\.\\d+", "")
+                                : null);
+    }
+
+    /// The remarks that are printed below the list.
+    static List<String> notes(JsonObject page) {
+        var notes = new ArrayList<String>();
+        if (AdminApiClient.items(page).stream().anyMatch(item -> item.getValue("account") != null)) {
+            notes.add("Traffic is that of gateway " + page.getValue("gateway") + " since its start.");
+        }
+        if (page.getLong("not_tracked", 0L) + page.getLong("replaced", 0L) > 0) {
+            notes.add("Some senders may be missing: a listener has had more than gateway.device_accounts allows.");
+        }
+        return notes;
+    }
+
+    private static String size(long bytes) {
+        if (bytes < 1024) {
+            return bytes + "B";
+        }
+        int power = Math.min(UNITS.size(), (63 - Long.numberOfLeadingZeros(bytes)) / 10);
+        return String.format(Locale.ROOT, "%.1f%s", bytes / Math.pow(1024, power), UNITS.get(power - 1));
+    }
+}

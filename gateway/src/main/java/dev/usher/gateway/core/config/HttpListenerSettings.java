@@ -1,0 +1,75 @@
+package dev.usher.gateway.core.config;
+
+import dev.usher.gateway.core.config.ListenerSettings.TokenRequirement;
+import dev.usher.gateway.core.net.IpRange;
+import dev.usher.membership.configreader.ConfigSection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The settings that only a listener with `protocol: http` has.
+///
+/// @param forwardedHeader the field in which trusted proxies forward the client's address
+/// @param forwardsCredentials whether the access token is forwarded to the Director
+public record HttpListenerSettings(ForwardedHeader forwardedHeader, boolean forwardsCredentials)
+        implements ListenerProtocol {
+    /// Header field in which trusted proxies forward the client's address. Only one is read: proxies may
+    /// pass on the other one as the client sent it.
+    public enum ForwardedHeader {
+        X_FORWARDED_FOR,
+        /// The field of RFC 7239.
+        FORWARDED
+    }
+
+    @Override
+    public SourceAddressMode sourceAddress() {
+        return SourceAddressMode.NONE;
+    }
+
+    @Override
+    public boolean carriesTokens() {
+        return true;
+    }
+
+    record Reader(ConfigSection section) implements ListenerSettings.ProtocolReader {
+        /// The values of `token` for HTTP.
+        private enum Choice {
+            AS_CLUSTER,
+            REQUIRED,
+            NOT_REQUIRED
+        }
+
+        @Override
+        public @Nullable ListenerTlsSettings tls() {
+            return section.optionalSection("tls", ListenerTlsSettings::readForHttp);
+        }
+
+        @Override
+        public List<IpRange> trustedProxies() {
+            return IpRangeListReader.read(section, "trusted_proxies");
+        }
+
+        @Override
+        public TokenRequirement tokenRequirement() {
+            return TokenRequirement.valueOf(section.choice("token", Choice.AS_CLUSTER, "client_certificate")
+                    .name());
+        }
+
+        @Override
+        public ListenerLimits limits(ConfigSection limits) {
+            return ListenerLimits.readForHttp(limits);
+        }
+
+        @Override
+        public ListenerTimeouts timeouts(ConfigSection timeouts) {
+            return ListenerTimeouts.readForHttp(timeouts);
+        }
+
+        @Override
+        public ListenerProtocol protocol(List<RoutingRule> routes) {
+            section.rejectUnsupported("proxy_protocol");
+            return new HttpListenerSettings(
+                    section.choice("forwarded_header", ForwardedHeader.X_FORWARDED_FOR),
+                    section.bool("forward_credentials", false));
+        }
+    }
+}

@@ -1,0 +1,145 @@
+package dev.usher.gateway.core.config;
+
+import dev.usher.gateway.core.config.ListenerSettings.TokenRequirement;
+import dev.usher.gateway.core.config.SyslogSettings.Framing;
+import dev.usher.gateway.core.net.IpRange;
+import dev.usher.membership.configreader.ConfigSection;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Reads the keys of a listener with `protocol: tcp`, and reports those that contradict each other. *Confined to one
+/// thread.*
+final class TcpListenerSettingsReader implements ListenerSettings.ProtocolReader {
+    private final ConfigSection section;
+    private final @Nullable ListenerTlsSettings tls;
+    private final boolean passthrough;
+    private final Framing framing;
+    private final ProxyProtocol proxyProtocol;
+
+    private enum Send {
+        NONE,
+        V2
+    }
+
+    private enum Resend {
+        ON,
+        OFF
+    }
+
+    private record ProxyProtocol(List<IpRange> acceptFrom, Send send) {
+        static ProxyProtocol read(ConfigSection section) {
+            var read = new ProxyProtocol(
+                    IpRangeListReader.read(section, "accept_from"), section.choice("send", Send.NONE));
+            section.rejectUnknownKeys();
+            return read;
+        }
+    }
+
+    TcpListenerSettingsReader(ConfigSection section) {
+        this.section = section;
+        this.tls = section.optionalSection("tls", ListenerTlsSettings::readForTcp);
+        this.passthrough = section.bool("tls_passthrough", false);
+        this.framing = section.choice("framing", Framing.NONE);
+        this.proxyProtocol = Objects.requireNonNullElse(
+                section.optionalSection("proxy_protocol", ProxyProtocol::read),
+                new ProxyProtocol(List.of(), Send.NONE));
+    }
+
+    @Override
+    public @Nullable ListenerTlsSettings tls() {
+        if (passthrough && section.hasValue("tls")) {
+            section.addMistake("tls_passthrough", "true (expected: false with tls, which ends TLS at the gateway)");
+        }
+        return tls;
+    }
+
+    @Override
+    public List<IpRange> trustedProxies() {
+        return proxyProtocol.acceptFrom;
+    }
+
+    @Override
+    public TokenRequirement tokenRequirement() {
+        var token = section.choice("token", TokenRequirement.AS_CLUSTER);
+        if (passthrough && (token == TokenRequirement.REQUIRED || token == TokenRequirement.FIRST_LINE)) {
+            section.addMistake(
+                    "token",
+                    ClusterPolicies.lowerCaseName(token)
+                            + " (expected: not_required with tls_passthrough, as the gateway cannot read TLS)");
+        }
+        boolean withoutClientCa = tls == null ? !section.hasValue("tls") : tls.clientAuthorities() == null;
+        if (token == TokenRequirement.CLIENT_CERTIFICATE && withoutClientCa) {
+            section.addMistake("token", "client_certificate (expected: together with tls.client_ca_file)");
+        }
+        return token;
+    }
+
+    @Override
+    public ListenerLimits limits(ConfigSection limits) {
+        return ListenerLimits.readForTcp(limits);
+    }
+
+    @Override
+    public ListenerTimeouts timeouts(ConfigSection timeouts) {
+        return ListenerTimeouts.readForTcp(timeouts);
+    }
+
+    @Override
+    public ListenerProtocol protocol(List<RoutingRule> routes) {
+        checkRoutes(routes);
+        return new TcpListenerSettings(passthrough, sourceAddress(), syslog());
+    }
+
+    private void checkRoutes(List<RoutingRule> routes) {
+        var matches = routes.stream().map(RoutingRule::match).toList();
+        if (matches.stream()
+                .anyMatch(
+                        match -> match.pathPrefix() != null || !match.headers().isEmpty())) {
+            section.addMistake("routes", "a match by path_prefix or header (expected: only host, with protocol: tcp)");
+        }
+        if (matches.stream().anyMatch(match -> match.host() != null) && !passthrough && !section.hasValue("tls")) {
+            section.addMistake(
+                    "routes", "a match by host (expected: tls or tls_passthrough, as only TLS has a server name)");
+        }
+    }
+
+    private SourceAddressMode sourceAddress() {
+        var mode = section.choice("source_address", SourceAddressMode.NONE);
+        if (mode == SourceAddressMode.SYSLOG_HEADER && framing == Framing.NONE) {
+            section.addMistake(
+                    "source_address", "syslog_header (expected: together with framing: lf, octet_counted or auto)");
+        }
+        if (proxyProtocol.send == Send.NONE) {
+            return mode;
+        }
+        if (mode != SourceAddressMode.NONE && mode != SourceAddressMode.PROXY_V2) {
+            section.addMistake(
+                    "source_address",
+                    ClusterPolicies.lowerCaseName(mode)
+                            + " (expected: proxy_v2 or absent, as proxy_protocol.send is v2)");
+        }
+        return SourceAddressMode.PROXY_V2;
+    }
+
+    private @Nullable SyslogSettings syslog() {
+        if (framing == Framing.NONE) {
+            Stream.of("spread", "resend", "messages")
+                    .filter(section::hasValue)
+                    .forEach(key -> section.addMistake(
+                            key, "has no effect (expected: together with framing: lf, octet_counted or auto)"));
+            return null;
+        }
+        if (passthrough) {
+            section.addMistake(
+                    "framing",
+                    ClusterPolicies.lowerCaseName(framing)
+                            + " (expected: none with tls_passthrough, as the gateway cannot read TLS)");
+        }
+        boolean spread = section.bool("spread", false);
+        boolean resend = section.choice("resend", Resend.ON) == Resend.ON;
+        return section.section("messages", messages -> SyslogSettings.read(messages, framing, spread, resend))
+                .orNull();
+    }
+}

@@ -1,0 +1,33 @@
+package dev.usher.gateway.core.exchange;
+
+/// What a TCP connection or a datagram is routed by: the server name of its TLS handshake, if it has one.
+///
+/// @param name lower case; empty for none
+public record ServerName(String name) implements RoutableRequest {
+    public static final ServerName NONE = new ServerName("");
+
+    @Override
+    public boolean pathStartsWith(String prefix) {
+        return false;
+    }
+
+    @Override
+    public boolean pathHasParentSegment() {
+        return false;
+    }
+
+    @Override
+    public boolean hostIs(String host) {
+        return name.equals(host);
+    }
+
+    @Override
+    public boolean hostEndsWith(String suffix) {
+        return name.length() > suffix.length() && name.endsWith(suffix);
+    }
+
+    @Override
+    public boolean hasField(String field, String value) {
+        return false;
+    }
+}

@@ -1,0 +1,324 @@
+package dev.usher.gateway.data.pipeline;
+
+import dev.usher.gateway.core.config.ListenerSettings;
+import dev.usher.gateway.core.config.ListenerSettings.TokenRequirement;
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.exchange.RoutedExchange;
+import dev.usher.gateway.core.exchange.ServerName;
+import dev.usher.gateway.core.exchange.StageResult;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.acl.AclStage;
+import dev.usher.gateway.data.auth.TokenAuthenticationStage;
+import dev.usher.gateway.data.ingress.AcceptedConnectionFilter;
+import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
+import dev.usher.gateway.data.relay.tcp.ClientIdentity;
+import dev.usher.gateway.data.relay.tcp.ProxyHeader;
+import dev.usher.gateway.data.relay.tcp.ProxyHeaderDecoder;
+import dev.usher.gateway.data.relay.tcp.TcpPeer;
+import dev.usher.gateway.data.relay.tcp.TokenPreambleReader;
+import dev.usher.gateway.data.tls.ClientHandshakeFailure;
+import dev.usher.gateway.data.tls.ReloadableCertificates;
+import dev.usher.gateway.data.tls.ServerNameReader;
+import dev.usher.gateway.data.tls.UnencryptedAlertReader;
+import dev.usher.membership.time.Timers;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.ssl.SniCompletionEvent;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Takes an accepted TCP connection through the steps before its first relayed byte, each only if the listener has it:
+/// PROXY header, allow-list for the address in it, TLS, route, the cluster's allow-list, token. Then it starts a
+/// [TcpExchange]. *Confined to one event loop.*
+final class TcpConnectionSetup implements TcpPeer.Listener {
+    private static final Pattern SERVER_NAME = Pattern.compile("[a-z0-9._:-]{1,255}");
+
+    private final ConnectionAdmission admission;
+    private final ListenerSettings settings;
+    private final @Nullable ReloadableCertificates certificates;
+    private final Channel channel;
+    private final EventLoopState state;
+    private final IpAddress peer;
+    private final TcpPeer connection = new TcpPeer(this);
+
+    /// Data that came before it is known what to do with it: a ClientHello that is passed through.
+    private final ArrayDeque<ByteBuf> unread = new ArrayDeque<>(2);
+
+    private InetSocketAddress source;
+    private InetSocketAddress destination;
+    private ServerName serverName = ServerName.NONE;
+    private ClientIdentity.@Nullable Tls tls;
+    private @Nullable TokenPreambleReader preamble;
+    private Timers.@Nullable ScheduledTask timeout;
+    private boolean awaitsTls;
+    private boolean done;
+
+    /// @param certificates null if the gateway does not terminate TLS
+    TcpConnectionSetup(ConnectionAdmission admission, @Nullable ReloadableCertificates certificates, Channel channel) {
+        this.admission = admission;
+        this.settings = admission.settings;
+        this.certificates = certificates;
+        this.channel = channel;
+        this.state = admission.dataPlane.stateOf(channel.eventLoop());
+        this.peer = AcceptedConnectionFilter.peer(channel);
+        this.source = (InetSocketAddress) channel.remoteAddress();
+        this.destination = (InetSocketAddress) channel.localAddress();
+    }
+
+    void start() {
+        var policy = state.currentSnapshot().listener(settings.name());
+        boolean proxy = admission.sendsProxyHeaders(peer);
+        if (policy != null && !policy.trustedProxies().ranges().isEmpty()) {
+            channel.pipeline().addLast(new ProxyHeaderDecoder(proxy, this::onProxyHeader));
+        }
+        channel.pipeline().addLast(TcpPeer.class.getName(), connection);
+        if (proxy) {
+            startTimeout("the PROXY header");
+        } else {
+            startTls();
+        }
+    }
+
+    private void onProxyHeader(ProxyHeader header) {
+        cancelTimeout();
+        switch (header) {
+            case ProxyHeader.Invalid(var cause, var problem) -> rejectHeader(cause, problem);
+            case ProxyHeader.Local _ -> startTls();
+            case ProxyHeader.Forwarded(var from, var to) -> {
+                source = from;
+                destination = to;
+                admitForwarded();
+            }
+        }
+    }
+
+    /// A connection without TLS and token is relayed before its first byte, which may be a false header.
+    private void rejectHeader(RejectionCause cause, String problem) {
+        var exchange = state.tcpExchanges.of(connection);
+        if (exchange == null) {
+            reject(new StageResult.Rejected<>(cause), problem);
+        } else {
+            exchange.refuse(cause, problem);
+        }
+    }
+
+    /// Checks the forwarded address as that of a direct client is checked at accept.
+    private void admitForwarded() {
+        var address = sourceAddress();
+        var policy = state.currentSnapshot().listener(settings.name());
+        var cause = policy == null ? RejectionCause.NOT_READY : AclStage.checkConnection(policy, address);
+        if (cause == null) {
+            cause = admission.limiter.tryAddForwarded(address);
+        }
+        if (cause == null) {
+            channel.closeFuture().addListener(_ -> admission.limiter.removeForwarded(address));
+            startTls();
+        } else {
+            reject(new StageResult.Rejected<>(cause), null);
+        }
+    }
+
+    private void startTls() {
+        var limit = settings.timeouts().handshake();
+        if (certificates != null) {
+            var alerts = new UnencryptedAlertReader();
+            var result = new HandshakeResultHandler(
+                    admission, alerts, (cause, detail) -> reject(new StageResult.Rejected<>(cause), detail));
+            addHandlers(alerts, certificates.serverNameReportingHandler(limit), result, new TlsEvents());
+        } else if (settings.tcp().passesTlsThrough()) {
+            addHandlers(new ServerNameReader(limit), new TlsEvents());
+        } else {
+            route();
+        }
+    }
+
+    private void addHandlers(ChannelHandler... handlers) {
+        awaitsTls = true;
+        for (var handler : handlers) {
+            channel.pipeline().addBefore(TcpPeer.class.getName(), null, handler);
+        }
+    }
+
+    private void route() {
+        awaitsTls = false;
+        switch (DeviceAuthoriser.route(state, settings.name(), peer, sourceAddress(), serverName)) {
+            case StageResult.Rejected<RoutedExchange> rejected -> reject(rejected, routeDetail(rejected.cause()));
+            case StageResult.Passed(var routed)
+            when !TokenAuthenticationStage.tokenRequired(routed) -> accept(new AuthenticatedExchange(routed, null));
+            case StageResult.Passed(var routed) -> awaitToken(routed);
+        }
+    }
+
+    private @Nullable String routeDetail(RejectionCause cause) {
+        if (cause != RejectionCause.NO_ROUTE) {
+            return null;
+        }
+        return serverName.name().isEmpty() ? "the client sent no server name" : "server name: " + serverName.name();
+    }
+
+    private void awaitToken(RoutedExchange routed) {
+        var requirement = routed.listener().tokenRequirement();
+        if (requirement == TokenRequirement.AS_CLUSTER && !settings.protocol().carriesTokens()) {
+            reject(
+                    new StageResult.Rejected<>(RejectionCause.TOKEN_MISSING, routed),
+                    "the cluster requires tokens (expected: token: not_required on this listener)");
+            return;
+        }
+        preamble = new TokenPreambleReader(
+                requirement == TokenRequirement.FIRST_LINE, settings.limits().headerBytes());
+        startTimeout("the token");
+        readToken();
+    }
+
+    @Override
+    public void onData(ByteBuf data) {
+        unread.add(data);
+        readToken();
+    }
+
+    private void readToken() {
+        while (preamble != null && !done && !unread.isEmpty()) {
+            switch (preamble.read(unread.getFirst())) {
+                case null -> unread.removeFirst().release();
+                case TokenPreambleReader.Invalid(var cause, var problem) ->
+                    reject(new StageResult.Rejected<>(cause), problem);
+                case TokenPreambleReader.Credential(var value) -> authenticate(value);
+            }
+        }
+    }
+
+    /// Routes again, as the configuration may have changed while the token was on its way.
+    private void authenticate(byte[] credential) {
+        long nowMillis = admission.shared.ticker().epochMillis();
+        switch (DeviceAuthoriser.route(state, settings.name(), peer, sourceAddress(), serverName)) {
+            case StageResult.Rejected<RoutedExchange> rejected -> reject(rejected, null);
+            case StageResult.Passed(var routed) -> {
+                switch (state.tokenStage.authenticate(routed, credential, 0, credential.length, nowMillis)) {
+                    case StageResult.Rejected<AuthenticatedExchange> rejected -> reject(rejected, null);
+                    case StageResult.Passed(var authenticated) -> accept(authenticated);
+                }
+            }
+        }
+    }
+
+    private void accept(AuthenticatedExchange authenticated) {
+        done = true;
+        cancelTimeout();
+        var token = authenticated.token();
+        var identity = new ClientIdentity(serverName, tls, token == null ? null : token.name());
+        var client = new AuthorisedTcpConnection(connection, source, destination, identity, awaitsConnectResponse());
+        new TcpExchange(admission, state, client, authenticated).start();
+        while (!unread.isEmpty()) {
+            connection.deliver(unread.removeFirst());
+        }
+    }
+
+    private boolean awaitsConnectResponse() {
+        return preamble != null && preamble.isConnectRequest();
+    }
+
+    /// A connection that ends without a byte, as a port check does, is not logged.
+    @Override
+    public void onInputEnd() {
+        if (preamble != null) {
+            reject(new StageResult.Rejected<>(RejectionCause.TOKEN_MISSING), "the connection ended before the token");
+        } else {
+            abandon();
+            connection.close();
+        }
+    }
+
+    @Override
+    public void onBroken(Throwable error) {
+        if (NetworkErrorDetector.causedByPeer(error) || awaitsTls) {
+            abandon();
+        } else {
+            reject(new StageResult.Rejected<>(admission.dataPlane.reportInternalError(error)), null);
+        }
+    }
+
+    private void reject(StageResult.Rejected<?> rejected, @Nullable String detail) {
+        if (done) {
+            return;
+        }
+        abandon();
+        admission.recordRejection(peer, sourceAddress(), rejected, certificates != null, detail);
+        if (awaitsConnectResponse()) {
+            ConnectResponse.sendRefusal(connection, rejected.cause());
+        } else if (rejected.cause() == RejectionCause.TLS_HANDSHAKE_FAILED) {
+            // A reset could overtake the alert that says why.
+            connection.close();
+        } else {
+            connection.reset();
+        }
+    }
+
+    private void abandon() {
+        done = true;
+        cancelTimeout();
+        unread.forEach(ByteBuf::release);
+        unread.clear();
+    }
+
+    private void startTimeout(String awaited) {
+        timeout = Timers.on(channel.eventLoop())
+                .after(
+                        settings.timeouts().header(),
+                        () -> reject(
+                                new StageResult.Rejected<>(RejectionCause.HEADER_TIMEOUT),
+                                awaited + " did not arrive in time"));
+    }
+
+    private void cancelTimeout() {
+        if (timeout != null) {
+            timeout.cancel();
+        }
+    }
+
+    private IpAddress sourceAddress() {
+        return IpAddress.of(source.getAddress());
+    }
+
+    /// Goes on when the server name is known and, if the gateway terminates TLS, the handshake has succeeded.
+    private final class TlsEvents extends ChannelInboundHandlerAdapter {
+        @Override
+        public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+            switch (event) {
+                case SniCompletionEvent name when name.isSuccess() -> onServerName(name.hostname());
+                case SniCompletionEvent name -> onNoClientHello(name.cause());
+                case SslHandshakeCompletionEvent handshake
+                when handshake.isSuccess() && !done -> {
+                    tls = ClientIdentity.Tls.of(
+                            ctx.pipeline().get(SslHandler.class).engine().getSession());
+                    route();
+                }
+                default -> ctx.fireUserEventTriggered(event);
+            }
+        }
+
+        private void onServerName(@Nullable String name) {
+            if (name != null && !SERVER_NAME.matcher(name).matches()) {
+                reject(new StageResult.Rejected<>(RejectionCause.BAD_REQUEST), "the server name is no host name");
+                return;
+            }
+            serverName = name == null ? ServerName.NONE : new ServerName(name);
+            if (certificates == null && !done) {
+                route();
+            }
+        }
+
+        private void onNoClientHello(Throwable error) {
+            reject(
+                    new StageResult.Rejected<>(RejectionCause.TLS_HANDSHAKE_FAILED),
+                    ClientHandshakeFailure.describe(error, new UnencryptedAlertReader()));
+        }
+    }
+}

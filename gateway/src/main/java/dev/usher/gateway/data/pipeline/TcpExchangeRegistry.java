@@ -1,0 +1,89 @@
+package dev.usher.gateway.data.pipeline;
+
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.relay.tcp.TcpPeer;
+import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.membership.time.Ticker;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// The authorised TCP connections of one event loop. *Confined to that event loop.*
+final class TcpExchangeRegistry implements RelayGroup {
+    private final Ticker ticker;
+    private final Map<TcpPeer, TcpExchange> byConnection = new LinkedHashMap<>();
+    private boolean finishing;
+
+    TcpExchangeRegistry(Ticker ticker) {
+        this.ticker = ticker;
+    }
+
+    void add(TcpExchange exchange) {
+        byConnection.put(exchange.client.connection(), exchange);
+    }
+
+    void remove(TcpExchange exchange) {
+        byConnection.remove(exchange.client.connection());
+    }
+
+    @Nullable
+    TcpExchange of(TcpPeer connection) {
+        return byConnection.get(connection);
+    }
+
+    /// Calls `action` with each exchange, which may end meanwhile. An error ends only the exchange that caused it.
+    void forEach(Consumer<TcpExchange> action) {
+        for (var exchange : List.copyOf(byConnection.values())) {
+            try {
+                if (!exchange.hasEnded()) {
+                    action.accept(exchange);
+                }
+            } catch (RuntimeException | OutOfMemoryError error) {
+                exchange.relay.abort(exchange.onInternalError(error));
+            }
+        }
+    }
+
+    @Override
+    public void runPeriodicTasks(long nowNanos) {
+        long nowMillis = ticker.epochMillis();
+        forEach(exchange -> exchange.runPeriodicTasks(nowNanos, nowMillis));
+        if (finishing) {
+            // Also finishes connections that were authorised after the shutdown began.
+            finish();
+        }
+    }
+
+    @Override
+    public void reauthorise() {
+        forEach(TcpExchange::reauthorise);
+    }
+
+    @Override
+    public int cut(DirectorRuntimeState director, RejectionCause cause) {
+        var count = new AtomicInteger();
+        forEach(exchange -> count.addAndGet(exchange.relay.cut(director, cause) ? 1 : 0));
+        return count.get();
+    }
+
+    @Override
+    public void finish() {
+        finishing = true;
+        forEach(exchange -> exchange.relay.finish());
+    }
+
+    @Override
+    public int cutAll(RejectionCause cause) {
+        int count = inFlight();
+        forEach(exchange -> exchange.relay.abort(cause));
+        return count;
+    }
+
+    @Override
+    public int inFlight() {
+        return byConnection.size();
+    }
+}

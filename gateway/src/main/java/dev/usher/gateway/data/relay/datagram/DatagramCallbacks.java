@@ -1,0 +1,69 @@
+package dev.usher.gateway.data.relay.datagram;
+
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.relay.device.DirectorSelector;
+import dev.usher.gateway.data.state.DeviceAccount;
+import dev.usher.gateway.data.state.EndpointHealth;
+import io.netty.util.concurrent.Future;
+import java.net.InetSocketAddress;
+import org.jspecify.annotations.Nullable;
+
+/// What a [DatagramRelay] asks of the pipeline, and tells it. *Confined to one event loop.*
+public interface DatagramCallbacks {
+    /// What the access log tells of a session.
+    ///
+    /// @param director the last one that it used; null for none
+    /// @param lostDatagrams how many of them may have reached no Director
+    /// @param cause null if it ended by being idle, or by a shutdown
+    record SessionSummary(
+            IpAddress source,
+            long durationNanos,
+            @Nullable DirectorName director,
+            long datagrams,
+            long lostDatagrams,
+            long bytesIn,
+            long bytesOut,
+            int moves,
+            @Nullable RejectionCause cause) {}
+
+    /// Why `source` may not send; null if it may.
+    @Nullable
+    RejectionCause authorise(IpAddress source);
+
+    /// The Directors that the listener leads to. Only to be called after a source was authorised.
+    DirectorSelector directors();
+
+    /// Whether their cluster wants sessions moved to Directors that have too few.
+    boolean rebalances();
+
+    /// Counts a session against the limits of the listener.
+    ///
+    /// @return null, or the limit that is reached
+    @Nullable
+    RejectionCause tryAddSession(IpAddress source);
+
+    void removeSession(IpAddress source);
+
+    DeviceAccount acquireAccount(IpAddress source);
+
+    /// Notes in `account` where its datagrams go; `director` is null if they are dealt out.
+    void routeAccount(DeviceAccount account, @Nullable DirectorName director);
+
+    Future<InetSocketAddress> resolve(EndpointHealth.Address address);
+
+    /// The endpoint's port is closed, or its host cannot be found or reached.
+    void onUnreachable(EndpointHealth endpoint, String reason);
+
+    /// Datagrams are not relayed.
+    ///
+    /// @param source null if they are those of several sources
+    /// @param detail explains the cause to people; null if there is nothing to add
+    void onDropped(@Nullable IpAddress source, RejectionCause cause, int datagrams, @Nullable String detail);
+
+    void onSessionEnded(SessionSummary summary);
+
+    /// Reports a bug of the gateway.
+    void onInternalError(Throwable error);
+}

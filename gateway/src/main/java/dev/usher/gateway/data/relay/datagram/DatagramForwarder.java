@@ -1,0 +1,274 @@
+package dev.usher.gateway.data.relay.datagram;
+
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import io.netty.buffer.ByteBuf;
+import io.netty.util.concurrent.Future;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Queues datagrams and sends them to one Director, until that may no longer be selected; then to another. It picks a
+/// Director and opens a socket only when it has something to send. *Confined to one event loop.*
+final class DatagramForwarder {
+    private static final int FLUSH_BYTES = 64 << 10;
+    /// One forwarder that waits may take this part of the room that all have.
+    private static final int QUEUE_SHARE = 4;
+    /// How many Directors one flush tries; the next periodic run goes on.
+    private static final int ATTEMPTS_MAX = 4;
+
+    private final DatagramRelayContext context;
+    private final @Nullable DatagramSession session;
+    private final DatagramQueue queue = new DatagramQueue();
+    private @Nullable DirectorSocket socket;
+    private @Nullable EndpointHealth preferred;
+    /// Why the last attempt to open a socket failed; null if it did not.
+    private @Nullable String openFailure;
+    private boolean resolving;
+    private boolean listedAsUnflushed;
+    /// Since when the queue has made no progress.
+    private long waitingSinceNanos;
+
+    /// @param session null if sources share it
+    DatagramForwarder(DatagramRelayContext context, @Nullable DatagramSession session) {
+        this.context = context;
+        this.session = session;
+    }
+
+    /// Null while it has no Director.
+    @Nullable
+    EndpointHealth endpoint() {
+        return socket == null || !socket.isOpen() ? null : socket.endpoint();
+    }
+
+    /// The endpoint that it has, or is going to move to; else null.
+    @Nullable
+    EndpointHealth target() {
+        return preferred == null ? endpoint() : preferred;
+    }
+
+    boolean hasQueued() {
+        return !queue.isEmpty();
+    }
+
+    boolean awaitsReply() {
+        return socket != null && socket.isOpen() && socket.awaitsReply();
+    }
+
+    /// Adds a datagram, whose `length` bytes the caller must write to the result; null if there is no room.
+    @Nullable
+    ByteBuf append(int length) {
+        boolean writable = socket != null && socket.isWritable();
+        if (hasQueued() && (writable ? queue.usedBytes() >= FLUSH_BYTES : !listedAsUnflushed || !hasRoom(length))) {
+            flush();
+        }
+        if (!hasRoom(length) && !connect()) {
+            return null;
+        }
+        if (queue.isEmpty()) {
+            waitingSinceNanos = context.nowNanos;
+        }
+        if (!listedAsUnflushed) {
+            listedAsUnflushed = true;
+            context.unflushed.add(this);
+        }
+        context.queuedBytes += length + DatagramQueue.OVERHEAD_BYTES;
+        return queue.append(length);
+    }
+
+    /// The limits hold only for datagrams that have to wait, so a Director that is stuck costs the others nothing.
+    private boolean hasRoom(int length) {
+        int limit = context.settings.queueBytes();
+        return queue.usedBytes() + length <= limit / QUEUE_SHARE && context.queuedBytes + length <= limit;
+    }
+
+    /// Why datagrams have to wait.
+    RejectionCause waitCause() {
+        if (resolving || openFailure != null) {
+            return RejectionCause.DIRECTOR_CONNECT_FAILED;
+        }
+        return endpoint() == null ? context.callbacks.directors().noDirectorCause() : RejectionCause.OVERLOADED;
+    }
+
+    void onEndOfRound() {
+        listedAsUnflushed = false;
+        flush();
+    }
+
+    /// Sends as much as possible.
+    void flush() {
+        for (int attempt = 0; attempt < ATTEMPTS_MAX && hasQueued() && connect(); attempt++) {
+            var current = socket;
+            if (current != null && (session == null || session.sendTemplates(current, queue))) {
+                send(current);
+            }
+        }
+    }
+
+    private void send(DirectorSocket current) {
+        while (hasQueued() && current.isWritable()) {
+            int sent = current.write(queue);
+            if (sent == DirectorSocket.REJECTED) {
+                drop(1, RejectionCause.DIRECTOR_CONNECT_FAILED, "the kernel did not send the datagram");
+            } else if (sent > 0) {
+                current.onSent(sent);
+                context.count(Outcome.RELAYED, sent);
+                waitingSinceNanos = context.nowNanos;
+                remove(sent);
+            }
+        }
+    }
+
+    /// @return whether it has a writable socket to a Director that may be selected
+    private boolean connect() {
+        var directors = context.callbacks.directors();
+        if (socket != null && !(socket.isOpen() && directors.isSelectable(socket.endpoint()))) {
+            leave();
+        }
+        if (socket == null && !resolving && openFailure == null) {
+            var endpoint =
+                    preferred != null && directors.isSelectable(preferred) ? preferred : directors.pick(Set.of());
+            preferred = null;
+            if (endpoint != null) {
+                resolveAndOpen(endpoint);
+            }
+        }
+        return socket != null && socket.isWritable();
+    }
+
+    private void resolveAndOpen(EndpointHealth endpoint) {
+        var address = context.callbacks.resolve(endpoint.address());
+        if (address.isDone()) {
+            open(endpoint, address);
+            return;
+        }
+        resolving = true;
+        address.addListener(_ -> context.handle(() -> {
+            resolving = false;
+            if (hasQueued()) {
+                open(endpoint, address);
+                flush();
+            }
+        }));
+    }
+
+    private void open(EndpointHealth endpoint, Future<InetSocketAddress> address) {
+        if (!address.isSuccess()) {
+            openFailure = "the host name " + endpoint.address().host() + " was not resolved";
+            context.callbacks.onUnreachable(endpoint, openFailure);
+            return;
+        }
+        try {
+            var device = session == null ? null : session.transparentAddress();
+            socket = new DirectorSocket(context, this, endpoint, address.getNow(), device);
+        } catch (IOException failure) {
+            openFailure = String.valueOf(failure.getMessage());
+            return;
+        }
+        if (session != null) {
+            session.onConnected(endpoint);
+        }
+    }
+
+    /// Sends to `endpoint` from the next datagram on.
+    void moveTo(EndpointHealth endpoint) {
+        leave();
+        preferred = endpoint;
+    }
+
+    private void leave() {
+        if (socket != null) {
+            socket.retire();
+            socket = null;
+        }
+    }
+
+    /// Closes its socket at once if that leads to `director`.
+    ///
+    /// @return whether it did
+    boolean cut(DirectorRuntimeState director, boolean failed) {
+        if (socket == null || !socket.isOpen() || !socket.endpoint().director().equals(director)) {
+            return false;
+        }
+        socket.close(failed);
+        return true;
+    }
+
+    /// Leaves a Director that is not among `selectable`, tries again to send, and drops what has waited too long.
+    void check(List<EndpointHealth> selectable) {
+        if (socket != null && !selectable.contains(socket.endpoint())) {
+            leave();
+        }
+        var current = socket;
+        if (current != null && current.isAddressCheckDue()) {
+            current.checkAddress(() -> {
+                if (current.equals(socket)) {
+                    moveTo(current.endpoint());
+                }
+            });
+        }
+        openFailure = null;
+        flush();
+        if (hasQueued()
+                && context.nowNanos - waitingSinceNanos
+                        >= context.settings.queueTimeout().toNanos()) {
+            drop(queue.size(), waitCause(), openFailure);
+        }
+        queue.trim();
+    }
+
+    void onPossiblyLost(long datagrams) {
+        context.count(Outcome.POSSIBLY_LOST, datagrams);
+        if (session != null) {
+            session.countLost(datagrams);
+        }
+    }
+
+    void onReply(ByteBuf datagram) {
+        boolean relayed = session != null && context.relaysReplies() && session.reply(datagram);
+        (relayed ? context.counters.repliesRelayed : context.counters.repliesDropped).increment();
+    }
+
+    /// Drops what is queued, for `cause`, and closes its socket.
+    void close(RejectionCause cause) {
+        if (hasQueued()) {
+            drop(queue.size(), cause, openFailure);
+        }
+        if (socket != null) {
+            socket.close(false);
+            socket = null;
+        }
+    }
+
+    /// Closes its socket once the Director has had its time. Nothing may be queued.
+    void retire() {
+        leave();
+    }
+
+    private void drop(int count, RejectionCause cause, @Nullable String detail) {
+        remove(count);
+        IpAddress source = null;
+        if (session != null) {
+            session.countLost(count);
+            session.repeatTemplates();
+            source = session.key.source();
+        }
+        context.drop(source, cause, count, detail);
+    }
+
+    private void remove(int count) {
+        int before = queue.usedBytes();
+        for (int i = 0; i < count; i++) {
+            if (session != null) {
+                session.onDequeued(queue);
+            }
+            queue.removeFirst();
+        }
+        context.queuedBytes -= before - queue.usedBytes();
+    }
+}

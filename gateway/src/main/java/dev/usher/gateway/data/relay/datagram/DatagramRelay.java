@@ -1,0 +1,230 @@
+package dev.usher.gateway.data.relay.datagram;
+
+import dev.usher.gateway.core.config.SourceAddressMode;
+import dev.usher.gateway.core.config.UdpListenerSettings.FlowProtocol;
+import dev.usher.gateway.core.config.UdpListenerSettings.SessionMode;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.relay.flow.FlowHeader;
+import dev.usher.gateway.data.state.DirectorRuntimeState;
+import io.netty.buffer.ByteBuf;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Relays what one socket of a UDP listener receives: reads a round of datagrams, queues each by its session, then
+/// sends each queue at once. *Confined to one event loop,* except the constructor.
+public final class DatagramRelay {
+    private static final long REBALANCE_NANOS = Duration.ofSeconds(1).toNanos();
+
+    private final DatagramRelayContext context;
+    private final UdpSocket socket;
+    private final ListeningSocket listener;
+    private final SessionTable sessions;
+    private final SharedForwarders shared;
+    private final FlowProtocol flow;
+    private final boolean hasSessions;
+    private final boolean portMatters;
+    /// The sessions that got datagrams in the current round.
+    private final List<DatagramSession> uncounted = new ArrayList<>();
+    private boolean everAuthorised;
+    private boolean finishing;
+    private long lastRebalanceNanos;
+
+    public DatagramRelay(DatagramRelayContext context, UdpSocket socket) throws IOException {
+        this.context = context;
+        this.socket = socket;
+        this.sessions = new SessionTable(context);
+        this.shared = new SharedForwarders(context);
+        this.flow = context.settings.flows().protocol();
+        this.hasSessions = context.settings.session() != SessionMode.NONE;
+        this.portMatters = hasSessions || context.settings.sourceAddress() == SourceAddressMode.PROXY_V2;
+        this.lastRebalanceNanos = context.ticker.nanos();
+        this.listener = new ListeningSocket(context, socket, this::readRound);
+    }
+
+    public void start() throws IOException {
+        listener.start();
+    }
+
+    private int readRound() {
+        int total = 0;
+        int count;
+        do {
+            count = Math.max(0, context.reader.read(socket));
+            for (int i = 0; i < count; i++) {
+                onDatagram(i);
+            }
+            total += count;
+        } while (count == DatagramReader.BATCH && total < ListeningSocket.ROUND_DATAGRAMS);
+        uncounted.forEach(DatagramSession::count);
+        uncounted.clear();
+        context.unflushed.forEach(DatagramForwarder::onEndOfRound);
+        context.unflushed.clear();
+        return total;
+    }
+
+    private void onDatagram(int index) {
+        var datagram = context.reader.payload(index);
+        long domain = flow == FlowProtocol.NONE ? 0 : FlowHeader.domain(flow, datagram);
+        var key = context.reader.key(index, portMatters, domain);
+        var session = sessions.find(key);
+        if (session == null) {
+            onFirstDatagram(key, datagram);
+        } else {
+            relay(session, datagram);
+        }
+    }
+
+    private void onFirstDatagram(SessionKey key, ByteBuf datagram) {
+        var denied = context.callbacks.authorise(key.source());
+        if (denied != null) {
+            refuse(key, denied, null);
+            return;
+        }
+        everAuthorised = true;
+        if (key.domain() == FlowHeader.NOT_A_FLOW) {
+            refuse(key, RejectionCause.BAD_REQUEST, "not the flow protocol of the listener");
+            return;
+        }
+        var limit = sessions.reserve(key);
+        if (limit == null) {
+            var session = new DatagramSession(context, listener, key, hasSessions);
+            sessions.add(session);
+            relay(session, datagram);
+        } else if (context.settings.allowsSharedSockets()) {
+            relayWithoutSession(key, datagram);
+        } else {
+            refuse(key, limit, null);
+        }
+    }
+
+    private void refuse(SessionKey key, RejectionCause cause, @Nullable String detail) {
+        context.callbacks.onDropped(key.source(), cause, 1, detail);
+    }
+
+    private void relay(DatagramSession session, ByteBuf datagram) {
+        if (!session.hasUncounted()) {
+            uncounted.add(session);
+        }
+        session.relay(datagram, session.forwarder == null ? shared.next() : session.forwarder);
+    }
+
+    private void relayWithoutSession(SessionKey key, ByteBuf datagram) {
+        var once = new DatagramSession(context, listener, key, false);
+        once.relay(datagram, hasSessions ? shared.of(key.source().hashCode()) : shared.next());
+        once.end(null);
+        context.counters.sessionless.add(hasSessions ? 1 : 0);
+    }
+
+    /// Leaves Directors that may no longer be selected, sends what waits, and ends what has timed out.
+    public void check() {
+        context.handle(() -> {
+            if (everAuthorised) {
+                checkSessions();
+            }
+            context.retiring.stream().filter(DirectorSocket::isSettled).forEach(each -> each.close(false));
+            context.retiring.removeIf(each -> !each.isOpen());
+            if (finishing && inFlight() == 0) {
+                shared.close(RejectionCause.SHUTTING_DOWN);
+                listener.close();
+            }
+        });
+    }
+
+    private void checkSessions() {
+        var selectable = context.callbacks.directors().selectable();
+        long idleNanos = finishing ? 0 : context.listener.timeouts().idle().toNanos();
+        for (var session : sessions.all()) {
+            if (session.forwarder != null) {
+                session.forwarder.check(selectable);
+            }
+            if (session.idleNanos() >= idleNanos && !session.isBusy()) {
+                sessions.end(session, null);
+            }
+        }
+        shared.check(selectable);
+        if (context.nowNanos - lastRebalanceNanos >= REBALANCE_NANOS) {
+            lastRebalanceNanos = context.nowNanos;
+            if (context.settings.session() == SessionMode.SOURCE && context.callbacks.rebalances()) {
+                SessionRebalancer.step(sessionForwarders(), selectable);
+            }
+        }
+    }
+
+    private List<DatagramForwarder> sessionForwarders() {
+        var forwarders = new ArrayList<DatagramForwarder>();
+        for (var session : sessions.all()) {
+            if (session.forwarder != null) {
+                forwarders.add(session.forwarder);
+            }
+        }
+        return forwarders;
+    }
+
+    /// Ends the sessions of sources that may no longer send, then does as [#check].
+    public void reauthorise() {
+        context.handle(() -> {
+            for (var session : sessions.all()) {
+                var denied = context.callbacks.authorise(session.key.source());
+                if (denied != null) {
+                    sessions.end(session, denied);
+                }
+            }
+        });
+        check();
+    }
+
+    /// Closes all sockets to `director`; their sessions go on with another.
+    ///
+    /// @return how many sockets that were
+    public int cut(DirectorRuntimeState director, RejectionCause cause) {
+        context.nowNanos = context.ticker.nanos();
+        int count = 0;
+        var forwarders = sessionForwarders();
+        forwarders.addAll(shared.all());
+        for (var forwarder : forwarders) {
+            count += forwarder.cut(director, cause.directorFailed()) ? 1 : 0;
+        }
+        for (var retiring : context.retiring) {
+            if (retiring.isOpen() && retiring.endpoint().director().equals(director)) {
+                count += retiring.awaitsReply() ? 1 : 0;
+                retiring.close(cause.directorFailed());
+            }
+        }
+        check();
+        return count;
+    }
+
+    /// Relays what the kernel has received, and reads no more. Closes the socket once all is sent and answered.
+    public void finish() {
+        finishing = true;
+        context.handle(listener::stopReading);
+        if (!context.relaysReplies()) {
+            listener.close();
+        }
+        check();
+    }
+
+    /// Ends everything at once.
+    ///
+    /// @return how many sessions had not finished
+    public int cutAll(RejectionCause cause) {
+        context.nowNanos = context.ticker.nanos();
+        int unfinished = inFlight();
+        finishing = true;
+        sessions.all().forEach(session -> sessions.end(session, cause));
+        shared.close(cause);
+        context.retiring.forEach(each -> each.close(false));
+        context.retiring.clear();
+        listener.close();
+        return unfinished;
+    }
+
+    /// How many sessions, shared queues and sockets with awaited replies a shutdown has to wait for.
+    public int inFlight() {
+        long queues = shared.all().stream().filter(DatagramForwarder::hasQueued).count();
+        return sessions.size() + (int) queues + context.retiring.size();
+    }
+}

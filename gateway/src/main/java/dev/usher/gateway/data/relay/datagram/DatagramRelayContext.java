@@ -1,0 +1,82 @@
+package dev.usher.gateway.data.relay.datagram;
+
+import dev.usher.gateway.core.config.ListenerSettings;
+import dev.usher.gateway.core.config.UdpListenerSettings;
+import dev.usher.gateway.core.config.UdpListenerSettings.SessionMode;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.relay.device.MessageAccounting;
+import dev.usher.gateway.data.state.DatagramCounters;
+import dev.usher.gateway.data.state.MessageCounters;
+import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import dev.usher.membership.time.Ticker;
+import io.netty.channel.EventLoop;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// What the sessions and queues of one listening socket share. *Confined to one event loop,* except the constructor.
+public final class DatagramRelayContext {
+    final ListenerSettings listener;
+    final UdpListenerSettings settings;
+    final EventLoop eventLoop;
+    final Ticker ticker;
+    final DatagramCallbacks callbacks;
+    final MessageCounters messages;
+    final DatagramCounters counters;
+    final DatagramReader reader = new DatagramReader();
+    final DatagramWriter writer = new DatagramWriter();
+    /// The forwarders that got datagrams in the current round of reading.
+    final List<DatagramForwarder> unflushed = new ArrayList<>();
+    /// Sockets that nothing is sent by any more, and whose Directors may still be busy with what they got.
+    final Set<DirectorSocket> retiring = new LinkedHashSet<>();
+
+    /// The time of the current event.
+    long nowNanos;
+    /// Of all queues together.
+    long queuedBytes;
+
+    public DatagramRelayContext(
+            ListenerSettings listener,
+            EventLoop eventLoop,
+            Ticker ticker,
+            DatagramCallbacks callbacks,
+            MessageCounters messages,
+            DatagramCounters counters) {
+        this.listener = listener;
+        this.settings = (UdpListenerSettings) listener.protocol();
+        this.eventLoop = eventLoop;
+        this.ticker = ticker;
+        this.callbacks = callbacks;
+        this.messages = messages;
+        this.counters = counters;
+    }
+
+    boolean relaysReplies() {
+        return settings.session() == SessionMode.REQUEST_REPLY;
+    }
+
+    /// Runs the reaction to an event, so that a bug in it does not disturb the event loop.
+    void handle(Runnable reaction) {
+        nowNanos = ticker.nanos();
+        try {
+            reaction.run();
+        } catch (RuntimeException bug) {
+            callbacks.onInternalError(bug);
+        }
+    }
+
+    void count(Outcome outcome, long datagrams) {
+        if (datagrams > 0) {
+            new MessageAccounting(messages, callbacks.directors()).count(outcome, datagrams);
+        }
+    }
+
+    /// Reports datagrams that were counted as received.
+    void drop(@Nullable IpAddress source, RejectionCause cause, int datagrams, @Nullable String detail) {
+        count(Outcome.DROPPED, datagrams);
+        callbacks.onDropped(source, cause, datagrams, detail);
+    }
+}

@@ -1,0 +1,210 @@
+package dev.usher.gateway.data.relay.datagram;
+
+import dev.usher.gateway.core.config.SourceAddressMode;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.data.relay.datagram.DatagramCallbacks.SessionSummary;
+import dev.usher.gateway.data.relay.device.ProxyHeaderWriter;
+import dev.usher.gateway.data.relay.device.SyslogOriginInserter;
+import dev.usher.gateway.data.relay.flow.FlowHeader;
+import dev.usher.gateway.data.state.DeviceAccount;
+import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import io.netty.buffer.ByteBuf;
+import java.net.InetSocketAddress;
+import org.jspecify.annotations.Nullable;
+
+/// An authorised source: adds its address to its datagrams, counts them, and relays replies. *Confined to one event
+/// loop.*
+final class DatagramSession {
+    private static final byte[] NO_PREFIX = {};
+
+    final SessionKey key;
+    final long startNanos;
+    /// Null if its datagrams go by [SharedForwarders].
+    final @Nullable DatagramForwarder forwarder;
+
+    private final DatagramRelayContext context;
+    private final ListeningSocket listener;
+    private final DeviceAccount account;
+    private final byte[] prefix;
+    private final @Nullable SyslogOriginInserter origin;
+    private final @Nullable TemplateReplay templates;
+    private @Nullable DirectorName director;
+    private boolean established;
+    private long lastNanos;
+    private long datagrams;
+    private long lostDatagrams;
+    private long bytesIn;
+    private long bytesOut;
+    private int moves;
+    private int uncountedDatagrams;
+    private long uncountedBytes;
+
+    DatagramSession(DatagramRelayContext context, ListeningSocket listener, SessionKey key, boolean ownSocket) {
+        this.context = context;
+        this.listener = listener;
+        this.key = key;
+        this.startNanos = context.nowNanos;
+        this.lastNanos = context.nowNanos;
+        var mode = context.settings.sourceAddress();
+        this.prefix = mode == SourceAddressMode.PROXY_V2
+                ? ProxyHeaderWriter.forDatagram(
+                        source(key), new InetSocketAddress(key.destination().toInetAddress(), listener.port()))
+                : NO_PREFIX;
+        this.origin = mode == SourceAddressMode.SYSLOG_HEADER
+                ? new SyslogOriginInserter(key.source(), context.ticker::epochMillis)
+                : null;
+        this.templates = FlowHeader.hasTemplates(key.domain()) ? new TemplateReplay(context, prefix) : null;
+        this.account = context.callbacks.acquireAccount(key.source());
+        this.forwarder = ownSocket ? new DatagramForwarder(context, this) : null;
+        if (!ownSocket) {
+            context.callbacks.routeAccount(account, null);
+        }
+    }
+
+    private static InetSocketAddress source(SessionKey key) {
+        return new InetSocketAddress(key.source().toInetAddress(), key.port());
+    }
+
+    /// Queues a datagram of the Device at `target`.
+    void relay(ByteBuf datagram, DatagramForwarder target) {
+        int start = datagram.readerIndex();
+        int length = datagram.readableBytes();
+        uncountedDatagrams++;
+        uncountedBytes += length;
+        int total = origin == null ? prefix.length + length : origin.prepare(datagram, start, length);
+        if (total > DatagramWriter.DATAGRAM_BYTES_MAX) {
+            drop(datagram, RejectionCause.BODY_TOO_LARGE, total + " bytes to send (expected: at most 65507)");
+            return;
+        }
+        var out = target.append(total);
+        if (out == null) {
+            drop(datagram, target.waitCause(), "limits.queue_size is reached");
+        } else if (origin == null) {
+            out.writeBytes(prefix).writeBytes(datagram, start, length);
+        } else {
+            origin.write(datagram, start, length, out);
+        }
+    }
+
+    private void drop(ByteBuf datagram, RejectionCause cause, String detail) {
+        if (templates != null) {
+            templates.cache.learn(datagram, datagram.readerIndex(), datagram.readableBytes());
+            templates.request();
+        }
+        countLost(1);
+        context.drop(key.source(), cause, 1, detail);
+    }
+
+    void countLost(long count) {
+        lostDatagrams += count;
+    }
+
+    boolean hasUncounted() {
+        return uncountedDatagrams > 0;
+    }
+
+    /// Adds what was relayed since the last call to the metrics and the Device's account.
+    void count() {
+        if (hasUncounted()) {
+            account.add(uncountedBytes, uncountedDatagrams, context.nowNanos);
+            context.count(Outcome.RECEIVED, uncountedDatagrams);
+            context.messages.bytesIn.add(uncountedBytes);
+            datagrams += uncountedDatagrams;
+            bytesIn += uncountedBytes;
+            uncountedDatagrams = 0;
+            uncountedBytes = 0;
+            lastNanos = context.nowNanos;
+        }
+    }
+
+    boolean isEstablished() {
+        return established;
+    }
+
+    void markEstablished() {
+        established = true;
+        if (templates != null) {
+            templates.cache.markEstablished();
+        }
+    }
+
+    /// Whether it has datagrams to send, or waits for a reply.
+    boolean isBusy() {
+        return forwarder != null && (forwarder.hasQueued() || forwarder.awaitsReply());
+    }
+
+    long idleNanos() {
+        return context.nowNanos - lastNanos;
+    }
+
+    /// The address to send from; null for one of this machine.
+    @Nullable
+    InetSocketAddress transparentAddress() {
+        return context.settings.sourceAddress() == SourceAddressMode.TRANSPARENT ? source(key) : null;
+    }
+
+    void onConnected(EndpointHealth endpoint) {
+        if (director != null) {
+            moves++;
+            context.counters.moves.increment();
+        }
+        director = endpoint.director().name();
+        context.callbacks.routeAccount(account, director);
+        repeatTemplates();
+    }
+
+    void repeatTemplates() {
+        if (templates != null) {
+            templates.request();
+        }
+    }
+
+    /// @return whether the datagrams that are `waiting` may follow now
+    boolean sendTemplates(DirectorSocket socket, DatagramQueue waiting) {
+        return templates == null || templates.send(socket, waiting);
+    }
+
+    /// Called before the first datagram is removed from its forwarder's queue.
+    void onDequeued(DatagramQueue queue) {
+        if (templates != null) {
+            templates.learnFromFirst(queue);
+        }
+    }
+
+    /// @return whether the reply was sent
+    boolean reply(ByteBuf datagram) {
+        if (!listener.reply(key, datagram)) {
+            return false;
+        }
+        lastNanos = context.nowNanos;
+        bytesOut += datagram.readableBytes();
+        context.messages.bytesOut.add(datagram.readableBytes());
+        return true;
+    }
+
+    /// Releases all that it holds.
+    ///
+    /// @param cause null for a normal end, for which it must not be busy
+    void end(@Nullable RejectionCause cause) {
+        count();
+        if (forwarder != null) {
+            forwarder.close(cause == null ? RejectionCause.IDLE_TIMEOUT : cause);
+            context.callbacks.onSessionEnded(new SessionSummary(
+                    key.source(),
+                    context.nowNanos - startNanos,
+                    director,
+                    datagrams,
+                    lostDatagrams,
+                    bytesIn,
+                    bytesOut,
+                    moves,
+                    cause));
+        }
+        if (templates != null) {
+            templates.cache.clear();
+        }
+        account.release();
+    }
+}

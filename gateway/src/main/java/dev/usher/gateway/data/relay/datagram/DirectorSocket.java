@@ -1,0 +1,196 @@
+package dev.usher.gateway.data.relay.datagram;
+
+import dev.usher.gateway.data.state.DirectorHealth;
+import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.state.InFlightSlot;
+import io.netty.channel.epoll.EpollIoOps;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/// A socket that is connected to one Director, and counts as in flight there. *Confined to one event loop.*
+final class DirectorSocket {
+    /// The result of [#write] for a datagram that the kernel does not take although it has room.
+    static final int REJECTED = -1;
+
+    /// How long a drain gives a Director to read the last datagrams.
+    private static final long READ_NANOS = Duration.ofMillis(200).toNanos();
+    /// How long before its port refused a datagram a Director may have stopped reading.
+    private static final Duration UNREAD_IF_REFUSED = Duration.ofSeconds(1);
+    /// The same before its health checks failed.
+    private static final Duration UNREAD_IF_DOWN = Duration.ofSeconds(3);
+
+    private static final long RESOLVE_NANOS = Duration.ofSeconds(10).toNanos();
+    private static final EpollIoOps READ_AND_WRITE = EpollIoOps.EPOLLIN.with(EpollIoOps.EPOLLOUT);
+
+    private final DatagramRelayContext context;
+    private final DatagramForwarder owner;
+    private final UdpSocket socket;
+    private final InFlightSlot slot;
+    private final InetSocketAddress address;
+    private final RecentDatagrams recent;
+    private long resolvedNanos;
+    private boolean segmented;
+    private boolean blocked;
+    private long lastWriteNanos;
+    private long awaitedReplies;
+
+    /// @param device the foreign address to send from; null for one of this machine
+    DirectorSocket(
+            DatagramRelayContext context,
+            DatagramForwarder owner,
+            EndpointHealth endpoint,
+            InetSocketAddress address,
+            @Nullable InetSocketAddress device)
+            throws IOException {
+        this.context = context;
+        this.owner = owner;
+        this.address = address;
+        this.recent = new RecentDatagrams(context.nowNanos);
+        this.resolvedNanos = context.nowNanos;
+        this.socket = UdpSocket.connectTo(address, device);
+        try {
+            socket.register(context.eventLoop, () -> context.handle(this::onReady));
+        } catch (IOException failure) {
+            socket.close();
+            throw failure;
+        }
+        this.segmented = socket.supportsSegments();
+        this.slot = InFlightSlot.acquire(endpoint);
+        this.lastWriteNanos = context.nowNanos - READ_NANOS;
+    }
+
+    EndpointHealth endpoint() {
+        return slot.endpoint();
+    }
+
+    boolean isOpen() {
+        return socket.isOpen();
+    }
+
+    boolean isWritable() {
+        return isOpen() && !blocked;
+    }
+
+    boolean isAddressCheckDue() {
+        return context.nowNanos - resolvedNanos >= RESOLVE_NANOS;
+    }
+
+    /// Runs `onChanged` if the Director's host name has got another address. Nothing else would
+    /// tell: health checks follow the name, and the old address may swallow datagrams in silence.
+    void checkAddress(Runnable onChanged) {
+        resolvedNanos = context.nowNanos;
+        var current = context.callbacks.resolve(endpoint().address());
+        current.addListener(_ -> {
+            if (current.isSuccess() && !current.getNow().equals(address)) {
+                onChanged.run();
+            }
+        });
+    }
+
+    /// Sends the first datagrams of `queue`, which stay there.
+    ///
+    /// @return how many; 0 if the socket is no longer writable; or [#REJECTED]
+    int write(DatagramQueue queue) {
+        int result = context.writer.write(socket, queue, segmented);
+        if (isOtherError(result)) {
+            // The error may be that of an earlier datagram, which was too long for the path.
+            result = context.writer.write(socket, queue, segmented);
+        }
+        if (isOtherError(result) && segmented) {
+            // The route has a small MTU, or its interface computes no checksums.
+            segmented = false;
+            result = context.writer.write(socket, queue, false);
+        }
+        if (result == -LinuxConstants.EAGAIN) {
+            blocked = true;
+            socket.watch(READ_AND_WRITE);
+        } else if (isUnreachable(result)) {
+            onUnreachable(result);
+        }
+        return isOtherError(result) ? REJECTED : Math.max(0, result);
+    }
+
+    /// Notes that datagrams of Devices were sent.
+    void onSent(int datagrams) {
+        if (context.relaysReplies()) {
+            awaitedReplies = (awaitsReply() ? awaitedReplies : 0) + datagrams;
+        }
+        recent.add(datagrams, context.nowNanos);
+        lastWriteNanos = context.nowNanos;
+    }
+
+    boolean awaitsReply() {
+        return awaitedReplies > 0
+                && context.nowNanos - lastWriteNanos
+                        < context.listener.timeouts().response().toNanos();
+    }
+
+    /// Whether the Director has had its time for what it got.
+    boolean isSettled() {
+        return !isOpen() || !awaitsReply() && context.nowNanos - lastWriteNanos >= READ_NANOS;
+    }
+
+    /// Closes the socket once it is settled; until then replies are relayed.
+    void retire() {
+        var ejection = endpoint().ejection();
+        if (isDirectorDown() || ejection != null && ejection.udp()) {
+            close(true);
+        } else if (isSettled()) {
+            close(false);
+        } else {
+            blocked = false;
+            socket.watch(EpollIoOps.EPOLLIN);
+            context.retiring.add(this);
+        }
+    }
+
+    /// @param failed whether the Director failed, so that it may not have read the last datagrams
+    void close(boolean failed) {
+        if (isOpen()) {
+            socket.close();
+            slot.release(failed);
+            if (failed) {
+                owner.onPossiblyLost(
+                        recent.within(isDirectorDown() ? UNREAD_IF_DOWN : UNREAD_IF_REFUSED, context.nowNanos));
+            }
+        }
+    }
+
+    private boolean isDirectorDown() {
+        return endpoint().director().healthCheckStatus().health() == DirectorHealth.DOWN;
+    }
+
+    private void onReady() {
+        int count = context.reader.read(socket);
+        for (int i = 0; i < count; i++) {
+            awaitedReplies = Math.max(0, awaitedReplies - 1);
+            owner.onReply(context.reader.payload(i));
+        }
+        if (isUnreachable(count)) {
+            onUnreachable(count);
+            owner.flush();
+        } else if (blocked) {
+            blocked = false;
+            socket.watch(EpollIoOps.EPOLLIN);
+            owner.flush();
+        }
+    }
+
+    private void onUnreachable(int result) {
+        close(true);
+        context.callbacks.onUnreachable(
+                endpoint(), result == -LinuxConstants.ECONNREFUSED ? "UDP port unreachable" : "no route to the host");
+    }
+
+    private static boolean isUnreachable(int result) {
+        return result == -LinuxConstants.ECONNREFUSED
+                || result == -LinuxConstants.EHOSTUNREACH
+                || result == -LinuxConstants.ENETUNREACH;
+    }
+
+    private static boolean isOtherError(int result) {
+        return result < 0 && result != -LinuxConstants.EAGAIN && !isUnreachable(result);
+    }
+}

@@ -1,0 +1,105 @@
+package dev.usher.gateway.data.relay.datagram;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.epoll.EpollIoOps;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
+
+/// Decides when one socket of a listener is read, and sends replies by it.
+///
+/// Waking a thread costs more than relaying a datagram. So while datagrams arrive in quick succession, the socket is
+/// read once every `batch_delay`; otherwise as soon as one is there. *Confined to one event loop,* except the
+/// constructor.
+final class ListeningSocket {
+    /// How many datagrams are read before the event loop turns to other work.
+    static final int ROUND_DATAGRAMS = 512;
+
+    /// With less, what arrives during a delay of 1 ms might not fit.
+    private static final int BUFFER_BYTES_PER_MILLISECOND = 1 << 20;
+    /// So many datagrams within the delay make it worthwhile.
+    private static final int QUICK_DATAGRAMS = 4;
+    /// The least that the kernel counts for a datagram in a receive buffer.
+    private static final int DATAGRAM_BUFFER_BYTES = 256;
+
+    /// Not `NONE`, for which Netty takes a socket out of the event loop for good.
+    private static final EpollIoOps NOT_READING = EpollIoOps.EPOLLERR;
+
+    private final DatagramRelayContext context;
+    private final UdpSocket socket;
+    private final IntSupplier readRound;
+    private final Runnable onReadable;
+    private final int port;
+    private final int bufferBytes;
+    private final long delayNanos;
+    private long windowStartNanos;
+    private int datagramsInWindow;
+    private boolean stopped;
+
+    /// @param readRound relays up to [#ROUND_DATAGRAMS] datagrams, and returns their number
+    ListeningSocket(DatagramRelayContext context, UdpSocket socket, IntSupplier readRound) throws IOException {
+        this.context = context;
+        this.socket = socket;
+        this.readRound = readRound;
+        Runnable read = this::read;
+        this.onReadable = () -> context.handle(read);
+        this.port = socket.localAddress().getPort();
+        this.bufferBytes = socket.grantedReceiveBufferBytes();
+        long affordable = TimeUnit.MILLISECONDS.toNanos(bufferBytes / BUFFER_BYTES_PER_MILLISECOND);
+        this.delayNanos = Math.min(context.settings.batchDelay().toNanos(), affordable);
+    }
+
+    int port() {
+        return port;
+    }
+
+    void start() throws IOException {
+        socket.register(context.eventLoop, onReadable);
+    }
+
+    private void read() {
+        if (stopped || !socket.isOpen()) {
+            return;
+        }
+        boolean delay = false;
+        try {
+            delay = isWorthDelaying(readRound.getAsInt());
+        } finally {
+            socket.watch(delay ? NOT_READING : EpollIoOps.EPOLLIN);
+        }
+        if (delay) {
+            context.eventLoop.schedule(onReadable, delayNanos, TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private boolean isWorthDelaying(int datagrams) {
+        if (context.nowNanos - windowStartNanos >= delayNanos || datagramsInWindow == 0) {
+            windowStartNanos = context.nowNanos;
+            datagramsInWindow = 0;
+        }
+        datagramsInWindow += datagrams;
+        return delayNanos > 0 && datagrams > 0 && datagrams < ROUND_DATAGRAMS && datagramsInWindow >= QUICK_DATAGRAMS;
+    }
+
+    /// Relays what the kernel holds, and reads no more. Replies can still be sent.
+    void stopReading() {
+        if (stopped || !socket.isOpen()) {
+            return;
+        }
+        stopped = true;
+        socket.watch(NOT_READING);
+        long remaining = 2L * bufferBytes / DATAGRAM_BUFFER_BYTES;
+        while (remaining > 0 && readRound.getAsInt() >= ROUND_DATAGRAMS) {
+            remaining -= ROUND_DATAGRAMS;
+        }
+    }
+
+    /// @return whether the kernel took the reply
+    boolean reply(SessionKey session, ByteBuf datagram) {
+        return socket.isOpen() && context.writer.reply(socket, session, datagram);
+    }
+
+    void close() {
+        socket.close();
+    }
+}

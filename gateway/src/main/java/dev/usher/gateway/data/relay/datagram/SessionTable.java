@@ -1,0 +1,87 @@
+package dev.usher.gateway.data.relay.datagram;
+
+import dev.usher.gateway.core.config.UdpListenerSettings.SessionMode;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedSet;
+import org.jspecify.annotations.Nullable;
+
+/// The sessions of one listening socket, within the limits of the listener.
+///
+/// Anybody can forge source addresses. So a session is provisional until its source sends again a second later, and
+/// only provisional ones give way to new ones. *Confined to one event loop.*
+final class SessionTable {
+    private static final long ESTABLISHED_NANOS = Duration.ofSeconds(1).toNanos();
+
+    private final DatagramRelayContext context;
+    private final Map<SessionKey, DatagramSession> sessions = new HashMap<>();
+    /// Oldest first.
+    private final SequencedSet<DatagramSession> provisional = new LinkedHashSet<>();
+
+    SessionTable(DatagramRelayContext context) {
+        this.context = context;
+    }
+
+    /// The session that a datagram has just arrived for, or null.
+    @Nullable
+    DatagramSession find(SessionKey key) {
+        var session = sessions.get(key);
+        if (session != null && !session.isEstablished() && context.nowNanos - session.startNanos >= ESTABLISHED_NANOS) {
+            session.markEstablished();
+            provisional.remove(session);
+        }
+        return session;
+    }
+
+    /// Takes a place for a session, which must then be added.
+    ///
+    /// @return null, or the limit that is reached
+    @Nullable
+    RejectionCause reserve(SessionKey key) {
+        var limit = context.callbacks.tryAddSession(key.source());
+        if (limit != RejectionCause.CONNECTION_LIMIT
+                || provisional.isEmpty()
+                || context.settings.allowsSharedSockets()) {
+            return limit;
+        }
+        var oldest = provisional.getFirst();
+        if (oldest.forwarder != null) {
+            oldest.forwarder.flush();
+        }
+        end(oldest, limit);
+        return context.callbacks.tryAddSession(key.source());
+    }
+
+    void add(DatagramSession session) {
+        sessions.put(session.key, session);
+        provisional.add(session);
+        countSessions(1);
+    }
+
+    /// @param cause null for a normal end
+    void end(DatagramSession session, @Nullable RejectionCause cause) {
+        sessions.remove(session.key);
+        provisional.remove(session);
+        context.callbacks.removeSession(session.key.source());
+        session.end(cause);
+        countSessions(-1);
+    }
+
+    private void countSessions(int change) {
+        context.counters.sessions.add(context.settings.session() == SessionMode.NONE ? 0 : change);
+    }
+
+    /// A copy, so that sessions can be ended meanwhile.
+    Collection<DatagramSession> all() {
+        return List.copyOf(sessions.values());
+    }
+
+    int size() {
+        return sessions.size();
+    }
+}

@@ -1,0 +1,54 @@
+package dev.usher.gateway.data.relay.device;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.usher.gateway.core.net.IpAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+
+/// Writes headers of the PROXY protocol, version 2 (haproxy.org/download/3.2/doc/proxy-protocol.txt). *Stateless.*
+public final class ProxyHeaderWriter {
+    /// The first 12 bytes of every header.
+    public static final String SIGNATURE = "\r\n\r\n\0\r\nQUIT\n";
+
+    private static final int VERSION_2_PROXY = 0x21;
+    private static final int IPV4 = 0x10;
+    private static final int IPV6 = 0x20;
+    private static final int STREAM = 0x01;
+    private static final int DATAGRAM = 0x02;
+
+    private ProxyHeaderWriter() {}
+
+    /// The header of a TCP connection.
+    ///
+    /// @param tlvs fields of type, length and value that follow the addresses
+    public static byte[] forStream(InetSocketAddress source, InetSocketAddress destination, byte[] tlvs) {
+        return header(STREAM, source, destination, tlvs);
+    }
+
+    public static byte[] forDatagram(InetSocketAddress source, InetSocketAddress destination) {
+        return header(DATAGRAM, source, destination, new byte[0]);
+    }
+
+    /// If only one address is IPv6, the other is written in its IPv4-mapped form.
+    private static byte[] header(int transport, InetSocketAddress source, InetSocketAddress destination, byte[] tlvs) {
+        var from = IpAddress.of(source.getAddress());
+        var to = IpAddress.of(destination.getAddress());
+        boolean v4 = from.v4() && to.v4();
+        int length = (v4 ? 12 : 36) + tlvs.length;
+        var out = ByteBuffer.allocate(SIGNATURE.length() + 4 + length)
+                .put(SIGNATURE.getBytes(US_ASCII))
+                .put((byte) VERSION_2_PROXY)
+                .put((byte) ((v4 ? IPV4 : IPV6) | transport))
+                .putShort((short) length);
+        if (v4) {
+            out.putInt((int) from.low()).putInt((int) to.low());
+        } else {
+            out.putLong(from.high()).putLong(from.low()).putLong(to.high()).putLong(to.low());
+        }
+        return out.putShort((short) source.getPort())
+                .putShort((short) destination.getPort())
+                .put(tlvs)
+                .array();
+    }
+}

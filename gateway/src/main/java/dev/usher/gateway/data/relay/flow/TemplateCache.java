@@ -1,0 +1,203 @@
+package dev.usher.gateway.data.relay.flow;
+
+import dev.usher.gateway.core.config.UdpListenerSettings.Flows;
+import dev.usher.gateway.data.state.DatagramCounters;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedSet;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// The templates and options templates of one observation domain of one exporter, and its latest options data, such
+/// as sampling rates. *Confined to one event loop.*
+public final class TemplateCache {
+    /// What an entry takes of the heap besides its bytes.
+    private static final int OVERHEAD_BYTES = 128;
+    private static final int OPTIONS_SETS_MAX = 16;
+
+    private final Flows limits;
+    private final DatagramCounters counters;
+    private final Map<Integer, Template> templates = new LinkedHashMap<>();
+    /// They share their ids with [#templates], but are withdrawn apart from them.
+    private final Map<Integer, Template> optionsTemplates = new LinkedHashMap<>();
+    private final SequencedSet<Template> withOptionsData = new LinkedHashSet<>();
+    private final Updater updater = new Updater();
+    private int usedBytes;
+    private boolean established;
+
+    private static final class Template {
+        final int id;
+        final int setId;
+        final byte[] record;
+        /// The records of data sets, oldest first; only an options template has any.
+        final List<byte[]> data = new ArrayList<>();
+
+        Template(int id, int setId, byte[] record) {
+            this.id = id;
+            this.setId = setId;
+            this.record = record;
+        }
+    }
+
+    /// @param counters of the listener, which hold the memory that all its exporters use
+    public TemplateCache(Flows limits, DatagramCounters counters) {
+        this.limits = limits;
+        this.counters = counters;
+    }
+
+    /// Allows the use of all the listener's memory for templates. Until then the second half is left to established
+    /// exporters, so that datagrams with forged sources cannot take it.
+    public void markEstablished() {
+        established = true;
+    }
+
+    /// Takes over what a datagram defines or withdraws. [FlowHeader#hasTemplates] must hold for it.
+    public void learn(ByteBuf in, int start, int length) {
+        if (!TemplateParser.parse(in, start, length, updater)) {
+            counters.malformedFlows.increment();
+        }
+    }
+
+    /// Writes all templates, then the options data, as datagrams that can precede the one at `start` of `next`.
+    ///
+    /// @param out gets each datagram, which is valid only during the call
+    public void replay(ByteBuf next, int start, Consumer<ByteBuf> out) {
+        var writer = new TemplateDatagramWriter(next, start);
+        templates.values().forEach(template -> writer.addSet(template.setId, template.record, 1));
+        optionsTemplates.values().forEach(template -> writer.addSet(template.setId, template.record, 1));
+        for (var template : optionsTemplates.values()) {
+            for (var records : template.data) {
+                // Only NetFlow v9 has the number of records in its header.
+                int recordBytes = TemplateParser.netflowOptionsRecordBytes(template.record);
+                writer.addSet(template.id, records, records.length / Math.max(1, recordBytes));
+            }
+        }
+        writer.finish(out);
+        counters.templatesReplayed.add((long) templates.size() + optionsTemplates.size());
+    }
+
+    /// Forgets everything, and gives its memory back.
+    public void clear() {
+        clear(templates);
+        clear(optionsTemplates);
+    }
+
+    private void clear(Map<Integer, Template> kind) {
+        if (!kind.isEmpty()) {
+            kind.values().forEach(this::release);
+            kind.clear();
+        }
+    }
+
+    private Map<Integer, Template> ofSet(int setId) {
+        return TemplateParser.holdsOptionsTemplates(setId) ? optionsTemplates : templates;
+    }
+
+    private @Nullable Template find(int id) {
+        var template = templates.get(id);
+        return template == null ? optionsTemplates.get(id) : template;
+    }
+
+    private boolean tryReserve(int length) {
+        int bytes = length + OVERHEAD_BYTES;
+        long shared = established ? limits.bytes() : limits.bytes() / 2;
+        if (usedBytes + bytes > limits.bytesPerExporter() || counters.templateBytes.get() + bytes > shared) {
+            return false;
+        }
+        usedBytes += bytes;
+        counters.templateBytes.addAndGet(bytes);
+        return true;
+    }
+
+    private void release(Template template) {
+        template.data.forEach(this::release);
+        withOptionsData.remove(template);
+        release(template.record);
+        counters.templates.decrement();
+    }
+
+    private void release(byte[] entry) {
+        usedBytes -= entry.length + OVERHEAD_BYTES;
+        counters.templateBytes.addAndGet(-entry.length - OVERHEAD_BYTES);
+    }
+
+    /// Templates matter more than options data, which gives way to them.
+    private boolean tryReserveTemplate(int length) {
+        if (tryReserve(length)) {
+            return true;
+        }
+        while (!withOptionsData.isEmpty()) {
+            var sets = withOptionsData.removeFirst().data;
+            sets.forEach(this::release);
+            sets.clear();
+        }
+        return tryReserve(length);
+    }
+
+    private final class Updater implements TemplateParser.Visitor {
+        @Override
+        public void onTemplate(int setId, ByteBuf in, int start, int length) {
+            int id = in.getUnsignedShort(start);
+            var record = ByteBufUtil.getBytes(in, start, length);
+            var known = find(id);
+            if (known != null && known.setId == setId && Arrays.equals(known.record, record)) {
+                return;
+            }
+            // Even if the new one does not fit: with the old one a Director would read wrong values.
+            onWithdrawal(id);
+            if (tryReserveTemplate(length)) {
+                ofSet(setId).put(id, new Template(id, setId, record));
+                counters.templates.increment();
+            } else {
+                counters.templatesRefused.increment();
+            }
+        }
+
+        @Override
+        public void onWithdrawal(int templateId) {
+            var removed = find(templateId);
+            if (removed != null) {
+                ofSet(removed.setId).remove(templateId);
+                release(removed);
+            }
+        }
+
+        @Override
+        public void onWithdrawalOfAll(int setId) {
+            clear(ofSet(setId));
+        }
+
+        @Override
+        public void onData(int templateId, ByteBuf in, int start, int length) {
+            var template = find(templateId);
+            if (template == null) {
+                counters.setsWithoutTemplate.increment();
+            } else if (TemplateParser.holdsOptionsTemplates(template.setId)) {
+                withOptionsData.add(template);
+                keep(template.data, ByteBufUtil.getBytes(in, start, length));
+            }
+        }
+
+        private void keep(List<byte[]> sets, byte[] records) {
+            if (sets.removeIf(known -> Arrays.equals(known, records))) {
+                release(records);
+            } else if (sets.size() == OPTIONS_SETS_MAX) {
+                release(sets.removeFirst());
+            }
+            while (!tryReserve(records.length)) {
+                if (sets.isEmpty()) {
+                    counters.templatesRefused.increment();
+                    return;
+                }
+                release(sets.removeFirst());
+            }
+            sets.add(records);
+        }
+    }
+}

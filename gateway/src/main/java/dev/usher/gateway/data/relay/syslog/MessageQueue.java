@@ -1,0 +1,217 @@
+package dev.usher.gateway.data.relay.syslog;
+
+import dev.usher.gateway.data.relay.device.MessageAccounting;
+import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import java.util.ArrayDeque;
+import java.util.function.LongConsumer;
+
+/// The messages of one [SyslogForwarder], from their arrival until a Director has confirmed them.
+///
+/// They are kept in batches of whole messages, which pass in order through three states: waiting, unconfirmed (written
+/// to the current connection), and confirmed a moment ago. A batch is what one read of the Device brought.
+/// *Confined to one event loop.*
+final class MessageQueue {
+    private static final int BATCH_BYTES_MAX = 64 << 10;
+
+    /// About what the objects of a batch take, so that tiny messages cannot hold more memory than is counted.
+    private static final int BATCH_OVERHEAD_BYTES = 192;
+
+    /// How much of what a Director has confirmed stays for a moment, in case it dies before it has stored that.
+    private static final int CONFIRMED_BYTES_MAX = 512 << 10;
+
+    private final ByteBufAllocator allocator;
+    private final MessageAccounting accounting;
+    private final LongConsumer addBufferedBytes;
+    private final Batches waiting = new Batches();
+    private final Batches unconfirmed = new Batches();
+    private final Batches confirmed = new Batches();
+
+    /// In place of `confirmed`, while a [ConfirmationCheck] runs.
+    private final Batches doubted = new Batches();
+
+    private static final class Batch {
+        private final ByteBuf bytes;
+        private int messages;
+        private boolean written;
+        private boolean resentForDoubt;
+
+        /// How many Directors closed their connection while they had it.
+        private int brokenConnections;
+
+        Batch(ByteBuf bytes) {
+            this.bytes = bytes;
+        }
+
+        int size() {
+            return bytes.capacity() + BATCH_OVERHEAD_BYTES;
+        }
+    }
+
+    /// Batches in order, and the memory that they take.
+    private static final class Batches {
+        private final ArrayDeque<Batch> list = new ArrayDeque<>(4);
+        private long size;
+
+        void addLast(Batch batch) {
+            list.addLast(batch);
+            size += batch.size();
+        }
+
+        Batch removeFirst() {
+            size -= list.getFirst().size();
+            return list.removeFirst();
+        }
+
+        /// Moves all batches to the beginning of `other`.
+        void prependTo(Batches other) {
+            while (!list.isEmpty()) {
+                other.list.addFirst(list.removeLast());
+            }
+            other.size += size;
+            size = 0;
+        }
+    }
+
+    MessageQueue(ByteBufAllocator allocator, MessageAccounting accounting, LongConsumer addBufferedBytes) {
+        this.allocator = allocator;
+        this.accounting = accounting;
+        this.addBufferedBytes = addBufferedBytes;
+    }
+
+    /// Adds a message; the caller appends it, with its framing, to the buffer that is returned.
+    ///
+    /// @param expectedBytes about how much is going to be added with this read, from this message on
+    ByteBuf append(int messageBytes, int expectedBytes) {
+        var batch = waiting.list.peekLast();
+        if (batch == null || batch.written || batch.bytes.writableBytes() < messageBytes) {
+            int capacity = Math.max(messageBytes, Math.min(expectedBytes, BATCH_BYTES_MAX));
+            batch = new Batch(allocator.directBuffer(capacity, capacity));
+            waiting.addLast(batch);
+            addBufferedBytes.accept(batch.size());
+        }
+        batch.messages++;
+        return batch.bytes;
+    }
+
+    long waitingBytes() {
+        return waiting.size;
+    }
+
+    long unconfirmedBytes() {
+        return unconfirmed.size;
+    }
+
+    /// Whether the next batch was written to a Director before.
+    boolean nextIsResent() {
+        return waiting.size > 0 && waiting.list.getFirst().written;
+    }
+
+    /// The next waiting batch, to be written; it is unconfirmed from now on.
+    ByteBuf takeNext() {
+        var batch = waiting.removeFirst();
+        unconfirmed.addLast(batch);
+        accounting.count(batch.written ? Outcome.POSSIBLY_DUPLICATED : Outcome.RELAYED, batch.messages);
+        batch.written = true;
+        return batch.bytes.retainedSlice();
+    }
+
+    /// Records that the Director has read all that was written.
+    void confirm() {
+        while (unconfirmed.size > 0) {
+            var batch = unconfirmed.removeFirst();
+            batch.brokenConnections = 0;
+            confirmed.addLast(batch);
+        }
+        while (confirmed.size > CONFIRMED_BYTES_MAX) {
+            release(confirmed.removeFirst());
+        }
+    }
+
+    /// Records a confirmation that may be false. What was sent again for that reason before is not doubted again.
+    ///
+    /// @return whether any messages are doubted
+    boolean doubt() {
+        forgetConfirmed();
+        while (unconfirmed.size > 0) {
+            var batch = unconfirmed.removeFirst();
+            (batch.resentForDoubt ? confirmed : doubted).addLast(batch);
+        }
+        return doubted.size > 0;
+    }
+
+    void forgetDoubted() {
+        releaseAll(doubted);
+    }
+
+    void resendDoubted() {
+        doubted.list.forEach(batch -> batch.resentForDoubt = true);
+        doubted.prependTo(waiting);
+    }
+
+    void forgetConfirmed() {
+        releaseAll(confirmed);
+    }
+
+    /// Gives up the possibility to send the unconfirmed messages again.
+    ///
+    /// @return how many they were
+    long forgetUnconfirmed() {
+        return releaseAll(unconfirmed);
+    }
+
+    /// Records that the Director closed the connection with the unconfirmed messages, and gives up those for which that
+    /// has happened `limit` times.
+    ///
+    /// @return how many were given up
+    long recordBrokenConnection(int limit) {
+        long lost = 0;
+        for (int i = unconfirmed.list.size(); i > 0; i--) {
+            var batch = unconfirmed.removeFirst();
+            batch.brokenConnections++;
+            if (batch.brokenConnections < limit) {
+                unconfirmed.addLast(batch);
+            } else {
+                lost += release(batch);
+            }
+        }
+        accounting.count(Outcome.POSSIBLY_LOST, lost);
+        return lost;
+    }
+
+    /// Lets all that was written wait again, before the messages that are waiting already.
+    void resendWritten() {
+        unconfirmed.prependTo(waiting);
+        confirmed.prependTo(waiting);
+    }
+
+    /// Gives up all messages that are not confirmed, and returns how many they were.
+    long discard() {
+        long lost = 0;
+        forgetConfirmed();
+        forgetDoubted();
+        unconfirmed.prependTo(waiting);
+        while (waiting.size > 0) {
+            var batch = waiting.removeFirst();
+            accounting.count(batch.written ? Outcome.POSSIBLY_LOST : Outcome.DROPPED, batch.messages);
+            lost += release(batch);
+        }
+        return lost;
+    }
+
+    private long releaseAll(Batches batches) {
+        long messages = 0;
+        while (batches.size > 0) {
+            messages += release(batches.removeFirst());
+        }
+        return messages;
+    }
+
+    /// Returns the number of its messages.
+    private int release(Batch batch) {
+        addBufferedBytes.accept(-batch.size());
+        batch.bytes.release();
+        return batch.messages;
+    }
+}

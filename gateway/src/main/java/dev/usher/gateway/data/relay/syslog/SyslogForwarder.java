@@ -1,0 +1,386 @@
+package dev.usher.gateway.data.relay.syslog;
+
+import dev.usher.gateway.core.config.SyslogSettings;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.relay.device.MessageAccounting;
+import dev.usher.gateway.data.relay.tcp.TcpRelayCallbacks;
+import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import io.netty.buffer.ByteBufAllocator;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Delivers a sequence of messages in order, to one Director at a time, and keeps each until that has confirmed it.
+///
+/// ```
+///  no connection ── a message waits ──▶ writing ── window full, interval over, drain ──▶ confirming
+///        ▲                                 │                                                 │
+///        ├──── failed: what was written waits again, for another Director ◀──────────────────┤
+///        └──── confirmed: it is forgotten ◀──────────────────────────────────────────────────┘
+/// ```
+///
+/// *Confined to one event loop.*
+final class SyslogForwarder implements DirectorConnection.Owner {
+    /// The window for messages that are sent again, and while memory is short.
+    private static final int SMALL_WINDOW_BYTES = 128 << 10;
+
+    /// How long confirmed messages are sent again if their Director fails.
+    private static final long CONFIRMED_NANOS = Duration.ofSeconds(1).toNanos();
+
+    /// After a failure, nothing is written to the next connection for this long: a Director at its connection limit
+    /// accepts and closes, which would look as if the messages had broken it.
+    private static final long PROBATION_NANOS = Duration.ofMillis(250).toNanos();
+
+    /// A Director that closes the connection this soon after it got messages again was probably broken by them.
+    private static final long BROKEN_BY_MESSAGES_NANOS = Duration.ofMillis(500).toNanos();
+
+    /// Between the last message and the request for a confirmation. A Director that closes the connection because of a
+    /// message, or at its connection limit, has done so by then, and does not seem to confirm.
+    private static final Duration QUIET_TIME = Duration.ofMillis(10);
+
+    private static final long BACKOFF_NANOS = Duration.ofMillis(100).toNanos();
+    private static final int IMMEDIATE_ATTEMPTS = 3;
+    private static final int BACKOFF_DOUBLINGS_MAX = 4;
+    private static final int TIMEOUT_DOUBLINGS_MAX = 6;
+
+    final MessageQueue queue;
+
+    private final SyslogSettings settings;
+    private final TcpRelayCallbacks callbacks;
+    private final MessageAccounting accounting;
+    private final Observer observer;
+    private final Set<DirectorRuntimeState> failedDirectors = new HashSet<>();
+    private final UnconfirmedCount withoutResend;
+
+    /// Where messages go while it can be selected.
+    private @Nullable EndpointHealth endpoint;
+
+    private @Nullable DirectorConnection connection;
+    private @Nullable ConfirmationCheck check;
+    private boolean resending;
+    private boolean onProbation;
+    private boolean finishing;
+    private boolean advancing;
+    private boolean advanceAgain;
+    private int failuresInARow;
+    private int timeoutDoublings;
+    private long nextAttemptNanos;
+    private long confirmedNanos;
+
+    /// When a message was last written, or none was waiting.
+    private long lastDeliveryNanos;
+
+    /// Is told what a forwarder does.
+    interface Observer {
+        /// Called when messages were written, confirmed or put back.
+        void onQueueChanged();
+
+        void onConfirmed();
+
+        void onDirectorChosen(DirectorRuntimeState director);
+
+        void onDirectorFailed(DirectorRuntimeState director, String reason);
+    }
+
+    SyslogForwarder(
+            SyslogSettings settings,
+            TcpRelayCallbacks callbacks,
+            MessageAccounting accounting,
+            ByteBufAllocator allocator,
+            Observer observer) {
+        this.settings = settings;
+        this.callbacks = callbacks;
+        this.accounting = accounting;
+        this.observer = observer;
+        this.queue = new MessageQueue(allocator, accounting, callbacks::addBufferedBytes);
+        this.nextAttemptNanos = callbacks.nowNanos();
+        this.lastDeliveryNanos = nextAttemptNanos;
+        this.withoutResend = new UnconfirmedCount(settings.windowBytes());
+    }
+
+    @Nullable
+    EndpointHealth endpoint() {
+        return endpoint;
+    }
+
+    /// Sends further messages to `target`, once the current Director has confirmed its own.
+    void moveTo(EndpointHealth target) {
+        endpoint = target;
+        if (connection == null) {
+            queue.forgetConfirmed();
+        }
+        observer.onDirectorChosen(target.director());
+    }
+
+    /// No more messages will be added: has them confirmed as soon as all are written.
+    void finish() {
+        finishing = true;
+    }
+
+    boolean isFinishing() {
+        return finishing;
+    }
+
+    boolean isFinished() {
+        return finishing && connection == null && queue.waitingBytes() == 0 && check == null;
+    }
+
+    /// How long messages have been waiting without any being written.
+    long blockedNanos(long nowNanos) {
+        return queue.waitingBytes() == 0 || connection != null && connection.hasWritten()
+                ? 0
+                : nowNanos - lastDeliveryNanos;
+    }
+
+    void runPeriodicTasks(long nowNanos) {
+        if (check != null && check.hasPassed(nowNanos)) {
+            endCheck();
+        }
+        if (nowNanos - confirmedNanos >= CONFIRMED_NANOS) {
+            queue.forgetConfirmed();
+        }
+        if (queue.waitingBytes() == 0) {
+            lastDeliveryNanos = nowNanos;
+        }
+        var current = connection;
+        if (current != null && current.waitsForDirector() && current.idleNanos(nowNanos) >= timeoutNanos()) {
+            // Each attempt leaves a copy in a Director's socket, so they become rarer while all Directors are slow.
+            timeoutDoublings = Math.min(timeoutDoublings + 1, TIMEOUT_DOUBLINGS_MAX);
+            current.abort(true);
+            callbacks.onDirectorStalled(current.endpoint());
+            failOver(current.endpoint(), "it did not read its messages within messages.confirm_timeout");
+        } else {
+            advance();
+        }
+    }
+
+    private long timeoutNanos() {
+        return settings.confirmTimeout().toNanos() << timeoutDoublings;
+    }
+
+    /// Leaves `director` at once; returns whether there was a connection to it.
+    boolean cut(DirectorRuntimeState director, RejectionCause cause) {
+        if (check != null && check.director().equals(director) && cause.directorFailed()) {
+            onFalseConfirmation();
+        } else if (check != null && check.director().equals(director)) {
+            endCheck();
+        }
+        var current = connection;
+        if (current == null || !director.equals(current.endpoint().director())) {
+            advance();
+            return false;
+        }
+        current.abort(cause.directorFailed());
+        failOver(
+                current.endpoint(),
+                cause.directorFailed() ? "its health checks failed" : "it did not confirm before the end of its drain");
+        return true;
+    }
+
+    /// Gives up and counts all that is not confirmed.
+    void abort() {
+        endCheck();
+        if (connection != null) {
+            connection.abort(false);
+            connection = null;
+        }
+        reportUnconfirmedWithoutResend();
+        callbacks.onMessagesLost(queue.discard(), "no Director had confirmed them when their connection was given up");
+        finishing = true;
+    }
+
+    /// Does whatever can be done now: connects, writes, or asks for a confirmation.
+    void advance() {
+        // Connecting and writing may report their results before they return.
+        advanceAgain = true;
+        if (advancing) {
+            return;
+        }
+        advancing = true;
+        try {
+            while (advanceAgain) {
+                advanceAgain = false;
+                step(callbacks.nowNanos());
+            }
+        } finally {
+            advancing = false;
+        }
+        observer.onQueueChanged();
+    }
+
+    private void step(long nowNanos) {
+        if (endpoint != null && !callbacks.directors().isSelectable(endpoint)) {
+            leave(endpoint);
+        }
+        var current = connection;
+        if (current == null) {
+            connect(nowNanos);
+        } else if (current.isOpen()) {
+            boolean leaving = !current.endpoint().equals(endpoint);
+            if (!leaving) {
+                write(current, nowNanos);
+            }
+            if (current.isOpen() && (leaving || isConfirmationDue(current, nowNanos))) {
+                boolean busy = !resending && queue.unconfirmedBytes() >= windowBytes();
+                current.requestConfirmation(busy ? Duration.ZERO : QUIET_TIME, nowNanos);
+            }
+        }
+    }
+
+    private void leave(EndpointHealth left) {
+        endpoint = null;
+        if (connection == null && (left.ejection() != null || !left.director().passesHealthChecks())) {
+            queue.resendWritten();
+        } else if (connection == null) {
+            queue.forgetConfirmed();
+        }
+    }
+
+    private void connect(long nowNanos) {
+        if (queue.waitingBytes() == 0 || nowNanos - nextAttemptNanos < 0) {
+            return;
+        }
+        var target = endpoint == null ? callbacks.directors().pick(failedDirectors) : endpoint;
+        if (target == null) {
+            return;
+        }
+        if (endpoint == null) {
+            moveTo(target);
+        }
+        var opening = new DirectorConnection(target, callbacks, this);
+        connection = opening;
+        resending = queue.nextIsResent();
+        opening.open();
+    }
+
+    /// Messages that are sent again have connections of their own, so that one which breaks Directors takes few
+    /// others with it.
+    private void write(DirectorConnection current, long nowNanos) {
+        if (onProbation && current.idleNanos(nowNanos) < PROBATION_NANOS) {
+            return;
+        }
+        onProbation = false;
+        while (current.isWritable() && hasNextFor(resending) && queue.unconfirmedBytes() < windowBytes()) {
+            var messages = queue.takeNext();
+            if (!settings.resend()) {
+                withoutResend.add(queue.forgetUnconfirmed(), messages.readableBytes());
+            }
+            lastDeliveryNanos = nowNanos;
+            current.write(messages, nowNanos);
+        }
+    }
+
+    private boolean hasNextFor(boolean resent) {
+        return queue.waitingBytes() > 0 && queue.nextIsResent() == resent;
+    }
+
+    private long windowBytes() {
+        return resending || callbacks.isMemoryShort()
+                ? Math.min(SMALL_WINDOW_BYTES, settings.windowBytes())
+                : settings.windowBytes();
+    }
+
+    private boolean isConfirmationDue(DirectorConnection current, long nowNanos) {
+        if ((finishing || resending || queue.nextIsResent()) && !hasNextFor(resending)) {
+            return true;
+        }
+        return settings.resend()
+                && (queue.unconfirmedBytes() >= windowBytes()
+                        || current.ageNanos(nowNanos)
+                                >= settings.confirmInterval().toNanos());
+    }
+
+    @Override
+    public void onReady() {
+        advance();
+    }
+
+    @Override
+    public void onConfirmed() {
+        var confirming = Objects.requireNonNull(connection);
+        connection = null;
+        confirmedNanos = callbacks.nowNanos();
+        lastDeliveryNanos = confirmedNanos;
+        if (timeoutDoublings > 0 && confirming.idleNanos(confirmedNanos) < timeoutNanos() / 4) {
+            timeoutDoublings--;
+        }
+        failuresInARow = 0;
+        failedDirectors.clear();
+        withoutResend.take();
+        recordConfirmation(confirming.endpoint(), confirming.idleNanos(confirmedNanos) >= ConfirmationCheck.LATE_NANOS);
+        observer.onConfirmed();
+        if (!confirming.endpoint().equals(endpoint)) {
+            queue.forgetConfirmed();
+        }
+        advance();
+    }
+
+    private void recordConfirmation(EndpointHealth confirming, boolean late) {
+        if (check != null && (late || check.director().equals(confirming.director()))) {
+            endCheck();
+        }
+        if (!late) {
+            queue.confirm();
+        } else if (queue.doubt()) {
+            check = new ConfirmationCheck(confirming, callbacks, this::onFalseConfirmation);
+            check.start();
+        }
+    }
+
+    private void endCheck() {
+        if (check != null) {
+            check.stop();
+            check = null;
+            queue.forgetDoubted();
+        }
+    }
+
+    private void onFalseConfirmation() {
+        queue.resendDoubted();
+        endCheck();
+        advance();
+    }
+
+    /// Messages with which one Director closed its connection are given up if another does the same as soon as it gets
+    /// them, and in any case the third time.
+    @Override
+    public void onFailed(RejectionCause cause, String reason) {
+        var failed = Objects.requireNonNull(connection);
+        if (cause == RejectionCause.DIRECTOR_RESET) {
+            boolean atOnce = failed.ageNanos(callbacks.nowNanos()) < BROKEN_BY_MESSAGES_NANOS
+                    && !failedDirectors.contains(failed.endpoint().director());
+            callbacks.onMessagesLost(
+                    queue.recordBrokenConnection(atOnce ? 2 : 3),
+                    "one Director after the other closed its connection when it got them");
+        }
+        onProbation = cause == RejectionCause.DIRECTOR_RESET || onProbation;
+        failOver(failed.endpoint(), reason);
+    }
+
+    private void failOver(EndpointHealth lost, String reason) {
+        long nowNanos = callbacks.nowNanos();
+        if (Objects.requireNonNull(connection).hasWritten()) {
+            lastDeliveryNanos = nowNanos;
+        }
+        connection = null;
+        endpoint = lost.equals(endpoint) ? null : endpoint;
+        failedDirectors.add(lost.director());
+        failuresInARow++;
+        int doublings = Math.min(failuresInARow - IMMEDIATE_ATTEMPTS, BACKOFF_DOUBLINGS_MAX);
+        nextAttemptNanos = doublings < 0 ? nowNanos : nowNanos + (BACKOFF_NANOS << doublings);
+        reportUnconfirmedWithoutResend();
+        queue.resendWritten();
+        observer.onDirectorFailed(lost.director(), reason);
+        advance();
+    }
+
+    private void reportUnconfirmedWithoutResend() {
+        long messages = withoutResend.take();
+        accounting.count(Outcome.POSSIBLY_LOST, messages);
+        callbacks.onMessagesLost(messages, "their Director has not confirmed them, and resend is off");
+    }
+}

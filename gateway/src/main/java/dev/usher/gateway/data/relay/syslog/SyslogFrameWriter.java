@@ -1,0 +1,76 @@
+package dev.usher.gateway.data.relay.syslog;
+
+import dev.usher.gateway.data.relay.device.SyslogOriginInserter;
+import io.netty.buffer.ByteBuf;
+import org.jspecify.annotations.Nullable;
+
+/// Appends messages to a [MessageQueue] with the framing that they came in, and with the Device's address if the
+/// listener asks for that. *Confined to one event loop.*
+final class SyslogFrameWriter {
+    private final int messageBytesMax;
+    private final @Nullable SyslogOriginInserter origin;
+
+    /// @param origin null to leave the messages as they are
+    SyslogFrameWriter(@Nullable SyslogOriginInserter origin, int messageBytesMax) {
+        this.messageBytesMax = messageBytesMax;
+        this.origin = origin;
+    }
+
+    /// A message without its framing.
+    record Message(ByteBuf in, int start, int length) {}
+
+    /// @param followingBytes about how much more `queue` gets from the same read
+    /// @return whether the message had to be truncated to make room for the address
+    boolean write(Message message, boolean countsOctets, MessageQueue queue, int followingBytes) {
+        int kept = message.length;
+        int length = origin == null ? kept : origin.prepare(message.in, message.start, kept);
+        while (origin != null && length > messageBytesMax) {
+            kept -= length - messageBytesMax;
+            length = origin.prepare(message.in, message.start, kept);
+        }
+        int digits = countsOctets ? digits(length) : 0;
+        int frameBytes = digits + length + 1;
+        var out = queue.append(frameBytes, frameBytes + followingBytes);
+        if (countsOctets) {
+            writeLength(out, length, digits);
+        }
+        if (origin == null) {
+            out.writeBytes(message.in, message.start, length);
+        } else {
+            origin.write(message.in, message.start, kept, out);
+        }
+        if (origin != null && !countsOctets) {
+            replaceNulBytes(out, out.writerIndex() - length);
+        }
+        if (!countsOctets) {
+            out.writeByte('\n');
+        }
+        return kept < message.length;
+    }
+
+    /// Some servers end a line at a NUL, and would take the rest for a message with an origin of the Device's choice.
+    private static void replaceNulBytes(ByteBuf out, int start) {
+        for (int i = out.indexOf(start, out.writerIndex(), (byte) 0);
+                i >= 0;
+                i = out.indexOf(i, out.writerIndex(), (byte) 0)) {
+            out.setByte(i, ' ');
+        }
+    }
+
+    private static int digits(int number) {
+        int digits = 1;
+        for (int rest = number; rest >= 10; rest /= 10) {
+            digits++;
+        }
+        return digits;
+    }
+
+    private static void writeLength(ByteBuf out, int length, int digits) {
+        int rest = length;
+        for (int i = digits - 1; i >= 0; i--) {
+            out.setByte(out.writerIndex() + i, '0' + rest % 10);
+            rest /= 10;
+        }
+        out.writerIndex(out.writerIndex() + digits).writeByte(' ');
+    }
+}

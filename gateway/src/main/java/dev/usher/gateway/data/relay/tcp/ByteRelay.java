@@ -1,0 +1,302 @@
+package dev.usher.gateway.data.relay.tcp;
+
+import dev.usher.gateway.core.config.ListenerTimeouts;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.relay.socket.ConnectFailure;
+import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
+import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.state.InFlightSlot;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
+import io.netty.channel.RecvByteBufAllocator;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Relays bytes in both directions between a Device and one Director. Each direction ends on its own, and is read only
+/// as fast as it can be written.
+///
+/// The relay knows nothing of the bytes, so it stays with its Director: a drain waits for it until the deadline.
+/// *Confined to one event loop.*
+public final class ByteRelay implements TcpRelay {
+    /// Reads grow to this size while they fill their buffer. Throughput is nearly twice that of 16 KiB.
+    /// A channel must get it before its first read.
+    public static final RecvByteBufAllocator LARGE_READS = new AdaptiveRecvByteBufAllocator(64, 2 << 10, 256 << 10);
+
+    /// While memory is short, a connection that holds bytes and passes none on for this long is cut.
+    private static final long STALL_NANOS = Duration.ofSeconds(5).toNanos();
+
+    private final TcpPeer device;
+    private final TcpRelayCallbacks callbacks;
+    private final ListenerTimeouts timeouts;
+    private final Set<DirectorRuntimeState> tried = new HashSet<>();
+
+    /// What the Device sent before a Director was connected.
+    private final ArrayDeque<ByteBuf> early = new ArrayDeque<>(2);
+
+    private @Nullable DirectorSide director;
+    private @Nullable ConnectFailure connectFailure;
+    private boolean deviceEnded;
+    private boolean deviceBroken;
+    private boolean directorEnded;
+    private boolean ended;
+    private long lastActivityNanos;
+    private long reportedBytes;
+
+    public ByteRelay(TcpPeer device, TcpRelayCallbacks callbacks, ListenerTimeouts timeouts) {
+        this.device = device;
+        this.callbacks = callbacks;
+        this.timeouts = timeouts;
+    }
+
+    @Override
+    public void start() {
+        lastActivityNanos = callbacks.nowNanos();
+        device.setReading(false);
+        connectNext();
+    }
+
+    private void connectNext() {
+        var endpoint = callbacks.directors().pick(tried);
+        if (endpoint != null && tried.add(endpoint.director())) {
+            var side = new DirectorSide(InFlightSlot.acquire(endpoint));
+            director = side;
+            callbacks.connect(endpoint, side.peer, side::onConnectResult);
+        } else if (connectFailure == null) {
+            end(callbacks.directors().noDirectorCause(), null);
+        } else {
+            end(connectFailure.cause(), connectFailure.reason());
+        }
+    }
+
+    @Override
+    public void onData(ByteBuf data) {
+        lastActivityNanos = callbacks.nowNanos();
+        callbacks.onReceived(data.readableBytes(), 0, lastActivityNanos);
+        var target = connectedDirector();
+        if (target == null) {
+            early.add(data);
+        } else {
+            pass(data, device, target);
+        }
+    }
+
+    private static void pass(ByteBuf data, TcpPeer from, TcpPeer to) {
+        to.write(data);
+        to.flush();
+        if (!to.isWritable() && !to.isFinished()) {
+            from.setReading(false);
+        }
+    }
+
+    @Override
+    public void onWritable() {
+        var source = connectedDirector();
+        if (source != null) {
+            lastActivityNanos = callbacks.nowNanos();
+            source.setReading(true);
+        }
+    }
+
+    @Override
+    public void onInputEnd() {
+        deviceEnded = true;
+        var target = connectedDirector();
+        if (target != null) {
+            target.endOutput(this::endIfFinished);
+            endIfFinished();
+        }
+    }
+
+    /// What the Device sent before still reaches the Director: many senders reset their connection when they are done.
+    @Override
+    public void onBroken(Throwable error) {
+        if (!NetworkErrorDetector.causedByPeer(error)) {
+            abort(callbacks.onInternalError(error));
+            return;
+        }
+        deviceBroken = true;
+        onWritable();
+        onInputEnd();
+    }
+
+    private void endIfFinished() {
+        var target = connectedDirector();
+        if (target != null && target.isFinished() && device.isFinished()) {
+            end(null, deviceBroken ? "the client reset the connection" : null);
+        }
+    }
+
+    @Override
+    public void runPeriodicTasks(long nowNanos) {
+        long pending = device.pendingBytes() + (director == null ? 0 : director.peer.pendingBytes());
+        for (var data : early) {
+            pending += data.capacity();
+        }
+        reportBuffered(pending);
+        long idleNanos = nowNanos - lastActivityNanos;
+        boolean halfClosed = (deviceEnded || directorEnded) && pending == 0;
+        if (idleNanos >= timeouts.idle().toNanos()
+                || halfClosed && idleNanos >= timeouts.response().toNanos()) {
+            abort(RejectionCause.IDLE_TIMEOUT);
+        } else if (pending > 0 && idleNanos >= STALL_NANOS && callbacks.isMemoryShort()) {
+            end(RejectionCause.OVERLOADED, "one side did not read while buffer memory was short");
+        }
+    }
+
+    private void reportBuffered(long bytes) {
+        if (bytes != reportedBytes) {
+            callbacks.addBufferedBytes(bytes - reportedBytes);
+            reportedBytes = bytes;
+        }
+    }
+
+    @Override
+    public void onDirectorsChanged() {
+        if (director != null && !callbacks.directors().contains(director.slot.endpoint())) {
+            abort(RejectionCause.ROUTE_CHANGED);
+        }
+    }
+
+    @Override
+    public boolean cut(DirectorRuntimeState failed, RejectionCause cause) {
+        var side = director;
+        if (side == null || !failed.equals(side.slot.director())) {
+            return false;
+        }
+        if (side.connected) {
+            abort(cause);
+        } else {
+            side.onConnectResult(new ConnectFailure(cause, "it was taken out of rotation while connecting"));
+        }
+        return true;
+    }
+
+    @Override
+    public void refuse(RejectionCause cause) {
+        abort(cause);
+    }
+
+    /// There is no point in the bytes at which ending is safe, so the relay goes on until the deadline.
+    @Override
+    public void finish() {}
+
+    @Override
+    public void abort(RejectionCause cause) {
+        end(cause, null);
+    }
+
+    @Override
+    public @Nullable DirectorRuntimeState director() {
+        return director == null ? null : director.slot.director();
+    }
+
+    @Override
+    public boolean canMove() {
+        return false;
+    }
+
+    @Override
+    public void moveTo(DirectorRuntimeState target) {}
+
+    private @Nullable TcpPeer connectedDirector() {
+        return director != null && director.connected && !ended ? director.peer : null;
+    }
+
+    private void end(@Nullable RejectionCause cause, @Nullable String detail) {
+        if (ended) {
+            return;
+        }
+        ended = true;
+        early.forEach(ByteBuf::release);
+        early.clear();
+        reportBuffered(0);
+        if (director != null) {
+            director.slot.release(cause != null && cause.directorFailed());
+            if (cause == null) {
+                director.peer.close();
+            } else {
+                director.peer.cut();
+            }
+        }
+        callbacks.onEnded(new TcpRelayResult(cause, detail, director(), Math.max(0, tried.size() - 1)));
+    }
+
+    /// One attempt to connect to a Director and, if it succeeds, the connection.
+    private final class DirectorSide implements TcpPeer.Listener {
+        private final InFlightSlot slot;
+        private final TcpPeer peer = new TcpPeer(this);
+        private boolean connected;
+        private boolean failed;
+
+        DirectorSide(InFlightSlot slot) {
+            this.slot = slot;
+        }
+
+        void onConnectResult(@Nullable ConnectFailure failure) {
+            if (ended || failed) {
+                peer.reset();
+            } else if (failure == null) {
+                onConnected();
+            } else {
+                failed = true;
+                connectFailure = failure;
+                peer.reset();
+                slot.release(failure.cause().directorFailed());
+                connectNext();
+            }
+        }
+
+        private void onConnected() {
+            connected = true;
+            peer.channel().config().setRecvByteBufAllocator(LARGE_READS);
+            callbacks.onRouted(slot.director());
+            callbacks.onEstablished();
+            while (!early.isEmpty()) {
+                peer.write(early.remove());
+            }
+            peer.flush();
+            device.setReading(peer.isWritable());
+            if (deviceEnded) {
+                ByteRelay.this.onInputEnd();
+            }
+        }
+
+        @Override
+        public void onData(ByteBuf data) {
+            if (deviceBroken) {
+                data.release();
+                return;
+            }
+            lastActivityNanos = callbacks.nowNanos();
+            callbacks.onSent(data.readableBytes());
+            pass(data, peer, device);
+        }
+
+        @Override
+        public void onWritable() {
+            lastActivityNanos = callbacks.nowNanos();
+            device.setReading(true);
+        }
+
+        @Override
+        public void onInputEnd() {
+            if (connected) {
+                directorEnded = true;
+                device.endOutput(ByteRelay.this::endIfFinished);
+                endIfFinished();
+            }
+        }
+
+        @Override
+        public void onBroken(Throwable error) {
+            if (connected && NetworkErrorDetector.causedByPeer(error)) {
+                end(RejectionCause.DIRECTOR_RESET, error.getMessage());
+            } else if (connected) {
+                abort(callbacks.onInternalError(error));
+            }
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package dev.usher.gateway.data.relay.tcp;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.usher.gateway.core.exchange.ServerName;
+import dev.usher.gateway.core.model.TokenName;
+import java.io.ByteArrayOutputStream;
+import javax.naming.InvalidNameException;
+import javax.naming.ldap.LdapName;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import javax.security.auth.x500.X500Principal;
+import org.jspecify.annotations.Nullable;
+
+/// What the handshakes of a connection have shown about its client.
+///
+/// @param serverName what it asked for by TLS
+/// @param tls null unless the gateway ended its TLS
+/// @param token the name of its access token
+public record ClientIdentity(
+        ServerName serverName, @Nullable Tls tls, @Nullable TokenName token) {
+    private static final int AUTHORITY = 0x02;
+    private static final int SSL = 0x20;
+    private static final int SSL_VERSION = 0x21;
+    private static final int SSL_COMMON_NAME = 0x22;
+    private static final int SSL_CIPHER = 0x23;
+    /// The first of the types that the PROXY protocol leaves to applications.
+    private static final int TOKEN_NAME = 0xE0;
+    private static final int CLIENT_SSL = 0x01;
+    private static final int CLIENT_CERTIFICATE = 0x02 | 0x04;
+    private static final int VALUE_BYTES_MAX = 255;
+
+    /// @param subject of the client's verified certificate; null if it has none
+    public record Tls(
+            String version, String cipher, @Nullable X500Principal subject) {
+        public static Tls of(SSLSession session) {
+            X500Principal subject;
+            try {
+                subject = (X500Principal) session.getPeerPrincipal();
+            } catch (SSLPeerUnverifiedException _) {
+                subject = null;
+            }
+            return new Tls(session.getProtocol(), session.getCipherSuite(), subject);
+        }
+
+        /// The most specific one; empty if there is none.
+        String commonName() {
+            try {
+                return new LdapName(subject == null ? "" : subject.getName())
+                        .getRdns().reversed().stream()
+                                .filter(name -> name.getType().equals("CN"))
+                                .map(name -> name.getValue().toString())
+                                .findFirst()
+                                .orElse("");
+            } catch (InvalidNameException _) {
+                return "";
+            }
+        }
+    }
+
+    /// The same as the TLVs of a PROXY header. A value that is empty, or longer than 255 bytes, is left out.
+    public byte[] proxyTlvs() {
+        var out = new ByteArrayOutputStream();
+        writeText(out, AUTHORITY, serverName.name());
+        if (tls != null) {
+            var ssl = new ByteArrayOutputStream();
+            ssl.write(tls.subject == null ? CLIENT_SSL : CLIENT_SSL | CLIENT_CERTIFICATE);
+            // Zero means that a certificate was verified.
+            ssl.writeBytes(new byte[] {0, 0, 0, (byte) (tls.subject == null ? 1 : 0)});
+            writeText(ssl, SSL_VERSION, tls.version);
+            writeText(ssl, SSL_COMMON_NAME, tls.commonName());
+            writeText(ssl, SSL_CIPHER, tls.cipher);
+            write(out, SSL, ssl.toByteArray());
+        }
+        if (token != null) {
+            writeText(out, TOKEN_NAME, token.value());
+        }
+        return out.toByteArray();
+    }
+
+    private static void writeText(ByteArrayOutputStream out, int type, String text) {
+        var value = text.getBytes(UTF_8);
+        if (value.length > 0 && value.length <= VALUE_BYTES_MAX) {
+            write(out, type, value);
+        }
+    }
+
+    private static void write(ByteArrayOutputStream out, int type, byte[] value) {
+        out.write(type);
+        out.write(value.length >> 8);
+        out.write(value.length);
+        out.writeBytes(value);
+    }
+}

@@ -1,0 +1,16 @@
+package dev.usher.gateway.data.relay.tcp;
+
+import dev.usher.gateway.core.exchange.RejectionCause;
+import java.net.InetSocketAddress;
+
+/// What [ProxyHeaderParser] found at the beginning of a connection.
+public sealed interface ProxyHeader {
+    /// The proxy relays the connection from `source` to `destination`.
+    record Forwarded(InetSocketAddress source, InetSocketAddress destination) implements ProxyHeader {}
+
+    /// The proxy speaks for itself, as in a health check, or for a client without an IP address.
+    record Local() implements ProxyHeader {}
+
+    /// @param problem explains the cause to people
+    record Invalid(RejectionCause cause, String problem) implements ProxyHeader {}
+}

@@ -1,0 +1,228 @@
+package dev.usher.gateway.data.relay.tcp;
+
+import dev.usher.gateway.data.relay.socket.ChannelReading;
+import dev.usher.gateway.data.relay.socket.OutputShutdown;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.channel.unix.IntegerUnixChannelOption;
+import io.netty.handler.ssl.SslCloseCompletionEvent;
+import java.io.IOException;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// One end of a relayed TCP connection, with or without TLS: the last handler of its channel. It turns Netty's events
+/// into the few that a relay needs, and reports each end once. *Confined to one event loop.*
+public final class TcpPeer extends ChannelInboundHandlerAdapter {
+    /// `SO_ERROR` of Linux.
+    private static final ChannelOption<Integer> PENDING_ERROR = new IntegerUnixChannelOption("SO_ERROR", 1, 4);
+
+    /// The state of a Linux socket whose connection is over.
+    private static final int TCP_CLOSE = 7;
+
+    private Listener listener;
+    private @Nullable Connected connected;
+    private boolean inputEnded;
+    private boolean outputEnding;
+    private boolean closed;
+    private boolean abandoned;
+
+    /// Receives the events of one peer.
+    public interface Listener {
+        /// Must release `data`.
+        void onData(ByteBuf data);
+
+        /// The peer has half-closed the connection, or closed it in order.
+        void onInputEnd();
+
+        /// Bytes that were waiting have been written.
+        default void onWritable() {}
+
+        /// The connection broke, and is closed. Not called after [TcpPeer#close] or [TcpPeer#reset].
+        void onBroken(Throwable error);
+    }
+
+    private record Connected(Channel channel, ChannelReading reading, OutputShutdown output) {}
+
+    public TcpPeer(Listener listener) {
+        this.listener = listener;
+    }
+
+    /// Sends all further events to `next`.
+    public void handOverTo(Listener next) {
+        listener = next;
+    }
+
+    public Channel channel() {
+        return connected().channel;
+    }
+
+    /// Writes `data` with the next [#flush], and releases it. A failure is reported as [Listener#onBroken].
+    public void write(ByteBuf data) {
+        if (closed || outputEnding) {
+            data.release();
+        } else {
+            channel().write(data, channel().voidPromise());
+        }
+    }
+
+    public void flush() {
+        channel().flush();
+    }
+
+    /// Whether so little waits to be written that more may follow.
+    public boolean isWritable() {
+        return !closed && channel().isWritable();
+    }
+
+    /// The bytes that wait to be written.
+    public long pendingBytes() {
+        var pending = connected == null ? null : channel().unsafe().outboundBuffer();
+        return pending == null ? 0 : pending.totalPendingWriteBytes();
+    }
+
+    public void setReading(boolean enabled) {
+        if (!closed) {
+            connected().reading.set(enabled);
+        }
+    }
+
+    public boolean isPaused() {
+        return connected().reading.paused();
+    }
+
+    /// Half-closes the connection after all that was written, and then calls `then`.
+    public void endOutput(Runnable then) {
+        if (!closed) {
+            outputEnding = true;
+            connected().output.start(then);
+        }
+    }
+
+    /// Whether both directions have ended in order, or the connection is closed.
+    public boolean isFinished() {
+        return closed || inputEnded && connected().output.complete();
+    }
+
+    /// What has become of the bytes that were written, after both sides have ended their output.
+    public enum Delivery {
+        /// The peer's kernel has acknowledged them all, and their end.
+        ACKNOWLEDGED,
+        /// The peer has closed while some were on their way, and reset the connection for them.
+        REJECTED,
+        /// Some are still on their way.
+        PENDING
+    }
+
+    public Delivery delivery() {
+        if (closed || !(channel() instanceof EpollSocketChannel socket)) {
+            return closed ? Delivery.REJECTED : Delivery.ACKNOWLEDGED;
+        }
+        if (socket.tcpInfo().state() != TCP_CLOSE) {
+            return Delivery.PENDING;
+        }
+        boolean intact = connected().output.complete() && socket.config().getOption(PENDING_ERROR) == 0;
+        return intact ? Delivery.ACKNOWLEDGED : Delivery.REJECTED;
+    }
+
+    /// Whether the gateway itself has closed or reset the connection.
+    public boolean isAbandoned() {
+        return abandoned;
+    }
+
+    public void close() {
+        abandoned |= !closed;
+        closed = true;
+        if (connected != null) {
+            channel().close();
+        }
+    }
+
+    /// Closes the connection so that the peer sees an error. What the kernel has not sent yet is discarded.
+    public void reset() {
+        abandoned |= !closed;
+        closed = true;
+        if (connected != null && channel().isOpen()) {
+            connected.output.reset();
+        }
+    }
+
+    /// Resets the connection, unless its output has ended in order: then the kernel still delivers that.
+    public void cut() {
+        if (connected != null && connected.output.complete()) {
+            close();
+        } else {
+            reset();
+        }
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext ctx) {
+        var channel = ctx.channel();
+        connected = new Connected(channel, new ChannelReading(channel), new OutputShutdown(channel));
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object message) {
+        deliver((ByteBuf) message);
+    }
+
+    /// Passes `data` to the listener as if it had just been read.
+    public void deliver(ByteBuf data) {
+        if (closed || inputEnded || !data.isReadable()) {
+            data.release();
+        } else {
+            listener.onData(data);
+        }
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext ctx) {
+        if (isWritable()) {
+            listener.onWritable();
+        }
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+        if (event instanceof ChannelInputShutdownEvent) {
+            connected().reading.onInputClosed();
+            onInputEnd();
+        } else if (event instanceof SslCloseCompletionEvent notified && notified.isSuccess() && !outputEnding) {
+            // After our own close_notify, Netty fires this event with the next record of any kind.
+            onInputEnd();
+        }
+    }
+
+    private void onInputEnd() {
+        if (!closed && !inputEnded) {
+            inputEnded = true;
+            listener.onInputEnd();
+        }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable error) {
+        if (!closed) {
+            closed = true;
+            reset();
+            listener.onBroken(error);
+        }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext ctx) {
+        if (!closed) {
+            closed = true;
+            listener.onBroken(new IOException("the connection was closed"));
+        }
+    }
+
+    private Connected connected() {
+        return Objects.requireNonNull(connected);
+    }
+}

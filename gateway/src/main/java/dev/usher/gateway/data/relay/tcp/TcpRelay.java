@@ -1,0 +1,43 @@
+package dev.usher.gateway.data.relay.tcp;
+
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.state.DirectorRuntimeState;
+import org.jspecify.annotations.Nullable;
+
+/// Relays one authorised connection of a Device, whose events it receives. It ends with one call of
+/// [TcpRelayCallbacks#onEnded]. *Confined to one event loop.*
+public interface TcpRelay extends TcpPeer.Listener {
+    /// Called once, before any other method.
+    void start();
+
+    /// Called ten times a second.
+    void runPeriodicTasks(long nowNanos);
+
+    /// Called when the Directors, their states or the route may have changed.
+    void onDirectorsChanged();
+
+    /// Leaves `director` at once.
+    ///
+    /// @return whether the relay had a connection to it
+    boolean cut(DirectorRuntimeState director, RejectionCause cause);
+
+    /// Closes the connection of a Device that is no longer allowed. What was accepted before is still delivered if
+    /// the relay can do that.
+    void refuse(RejectionCause cause);
+
+    /// Ends as soon as that loses nothing, as the gateway shuts down.
+    void finish();
+
+    /// Ends at once.
+    void abort(RejectionCause cause);
+
+    /// The Director that gets all of the connection; null if there is none, or several.
+    @Nullable
+    DirectorRuntimeState director();
+
+    /// Whether [#moveTo] would have an effect.
+    boolean canMove();
+
+    /// Continues at `target`, without the Device noticing.
+    void moveTo(DirectorRuntimeState target);
+}

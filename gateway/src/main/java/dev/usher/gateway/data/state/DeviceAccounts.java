@@ -1,0 +1,46 @@
+package dev.usher.gateway.data.state;
+
+import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.status.ListenerDevices;
+import dev.usher.membership.time.Ticker;
+import java.util.List;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// What each Device has sent to this gateway, by listener and source address. Each listener has a limit of its own, so
+/// that forged UDP sources take no room from another listener. *Thread-safe.*
+public final class DeviceAccounts {
+
+    private final int accountsPerListenerMax;
+    private final Ticker ticker;
+    private final ConcurrentHashMap<ListenerName, ListenerAccountTable> tables = new ConcurrentHashMap<>();
+
+    public DeviceAccounts(int accountsPerListenerMax, Ticker ticker) {
+        this.accountsPerListenerMax = accountsPerListenerMax;
+        this.ticker = ticker;
+    }
+
+    /// The account of a Device, which is kept at least until [DeviceAccount#release]. Without room for it, one that
+    /// records nothing.
+    public DeviceAccount acquire(ListenerName listener, IpAddress source) {
+        return table(listener).acquire(source);
+    }
+
+    /// The Devices of each listener that has had any. Visits every account, so it is not for an event loop.
+    public List<ListenerDevices> read() {
+        return tables.values().stream().map(ListenerAccountTable::read).toList();
+    }
+
+    /// The same for one listener.
+    public ListenerDevices read(ListenerName listener) {
+        return table(listener).read();
+    }
+
+    private ListenerAccountTable table(ListenerName listener) {
+        var table = tables.get(listener);
+        return table != null
+                ? table
+                : tables.computeIfAbsent(
+                        listener, _ -> new ListenerAccountTable(listener, accountsPerListenerMax, ticker));
+    }
+}

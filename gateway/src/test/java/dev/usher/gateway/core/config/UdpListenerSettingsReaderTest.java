@@ -1,0 +1,47 @@
+package dev.usher.gateway.core.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class UdpListenerSettingsReaderTest {
+    private static final String TARGET = "target: {cluster: eu-west, service: syslog}";
+
+    @Test
+    void exportersMayBeSilentForLongerThanOtherDevices() {
+        assertThat(read(TARGET).timeouts().idle()).isEqualTo(Duration.ofMinutes(1));
+        assertThat(read(TARGET + ", flow: auto").timeouts().idle()).isEqualTo(Duration.ofHours(1));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            flow: ipfix, session: none                 | session: none (expected: source with flow
+            flow: ipfix, source_address: syslog_header | source_address: syslog_header (expected: none, proxy_v2 or
+            session: none, source_address: transparent | session: none (expected: source or request_reply with
+            flow: sflow, templates: {size: 1MiB}       | templates: has no effect
+            token: required                            | listeners[0].token
+            limits: {connections: 5}                   | limits.connections: unknown key
+            """)
+    void contradictionsAreMistakes(String keys, String message) {
+        assertThatThrownBy(() -> read(TARGET + ", " + keys)).hasMessageContaining(message);
+    }
+
+    @Test
+    void datagramsHaveNothingToMatch() {
+        assertThatThrownBy(() -> read("routes: [{match: {host: example.com}, " + TARGET + "}]"))
+                .hasMessageContaining("routes: a match (expected: one target");
+    }
+
+    private static ListenerSettings read(String keys) {
+        var text = "version: 1\nstore:\nlisteners: [{name: in, protocol: udp, address: '127.0.0.1:514', " + keys + "}]";
+        return GatewayConfiguration.parse("test.yaml", text, Path.of(""), _ -> null)
+                .value()
+                .listeners()
+                .getFirst();
+    }
+}

@@ -1,0 +1,88 @@
+package dev.usher.gateway.data.pipeline;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import dev.usher.gateway.testkit.ExternalProgram;
+import dev.usher.gateway.testkit.LocalPorts;
+import dev.usher.gateway.testkit.TestGatewayOptions;
+import dev.usher.membership.time.Eventually;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Tests that syslog-ng as a Director confirms messages by closing, and understands the origin that the gateway adds.
+@Tag("full")
+@Tag("no-retry")
+class SyslogNgPeerIT {
+    /// About 40 resend windows.
+    private static final int MESSAGES = 10_000;
+
+    private static final Pattern RECORD = Pattern.compile("origin ip=\"127.0.0.1\".*seq: (\\d+),");
+
+    @ParameterizedTest
+    @CsvSource({"lf, network, --no-framing", "octet_counted, syslog, --syslog-proto"})
+    void everyMessageArrivesOnceAndInOrderOverManyConfirmations(
+            String framing, String driver, String loggenOption, @TempDir Path folder) throws IOException {
+        int port = new LocalPorts().findFree();
+        try (var syslogNg = startSyslogNg(folder, driver, port);
+                var gateway = TestGatewayOptions.with()
+                        .director("syslog-ng", port)
+                        .listener(
+                                "protocol: tcp, framing: %s, source_address: syslog_header, messages: {resend_window: 64KiB}"
+                                        .formatted(framing))
+                        .start()) {
+            syslogNg.awaitListening(port);
+
+            var loggen = "loggen --inet --stream %s --rate=1000000 --interval=100 --number=%d 127.0.0.1 %d"
+                    .formatted(loggenOption, MESSAGES, gateway.port());
+            ExternalProgram.run(folder, loggen.split(" ", -1));
+
+            Eventually.holds(
+                    "all messages are written",
+                    Duration.ofMinutes(1),
+                    () -> sequences(folder).size() >= MESSAGES);
+            gateway.awaitIdle();
+            assertThat(sequences(folder))
+                    .isEqualTo(IntStream.range(0, MESSAGES).boxed().toList());
+            assertThat(gateway.messages(Outcome.POSSIBLY_DUPLICATED)).isZero();
+            assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isZero();
+        }
+    }
+
+    private static ExternalProgram startSyslogNg(Path folder, String driver, int port) throws IOException {
+        Files.writeString(folder.resolve("received"), "");
+        Files.writeString(folder.resolve("syslog-ng.conf"), """
+                @version: 3.38
+                options { use-dns(no); dns-cache(no); };
+                log {
+                  source { %s(ip(127.0.0.1) port(%d) transport(tcp)); };
+                  destination { file("%s/received" template("$SDATA $MSGHDR$MSG\\n")); };
+                  flags(flow-control);
+                };
+                """.formatted(driver, port, folder));
+        var script = "exec syslog-ng -F --no-caps -f $PWD/syslog-ng.conf -R $PWD/persist -p $PWD/pid -c $PWD/control";
+        return ExternalProgram.start(folder, List.of("sh", "-c", script));
+    }
+
+    private static List<Integer> sequences(Path folder) {
+        try {
+            return RECORD.matcher(Files.readString(folder.resolve("received"), ISO_8859_1))
+                    .results()
+                    .map(record -> Integer.valueOf(record.group(1)))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

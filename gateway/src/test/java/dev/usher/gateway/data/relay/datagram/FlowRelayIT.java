@@ -1,0 +1,93 @@
+package dev.usher.gateway.data.relay.datagram;
+
+import static dev.usher.gateway.testkit.ConnectionFaults.await;
+import static dev.usher.gateway.testkit.FlowDatagrams.ipfix;
+import static dev.usher.gateway.testkit.FlowDatagrams.netflow;
+import static dev.usher.gateway.testkit.FlowDatagrams.set;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.state.DirectorHealth;
+import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import dev.usher.gateway.testkit.UdpPeer.Datagram;
+import java.util.Arrays;
+import org.junit.jupiter.api.Test;
+
+/// Exporters, and the templates that Directors get of them.
+class FlowRelayIT extends UdpFixture {
+    private static final String TEMPLATE = set(2, "0100 0001 0008 0004");
+    private static final String CHANGED = set(2, "0100 0001 000c 0004");
+    private static final String DATA = set(256, "0a000001");
+
+    @Test
+    void eachObservationDomainHasASocketOfItsOwn() {
+        try (var gateway = one("flow: auto").start()) {
+            device.send(gateway, ipfix(0, 1, TEMPLATE));
+            device.send(gateway, ipfix(0, 2, CHANGED));
+            device.send(gateway, netflow(0, 0, 1));
+            device.send(gateway, ipfix(0, 1, DATA));
+
+            a.await(3);
+            assertThat(a.received().stream().map(Datagram::sender).distinct()).hasSize(3);
+        }
+    }
+
+    @Test
+    void theNewDirectorGetsTheTemplatesBeforeTheDataBothWithTheProxyHeader() {
+        try (var gateway = both("flow: ipfix, source_address: proxy_v2").start()) {
+            device.send(gateway, ipfix(0, 1, TEMPLATE, DATA));
+            var header = a.await(0).text().substring(0, 28);
+
+            drain(gateway, "a");
+            device.send(gateway, ipfix(1, 1, DATA));
+
+            b.await(1);
+            assertThat(b.texts()).allMatch(text -> text.startsWith(header));
+            assertThat(b.received())
+                    .map(each -> Arrays.copyOfRange(each.bytes(), 28, each.bytes().length))
+                    .containsExactly(ipfix(1, 1, TEMPLATE), ipfix(1, 1, DATA));
+        }
+    }
+
+    @Test
+    void aRestartedDirectorGetsTheTemplateThatHoldsForTheDataThatHasWaited() {
+        try (var gateway = one("flow: ipfix, timeouts: {queue: 1h}").start()) {
+            device.send(gateway, ipfix(0, 1, TEMPLATE));
+            a.await(0);
+            gateway.markDown("a", RejectionCause.DIRECTOR_RESET);
+            device.send(gateway, ipfix(0, 1, DATA));
+            device.send(gateway, ipfix(1, 1, CHANGED));
+            await("all are read", () -> gateway.messages(Outcome.RECEIVED) == 3);
+
+            gateway.setHealth("a", DirectorHealth.UP);
+
+            a.await(3);
+            assertThat(a.received().subList(1, 4))
+                    .map(Datagram::bytes)
+                    .containsExactly(ipfix(0, 1, TEMPLATE), ipfix(0, 1, DATA), ipfix(1, 1, CHANGED));
+        }
+    }
+
+    @Test
+    void templatesAreRepeatedForADirectorWhoseRestartWentUnnoticed() {
+        try (var gateway = one("flow: ipfix, templates: {refresh: 100ms}").start()) {
+            device.send(gateway, ipfix(0, 1, TEMPLATE));
+
+            await("the template comes again", () -> {
+                device.send(gateway, ipfix(9, 1, DATA));
+                return a.received().stream().anyMatch(each -> Arrays.equals(each.bytes(), ipfix(9, 1, TEMPLATE)));
+            });
+        }
+    }
+
+    @Test
+    void anotherProtocolIsRefused() {
+        try (var gateway = one("flow: netflow_v9").start()) {
+            device.send(gateway, ipfix(0, 1, TEMPLATE));
+            device.send(gateway, "");
+
+            awaitRefused(gateway, "bad_request", 2);
+            assertThat(metric(gateway, "usher_udp_sessions", "")).isZero();
+        }
+    }
+}

@@ -1,0 +1,346 @@
+package dev.usher.gateway.data.relay.syslog;
+
+import static dev.usher.gateway.testkit.ConnectionFaults.await;
+import static dev.usher.gateway.testkit.Sockets.connect;
+import static dev.usher.gateway.testkit.Sockets.expect;
+import static dev.usher.gateway.testkit.Sockets.readToEnd;
+import static dev.usher.gateway.testkit.Sockets.write;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.usher.gateway.core.exchange.AccessLogEntry;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.snapshot.Director;
+import dev.usher.gateway.data.state.DirectorHealth;
+import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import dev.usher.gateway.testkit.ConnectionFaults;
+import dev.usher.gateway.testkit.SampleClusters;
+import dev.usher.gateway.testkit.SocketDirector;
+import dev.usher.gateway.testkit.TestGateway;
+import dev.usher.gateway.testkit.TestGatewayOptions;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.Socket;
+import java.net.SocketException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// What happens to messages when their Director fails or leaves. The gateway takes the Directors in turn.
+@Tag("no-retry")
+class SyslogFailoverIT {
+    private final SocketDirector first = new SocketDirector("director-1");
+    private final SocketDirector second = new SocketDirector("director-2");
+
+    @AfterEach
+    void closeDirectors() {
+        first.close();
+        second.close();
+    }
+
+    @Test
+    void whatLayUnreadInAKilledDirectorIsSentAgainInOrder() throws IOException {
+        try (var gateway = gateway("").start();
+                var device = connect(gateway.port())) {
+            unreadAt(first, device, "a\nb\n");
+            write(device, "half of ");
+
+            first.kill();
+
+            assertThat(second.readNextConnection()).isEqualTo("a\nb\n");
+            assertThat(finish(device, "c\n", second)).isEqualTo("half of c\n");
+            assertThat(gateway.messages(Outcome.POSSIBLY_DUPLICATED)).isEqualTo(2);
+            assertThat(gateway.messages(Outcome.RELAYED)).isEqualTo(3);
+            assertThat(gateway.logEntry(0).connection()).isEqualTo(new AccessLogEntry.DeviceConnection(3L, 0, null));
+            assertThat(gateway.metrics())
+                    .contains(
+                            "usher_frames_total{direction=\"in\",listener=\"agents\",outcome=\"possibly_duplicated\"} 2");
+        }
+    }
+
+    @Test
+    void aDirectorThatHangsLosesItsMessagesToAnotherWhenItsChecksFail() throws IOException {
+        try (var gateway = gateway("").start();
+                var device = connect(gateway.port())) {
+            unreadAt(first, device, "3 a\nb");
+
+            assertThat(gateway.markDown("director-1", RejectionCause.DIRECTOR_TIMEOUT))
+                    .isOne();
+
+            assertThat(second.readNextConnection()).isEqualTo("3 a\nb");
+            assertThat(finish(device, "1 c", second)).isEqualTo("1 c");
+        }
+    }
+
+    @Test
+    void aDirectorThatPassesItsChecksButDoesNotReadIsLeftToo() throws IOException {
+        try (var gateway = gateway(", messages: {confirm_interval: 100ms, confirm_timeout: 500ms}")
+                        .start();
+                var device = connect(gateway.port())) {
+            write(device, "a\n");
+
+            assertThat(second.readNextConnection()).isEqualTo("a\n");
+        }
+    }
+
+    @Test
+    void confirmedMessagesAreNotSentAgain() throws IOException {
+        try (var gateway = gateway(", messages: {confirm_interval: 100ms}").start();
+                var device = connect(gateway.port())) {
+            write(device, "a\n");
+            assertThat(first.readNextConnection()).isEqualTo("a\n");
+            await("the message is forgotten", () -> gateway.usedBufferBytes() == 0);
+
+            first.kill();
+
+            assertThat(finish(device, "b\n", second)).isEqualTo("b\n");
+            assertThat(gateway.messages(Outcome.POSSIBLY_DUPLICATED)).isZero();
+        }
+    }
+
+    @Test
+    void withoutResendingTheUnreadMessagesAreCountedAsPossiblyLost() throws IOException {
+        try (var gateway = gateway(", resend: off").start();
+                var device = connect(gateway.port())) {
+            unreadAt(first, device, "a\nb\n");
+
+            first.kill();
+            await("the loss is counted", () -> gateway.messages(Outcome.POSSIBLY_LOST) == 2);
+
+            assertThat(finish(device, "c\n", second)).isEqualTo("c\n");
+            assertThat(gateway.messages(Outcome.POSSIBLY_DUPLICATED)).isZero();
+        }
+    }
+
+    @Test
+    void aDrainMovesBetweenTwoMessagesOnceTheDirectorHasReadAll() throws IOException {
+        try (var gateway = gateway("").start();
+                var device = connect(gateway.port())) {
+            var drained = unreadAt(first, device, "a\n");
+            write(device, "half of ");
+
+            gateway.drain("director-1", Duration.ofHours(1));
+            write(device, "b\n");
+            assertThat(readToEnd(drained)).isEqualTo("a\n");
+            assertThat(gateway.directorState("director-1").inFlight()).isOne();
+            drained.close();
+
+            assertThat(finish(device, "", second)).isEqualTo("half of b\n");
+            await(
+                    "the drain is complete",
+                    () -> gateway.directorState("director-1").inFlight() == 0);
+            assertThat(gateway.messages(Outcome.POSSIBLY_DUPLICATED)).isZero();
+        }
+    }
+
+    @Test
+    void whatIsUnconfirmedAtTheDeadlineOfADrainIsSentAgain() throws IOException {
+        try (var gateway = gateway("").start();
+                var device = connect(gateway.port())) {
+            unreadAt(first, device, "a\n");
+
+            gateway.drain("director-1", Duration.ZERO);
+
+            assertThat(second.readNextConnection()).isEqualTo("a\n");
+        }
+    }
+
+    @Test
+    void aDirectorThatClosesWithUnreadMessagesHasNotConfirmedThem() throws IOException {
+        try (var gateway = gateway("").start();
+                var device = connect(gateway.port())) {
+            var drained = unreadAt(first, device, "a\n");
+            gateway.drain("director-1", Duration.ofHours(1));
+
+            ConnectionFaults.reset(drained);
+
+            assertThat(second.readNextConnection()).isEqualTo("a\n");
+        }
+    }
+
+    /// It ends its output before it closes, as syslog-ng does, and its health checks have not failed yet.
+    @Test
+    void aStalledDirectorThatIsStoppedHasNotConfirmed() throws IOException {
+        try (var gateway = gateway("").start();
+                var device = connect(gateway.port())) {
+            var stalled = unreadAt(first, device, "a\n");
+            device.shutdownOutput();
+            assertThat(readToEnd(device)).isEmpty();
+            ConnectionFaults.pause(Duration.ofMillis(500));
+
+            stalled.shutdownOutput();
+            first.kill();
+
+            assertThat(second.readNextConnection()).isEqualTo("a\n");
+        }
+    }
+
+    @Test
+    void aSlowDirectorThatStaysUpHasConfirmed() throws IOException {
+        try (var gateway = gateway("").start();
+                var device = connect(gateway.port())) {
+            var slow = unreadAt(first, device, "a\n");
+            device.shutdownOutput();
+            ConnectionFaults.pause(Duration.ofMillis(500));
+
+            assertThat(readAndClose(slow).join()).isEqualTo("a\n");
+
+            assertThat(gateway.logEntry(0).cause()).isNull();
+            assertThat(gateway.messages(Outcome.POSSIBLY_DUPLICATED)).isZero();
+        }
+    }
+
+    @Test
+    void aDirectorThatFloodsTheGatewayIsLeft() throws IOException {
+        try (var gateway = gateway("").start();
+                var device = connect(gateway.port())) {
+            var flooding = unreadAt(first, device, "a\n");
+
+            assertThatThrownBy(() -> write(flooding, "x".repeat(64 << 20))).isInstanceOf(SocketException.class);
+
+            assertThat(second.readNextConnection()).isEqualTo("a\n");
+        }
+    }
+
+    @Test
+    void aDirectorThatEndsWhileMessagesAreStillOnTheirWayHasNotConfirmedThem() throws IOException {
+        var message = "x".repeat(999) + "\n";
+        try (var gateway = gateway("").start();
+                var device = connect(gateway.port())) {
+            var full = unreadAt(first, device, message);
+            write(device, message.repeat(199));
+            await("all are written", () -> gateway.messages(Outcome.RELAYED) == 200);
+            gateway.drain("director-1", Duration.ofHours(1));
+            assertThat(available(full)).isLessThan(200_000);
+
+            full.shutdownOutput();
+
+            var received = new StringBuilder();
+            while (received.length() < 200_000) {
+                received.append(second.readNextConnection());
+            }
+            assertThat(received).hasToString(message.repeat(200));
+        }
+    }
+
+    @Test
+    void messagesThatBrokeTwoDirectorsDoNotReachAThird() throws IOException {
+        try (var gateway = gateway("").start();
+                var device = connect(gateway.port())) {
+            write(device, "poison\n");
+            for (int i = 0; i < 3 && gateway.messages(Outcome.POSSIBLY_LOST) == 0; i++) {
+                int failures = i + 1;
+                try (var connection = acceptAtEither(gateway)) {
+                    expect(connection, "poison\n");
+                    ConnectionFaults.reset(connection);
+                }
+                await(
+                        "the gateway has reacted",
+                        () -> gateway.messages(Outcome.POSSIBLY_LOST) + gateway.messages(Outcome.POSSIBLY_DUPLICATED)
+                                >= failures);
+            }
+            assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isOne();
+
+            write(device, "harmless\n");
+            device.shutdownOutput();
+            try (var connection = acceptAtEither(gateway)) {
+                assertThat(readToEnd(connection)).isEqualTo("harmless\n");
+            }
+            assertThat(gateway.ejected()).isEmpty();
+        }
+    }
+
+    private Socket acceptAtEither(TestGateway gateway) throws IOException {
+        await(
+                "a Director has the connection",
+                () -> gateway.directorState("director-1").inFlight()
+                                + gateway.directorState("director-2").inFlight()
+                        > 0);
+        return (gateway.directorState("director-1").inFlight() > 0 ? first : second).accept();
+    }
+
+    @Test
+    void aDirectorThatReturnsGetsItsShareOfTheConnections() throws IOException {
+        try (var gateway = gateway("").start();
+                var one = connect(gateway.port());
+                var other = connect(gateway.port())) {
+            gateway.setHealth("director-2", DirectorHealth.DOWN);
+            var connections = List.of(unreadAt(first, one, "1\n"), unreadAt(first, other, "2\n"));
+            var readers =
+                    connections.stream().map(SyslogFailoverIT::readAndClose).toList();
+
+            gateway.setHealth("director-2", DirectorHealth.UP);
+            gateway.dataPlane().rebalancer().request(SampleClusters.EU_WEST);
+
+            var moved = CompletableFuture.anyOf(readers.get(0), readers.get(1))
+                            .join()
+                            .equals("1\n")
+                    ? one
+                    : other;
+            assertThat(finish(moved, "next\n", second)).isEqualTo("next\n");
+            assertThat(readers).filteredOn(CompletableFuture::isDone).hasSize(1);
+        }
+    }
+
+    private static CompletableFuture<String> readAndClose(Socket connection) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try (connection) {
+                        return readToEnd(connection);
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                },
+                Thread::startVirtualThread);
+    }
+
+    @Test
+    void spreadDealsOutMessageByMessageAndFollowsTheDirectors() throws IOException {
+        try (var gateway = gateway(", spread: true").start();
+                var device = connect(gateway.port())) {
+            write(device, "a\nb\nc\nd\n");
+            var staying = second.accept();
+            expect(staying, "a\nc\n");
+
+            gateway.drain("director-1", Duration.ofHours(1));
+            assertThat(first.readNextConnection()).isEqualTo("b\nd\n");
+            write(device, "e\nf\n");
+            expect(staying, "e\nf\n");
+
+            gateway.changeDirector("director-1", one -> one.withEligibility(Director.Eligibility.ELIGIBLE));
+            gateway.awaitReauthorised();
+            var returned = finish(device, "g\nh\n", first);
+            assertThat(List.of(returned, readAndClose(staying).join())).containsExactlyInAnyOrder("g\n", "h\n");
+        }
+    }
+
+    /// Sends `text` and ends; returns what the next connection of `director` brings.
+    private static String finish(Socket device, String text, SocketDirector director) throws IOException {
+        write(device, text);
+        device.shutdownOutput();
+        return director.readNextConnection();
+    }
+
+    /// Sends `text`, and returns the connection of `director` once that has arrived there; it is left unread.
+    private static Socket unreadAt(SocketDirector director, Socket device, String text) throws IOException {
+        write(device, text);
+        var connection = director.accept();
+        await("the messages have arrived", () -> available(connection) >= text.length());
+        return connection;
+    }
+
+    private static int available(Socket socket) {
+        try {
+            return socket.getInputStream().available();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private TestGatewayOptions gateway(String settings) {
+        return TestGatewayOptions.with().directors(first, second).listener("protocol: tcp, framing: auto" + settings);
+    }
+}

@@ -1,0 +1,85 @@
+package dev.usher.gateway.data.relay.syslog;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.gateway.core.config.SyslogSettings.Framing;
+import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// A truncated message is shown with `…` at its end, and input that is not valid as `!`.
+class SyslogFramerTest {
+    private final List<String> messages = new ArrayList<>();
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            LF            | one~two~~3 three~        | one,two,3 three
+            LF            | 0123456789ab~next~last   | 0123456789…,next,last
+            LF            | 0123456789~              | 0123456789
+            OCTET_COUNTED | 3 one3 t~o~1 x           | one,t~o,x
+            OCTET_COUNTED | 12 0123456789ab1 x5 ab   | 0123456789…,x,ab…
+            OCTET_COUNTED | 1 a<13>b~                | a,!
+            OCTET_COUNTED | 01 a                     | !
+            OCTET_COUNTED | 1234567890 a             | !
+            AUTO          | ~5 <13>a2 ~b             | <13>a,~b
+            AUTO          | <13>a~2 bc~              | <13>a,2 bc
+            AUTO          | 2026-12 a~b~             | 2026-12 a,b
+            AUTO          | 42                       | 42
+            """)
+    void findsTheSameMessagesHoweverTheBytesAreSplit(Framing framing, String input, String expected) {
+        var text = input.replace('~', '\n');
+        for (int size = 1; size <= text.length(); size++) {
+            messages.clear();
+            var framer = framer(framing);
+            boolean valid = true;
+            for (int i = 0; valid && i < text.length(); i += size) {
+                valid = read(framer, text.substring(i, Math.min(text.length(), i + size)));
+            }
+            framer.end(true);
+
+            assertThat(String.join(",", messages) + (valid ? "" : messages.isEmpty() ? "!" : ",!"))
+                    .as("in pieces of %d", size)
+                    .isEqualTo(expected.replace('~', '\n'));
+        }
+    }
+
+    @Test
+    void aLineThatAResetCutsOffIsTruncated() {
+        var framer = framer(Framing.LF);
+        read(framer, "half");
+
+        framer.end(false);
+
+        assertThat(messages).containsExactly("half…");
+    }
+
+    @Test
+    void aMessageThatWasPassedOnEarlyIsNotPassedOnAgain() {
+        var framer = framer(Framing.OCTET_COUNTED);
+        read(framer, "8 half");
+
+        framer.truncateHeld();
+        assertThat(framer.heldBytes()).isZero();
+        read(framer, "rest4 next");
+
+        assertThat(messages).containsExactly("half…", "next");
+    }
+
+    private SyslogFramer framer(Framing framing) {
+        return new SyslogFramer(
+                framing,
+                10,
+                UnpooledByteBufAllocator.DEFAULT,
+                (in, start, length, truncated) ->
+                        messages.add(in.toString(start, length, US_ASCII) + (truncated ? "…" : "")));
+    }
+
+    private static boolean read(SyslogFramer framer, String text) {
+        return framer.read(Unpooled.wrappedBuffer(text.getBytes(US_ASCII)));
+    }
+}

@@ -1,0 +1,260 @@
+package dev.usher.gateway.data.relay.syslog;
+
+import static dev.usher.gateway.testkit.ConnectionFaults.await;
+import static dev.usher.gateway.testkit.Sockets.connect;
+import static dev.usher.gateway.testkit.Sockets.connectFrom;
+import static dev.usher.gateway.testkit.Sockets.expect;
+import static dev.usher.gateway.testkit.Sockets.expectReset;
+import static dev.usher.gateway.testkit.Sockets.readToEnd;
+import static dev.usher.gateway.testkit.Sockets.write;
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.gateway.core.exchange.AccessLogEntry;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.snapshot.TokenDigestIndex;
+import dev.usher.gateway.data.state.DirectorHealth;
+import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import dev.usher.gateway.testkit.SampleExchanges;
+import dev.usher.gateway.testkit.SocketDirector;
+import dev.usher.gateway.testkit.TestGateway;
+import dev.usher.gateway.testkit.TestGatewayOptions;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// The Device's side of a syslog connection: its queue, its end, and what is done to its messages.
+@Tag("no-retry")
+class SyslogRelayIT {
+    private final SocketDirector director = new SocketDirector("director-1");
+
+    @AfterEach
+    void closeDirector() {
+        director.close();
+    }
+
+    @Test
+    void messagesWaitForADirectorEvenAfterTheDeviceHasGone() throws IOException {
+        try (var gateway = withoutDirector(", limits: {connections_per_source: 1}")) {
+            try (var device = connect(gateway.port())) {
+                write(device, "a\nb");
+                device.shutdownOutput();
+                assertThat(readToEnd(device)).isEmpty();
+            }
+            await("both messages are queued", () -> gateway.messages(Outcome.RECEIVED) == 2);
+            try (var _ = connect(gateway.port())) {
+                assertThat(gateway.logEntry(0).cause())
+                        .as("the queue still counts as a connection")
+                        .isEqualTo(RejectionCause.SOURCE_LIMIT);
+            }
+
+            gateway.setHealth("director-1", DirectorHealth.UP);
+
+            assertThat(director.readNextConnection()).isEqualTo("a\nb\n");
+            assertThat(gateway.logEntry(1).cause()).isNull();
+        }
+    }
+
+    @Test
+    void aFullQueueStopsReadingAndLosesNothing() throws IOException {
+        var lines = IntStream.range(0, 6000)
+                .mapToObj(number -> "%09d\n".formatted(number))
+                .collect(Collectors.joining());
+        try (var gateway = withoutDirector(", messages: {queue_size: 1KiB, resend_window: 16KiB}");
+                var device = connect(gateway.port())) {
+            write(device, lines);
+            await("the queue is full", () -> gateway.messages(Outcome.RECEIVED) >= 100);
+            gateway.awaitReauthorised();
+            assertThat(gateway.messages(Outcome.RECEIVED)).isLessThan(6000);
+
+            gateway.setHealth("director-1", DirectorHealth.UP);
+            device.shutdownOutput();
+
+            var received = new StringBuilder();
+            int connections = 0;
+            for (; received.length() < lines.length(); connections++) {
+                received.append(director.readNextConnection());
+            }
+            assertThat(received).hasToString(lines);
+            assertThat(connections).as("one for each full window").isGreaterThan(1);
+        }
+    }
+
+    @Test
+    void aQueueThatStaysFullIsRefusedAndThenCountedAsDropped() throws IOException {
+        try (var gateway = withoutDirector(", messages: {queue_size: 1KiB, queue_timeout: 200ms}");
+                var device = connect(gateway.port())) {
+            write(device, "123456789\n".repeat(110));
+
+            assertThat(readToEnd(device)).isEmpty();
+            device.shutdownOutput();
+
+            assertThat(gateway.logEntry(0).cause()).isEqualTo(RejectionCause.NO_HEALTHY_DIRECTOR);
+            assertThat(gateway.messages(Outcome.DROPPED)).isEqualTo(110);
+            assertThat(gateway.logEntry(0).connection())
+                    .isEqualTo(new AccessLogEntry.DeviceConnection(110L, 110, null));
+        }
+    }
+
+    @Test
+    void theQueueOfAClosedConnectionIsGivenUpIfDirectorsTakeButNeverConfirm() throws IOException {
+        try (var gateway = gateway(", messages: {confirm_timeout: 100ms, queue_timeout: 1s}")
+                .start()) {
+            try (var device = connect(gateway.port())) {
+                write(device, "a\n");
+            }
+
+            assertThat(gateway.logEntry(0).connection()).isEqualTo(new AccessLogEntry.DeviceConnection(1L, 1, null));
+            assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isOne();
+        }
+    }
+
+    @Test
+    void manyQueuesTogetherLeaveMemoryForOthers() throws IOException {
+        var options = TestGatewayOptions.with()
+                .directors(director)
+                .listener("protocol: tcp, framing: lf")
+                .bufferBytes(2 << 20);
+        var devices = new ArrayList<SocketChannel>();
+        try (var gateway = options.healthUnknown().start()) {
+            for (int i = 0; i < 4; i++) {
+                var device =
+                        SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), gateway.port()));
+                devices.add(device);
+                device.configureBlocking(false);
+                device.write(
+                        ByteBuffer.wrap(("x".repeat(999) + "\n").repeat(2000).getBytes(US_ASCII)));
+            }
+            await("all are connected", () -> gateway.dataPlane().inFlight().join() == 4);
+            await("a quarter of the memory is in use", () -> gateway.usedBufferBytes() > 450_000);
+            gateway.awaitReauthorised();
+
+            assertThat(gateway.usedBufferBytes()).isLessThan(5 << 18);
+            assertThat(gateway.dataPlane().cutAll().join()).isEqualTo(4);
+            assertThat(gateway.messages(Outcome.DROPPED)).isEqualTo(gateway.messages(Outcome.RECEIVED));
+        } finally {
+            for (var device : devices) {
+                device.close();
+            }
+        }
+    }
+
+    @Test
+    void aShutdownAsksTheDeviceToCloseAndDeliversWhatItStillSends() throws IOException {
+        try (var gateway = gateway("").start();
+                var device = connect(gateway.port())) {
+            write(device, "a\n");
+            try (var connection = director.accept()) {
+                expect(connection, "a\n");
+
+                gateway.dataPlane().closeIdleDownstream();
+                assertThat(readToEnd(device)).isEmpty();
+                write(device, "b\n");
+                device.shutdownOutput();
+
+                assertThat(readToEnd(connection)).isEqualTo("b\n");
+                assertThat(gateway.dataPlane().inFlight().join()).isOne();
+            }
+            assertThat(gateway.logEntry(0).cause()).isEqualTo(RejectionCause.SHUTTING_DOWN);
+        }
+    }
+
+    @Test
+    void whatWasAcceptedBeforeAccessEndedIsDelivered() throws IOException {
+        try (var gateway = withoutDirector("");
+                var device = connect(gateway.port())) {
+            write(device, "a\n");
+            await("it is queued", () -> gateway.messages(Outcome.RECEIVED) == 1);
+
+            gateway.changeAccess(SampleExchanges.sources(), TokenDigestIndex.EMPTY);
+            expectReset(device);
+            gateway.setHealth("director-1", DirectorHealth.UP);
+
+            assertThat(director.readNextConnection()).isEqualTo("a\n");
+            assertThat(gateway.logEntry(0).cause()).isEqualTo(RejectionCause.ACL_DENIED);
+        }
+    }
+
+    @Test
+    void aBrokenLengthEndsTheConnectionAfterTheMessagesBeforeIt() throws IOException {
+        try (var gateway = gateway("").start();
+                var device = connect(gateway.port())) {
+            write(device, "1 a1 bc");
+
+            expectReset(device);
+            assertThat(director.readNextConnection()).isEqualTo("1 a1 b");
+            assertThat(gateway.logEntry(0).cause()).isEqualTo(RejectionCause.BAD_REQUEST);
+        }
+    }
+
+    @Test
+    void theSizeLimitIncludesTheOrigin() throws IOException {
+        try (var gateway = gateway(", source_address: syslog_header, messages: {max_size: 480B}")
+                .start()) {
+            try (var device = connectFrom("127.0.0.9", gateway.port())) {
+                write(device, "1018 <13>1 - - - - - - " + "x".repeat(1000));
+            }
+
+            assertThat(director.readNextConnection())
+                    .isEqualTo("480 <13>1 - - - - - [origin ip=\"127.0.0.9\"] " + "x".repeat(440));
+            assertThat(gateway.messages(Outcome.TRUNCATED)).isOne();
+        }
+    }
+
+    @Test
+    void aNulCannotBeginAMessageWithAnotherOrigin() throws IOException {
+        try (var gateway = gateway(", source_address: syslog_header").start()) {
+            try (var device = connect(gateway.port())) {
+                write(device, "<13>1 - - - - - - a\0<13>forged\n");
+            }
+
+            assertThat(director.readNextConnection()).endsWith("] a <13>forged\n");
+        }
+    }
+
+    @Test
+    void tinyMessagesThatGrowByTheirOriginDoNotExhaustMemory() throws IOException {
+        var options =
+                gateway(", source_address: syslog_header").bufferBytes(4 << 20).healthUnknown();
+        try (var gateway = options.start()) {
+            try (var device = connect(gateway.port())) {
+                write(device, "a\n".repeat(50_000));
+            }
+            await("all are read or dropped", () -> gateway.messages(Outcome.RECEIVED) == 50_000);
+
+            assertThat(gateway.usedBufferBytes()).isLessThan(2 << 20);
+            assertThat(gateway.messages(Outcome.DROPPED)).isPositive();
+            gateway.dataPlane().cutAll().join();
+            assertThat(gateway.messages(Outcome.DROPPED)).isEqualTo(50_000);
+        }
+    }
+
+    @Test
+    void aSilentDeviceIsAskedToCloseAndCostsNoDirectorAConnection() throws IOException {
+        try (var gateway = gateway(", timeouts: {idle: 100ms}").start();
+                var device = connect(gateway.port())) {
+            assertThat(readToEnd(device)).isEmpty();
+
+            assertThat(gateway.logEntry(0).cause()).isEqualTo(RejectionCause.IDLE_TIMEOUT);
+            assertThat(gateway.directorState("director-1").requests()).isZero();
+        }
+    }
+
+    private TestGateway withoutDirector(String settings) {
+        var gateway = gateway(settings).start();
+        gateway.setHealth("director-1", DirectorHealth.DOWN);
+        return gateway;
+    }
+
+    private TestGatewayOptions gateway(String settings) {
+        return TestGatewayOptions.with().directors(director).listener("protocol: tcp, framing: auto" + settings);
+    }
+}
