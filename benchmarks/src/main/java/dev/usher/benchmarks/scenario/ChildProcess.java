@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /// A child process that is ended when this JVM exits. *Confined to the thread that started it.*
 final class ChildProcess implements AutoCloseable {
@@ -16,6 +17,7 @@ final class ChildProcess implements AutoCloseable {
     static final int ANY_CORE = -1;
 
     private static final int TERMINATION_SECONDS = 15;
+    private static final int CHILD_ATTEMPTS = 300;
 
     private final String name;
     private final Process process;
@@ -26,7 +28,11 @@ final class ChildProcess implements AutoCloseable {
         this.name = name;
         this.process = process;
         this.log = log;
-        this.shutdownHook = new Thread(process::destroyForcibly);
+        this.shutdownHook = new Thread(() -> {
+            var workers = process.children().toList();
+            process.destroyForcibly();
+            workers.forEach(ProcessHandle::destroyForcibly);
+        });
         Runtime.getRuntime().addShutdownHook(shutdownHook);
     }
 
@@ -74,6 +80,29 @@ final class ChildProcess implements AutoCloseable {
         if (!process.isAlive()) {
             throw new IllegalStateException(
                     name + ": ended with " + process.exitValue() + " (expected: running)\n" + errorOutput());
+        }
+    }
+
+    /// Waits until it has a child, such as the worker of a proxy, and returns the pid of that.
+    long awaitChild() {
+        for (var attempt = 0; attempt < CHILD_ATTEMPTS; attempt++) {
+            requireRunning();
+            var child = process.children().findAny();
+            if (child.isPresent()) {
+                return child.get().pid();
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
+        }
+        throw new IllegalStateException(name + ": no child (expected: a worker process)\n" + errorOutput());
+    }
+
+    /// Sends a signal such as `STOP`.
+    void signal(String signal) throws IOException, InterruptedException {
+        var exitCode = new ProcessBuilder("kill", "-" + signal, Long.toString(pid()))
+                .start()
+                .waitFor();
+        if (exitCode != 0) {
+            throw new IOException("kill -" + signal + " of " + name + ": ended with " + exitCode + " (expected: 0)");
         }
     }
 

@@ -45,6 +45,17 @@ class ScenariosIT {
 
     @Test
     @Tag("soak")
+    void devicesMeasuresSpeedAndLossOfEveryProxy() throws IOException, InterruptedException {
+        Devices.run(options(SHORTEST));
+
+        assertThat(Files.readString(out.resolve("devices.md")))
+                .contains("| haproxy-splice |", "| octet_counted |", "| haproxy: reload |", "| nginx: kill -9 |")
+                .contains("Usher: 0 of ");
+        assertThat(out.resolve("devices.json")).isNotEmptyFile();
+    }
+
+    @Test
+    @Tag("soak")
     void footprintKeepsItsConnectionsOpen() throws IOException, InterruptedException {
         var report = Footprint.run(options(RunLength.QUICK));
 

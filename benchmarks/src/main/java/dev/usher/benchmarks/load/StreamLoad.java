@@ -1,0 +1,63 @@
+package dev.usher.benchmarks.load;
+
+import dev.usher.membership.time.Ticker;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Random;
+
+/// Writes the same block of syslog messages to a few TCP connections, as fast as they take it. *Confined to one
+/// thread.*
+public final class StreamLoad {
+
+    public static final int CONNECTIONS = 4;
+    public static final int MESSAGE_BYTES_MIN = 100;
+    public static final int MESSAGE_BYTES_MAX = 400;
+
+    private static final int BLOCK_MESSAGES = 1024;
+    private static final String HEADER = "<134>1 2026-01-01T00:00:00Z firewall filter - - - ";
+
+    private final ByteBuffer block = ByteBuffer.allocateDirect(BLOCK_MESSAGES * (MESSAGE_BYTES_MAX + 4));
+
+    public StreamLoad(boolean octetCounted) {
+        var random = new Random(1);
+        for (var index = 0; index < BLOCK_MESSAGES; index++) {
+            var length = random.nextInt(MESSAGE_BYTES_MIN, MESSAGE_BYTES_MAX);
+            var message = HEADER + "x".repeat(length - HEADER.length());
+            block.put((octetCounted ? length + " " + message : message + "\n").getBytes(StandardCharsets.US_ASCII));
+        }
+        block.flip();
+    }
+
+    public double bytesPerMessage() {
+        return (double) block.limit() / BLOCK_MESSAGES;
+    }
+
+    /// Connects, sends, closes, and returns the number of bytes.
+    public long send(int port, Duration duration) throws IOException {
+        var connections = new ArrayList<SocketChannel>();
+        try {
+            while (connections.size() < CONNECTIONS) {
+                connections.add(SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
+            }
+            var bytes = 0L;
+            for (var start = Ticker.system().nanos(); Ticker.system().nanos() - start < duration.toNanos(); ) {
+                for (var connection : connections) {
+                    for (block.rewind(); block.hasRemaining(); ) {
+                        bytes += connection.write(block);
+                    }
+                }
+            }
+            return bytes;
+        } finally {
+            for (var connection : connections) {
+                connection.close();
+            }
+        }
+    }
+}

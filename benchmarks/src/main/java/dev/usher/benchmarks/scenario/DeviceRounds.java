@@ -1,0 +1,147 @@
+package dev.usher.benchmarks.scenario;
+
+import dev.usher.benchmarks.director.DeviceTally.Counter;
+import dev.usher.benchmarks.load.DatagramLoad;
+import dev.usher.benchmarks.load.StreamLoad;
+import dev.usher.benchmarks.report.Estimate;
+import dev.usher.benchmarks.scenario.DeviceProxy.Listener;
+import dev.usher.membership.time.Ticker;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.ToDoubleFunction;
+
+/// Measures throughput and CPU of [DeviceProxy]s in interleaved rounds. *Confined to one thread.*
+record DeviceRounds(DeviceDirectors directors, RunLength runLength) {
+
+    private static final Duration DELIVERY_LIMIT = Duration.ofSeconds(30);
+
+    /// One window of one proxy.
+    ///
+    /// @param sent bytes, messages or datagrams
+    /// @param delivered how many of them the Directors have read
+    /// @param loadBusy the busy share of the core of senders and Directors
+    record Sample(String proxy, double sent, double delivered, double seconds, double cpuSeconds, double loadBusy) {
+        double perSecond() {
+            return delivered / seconds;
+        }
+
+        double perCpuSecond() {
+            return delivered / cpuSeconds;
+        }
+
+        double cpuMicros() {
+            return 1e6 / perCpuSecond();
+        }
+    }
+
+    /// The samples of one load, round after round.
+    record Series(List<Sample> samples) {
+        List<String> proxies() {
+            return samples.stream().map(Sample::proxy).distinct().toList();
+        }
+
+        Estimate estimate(String proxy, ToDoubleFunction<Sample> value) {
+            return Estimate.of(values(proxy, value));
+        }
+
+        Estimate usherRatio(String baseline, ToDoubleFunction<Sample> value) {
+            return Estimate.ofRatios(values(Candidate.USHER, value), values(baseline, value));
+        }
+
+        private double[] values(String proxy, ToDoubleFunction<Sample> value) {
+            return samples.stream()
+                    .filter(sample -> sample.proxy().equals(proxy))
+                    .mapToDouble(value)
+                    .toArray();
+        }
+    }
+
+    private record Amounts(double sent, double delivered) {}
+
+    private interface Load {
+        Amounts run(DeviceProxy proxy) throws IOException;
+    }
+
+    Series bytes(List<DeviceProxy> proxies) throws IOException {
+        var load = new StreamLoad(false);
+        return measure(proxies, proxy -> stream(load, proxy.port(Listener.BYTES), 1));
+    }
+
+    Series messages(DeviceProxy usher, boolean octetCounted) throws IOException {
+        var load = new StreamLoad(octetCounted);
+        return measure(
+                List.of(usher), proxy -> stream(load, proxy.port(Listener.SYSLOG_DISCARDED), load.bytesPerMessage()));
+    }
+
+    /// The sources keep their ports, so that the proxies keep their sessions.
+    Series datagrams(List<DeviceProxy> proxies, double perSecond, boolean equalSizes) throws IOException {
+        var loads = new HashMap<DeviceProxy, DatagramLoad>();
+        try {
+            for (var proxy : proxies) {
+                loads.put(proxy, new DatagramLoad(List.of(proxy.port(Listener.UDP)), equalSizes));
+            }
+            return measure(proxies, proxy -> {
+                var before = directors.total(Counter.DATAGRAMS);
+                var sent = Objects.requireNonNull(loads.get(proxy)).send(perSecond, window());
+                directors.awaitQuiet(Counter.DATAGRAMS);
+                return new Amounts(sent, (double) (directors.total(Counter.DATAGRAMS) - before));
+            });
+        } finally {
+            for (var load : loads.values()) {
+                load.close();
+            }
+        }
+    }
+
+    /// The window ends when the Directors have read all bytes.
+    private Amounts stream(StreamLoad load, int port, double bytesPerUnit) throws IOException {
+        var before = directors.total(Counter.DISCARDED_BYTES);
+        var sent = load.send(port, window());
+        var start = Ticker.system().nanos();
+        while (directors.total(Counter.DISCARDED_BYTES) - before < sent) {
+            if (Ticker.system().nanos() - start > DELIVERY_LIMIT.toNanos()) {
+                var read = directors.total(Counter.DISCARDED_BYTES) - before;
+                throw new IllegalStateException("bytes at the Directors: " + read + " (expected: " + sent + ")");
+            }
+            DeviceDirectors.pause(Duration.ofMillis(1));
+        }
+        return new Amounts(sent / bytesPerUnit, sent / bytesPerUnit);
+    }
+
+    private Duration window() {
+        return Duration.ofSeconds(runLength.windowSeconds());
+    }
+
+    private Series measure(List<DeviceProxy> proxies, Load load) throws IOException {
+        for (var proxy : proxies) {
+            var seconds = proxy instanceof UsherDeviceProxy ? runLength.warmUpSeconds() : 1;
+            for (; seconds > 0; seconds -= runLength.windowSeconds()) {
+                load.run(proxy);
+            }
+        }
+        var order = new ArrayList<>(proxies);
+        var samples = new ArrayList<Sample>();
+        for (var round = 0; round < runLength.rounds(); round++) {
+            for (var proxy : order) {
+                samples.add(sample(proxy, load));
+            }
+            Collections.rotate(order, 1);
+        }
+        return new Series(samples);
+    }
+
+    private static Sample sample(DeviceProxy proxy, Load load) throws IOException {
+        var cpu = CpuMeter.start(proxy.pid());
+        var core = CoreTimes.now(CoreAssignment.LOAD);
+        var start = Ticker.system().nanos();
+        var amounts = load.run(proxy);
+        var seconds = (Ticker.system().nanos() - start) / 1e9;
+        var busy = CoreTimes.now(CoreAssignment.LOAD).busySince(core);
+        return new Sample(proxy.name(), amounts.sent(), amounts.delivered(), seconds, cpu.nanos() / 1e9, busy);
+    }
+}
