@@ -33,7 +33,7 @@ final class AcceptedTcpConnectionHandler extends ChannelInitializer<Channel> {
         channel.config().setOption(EpollChannelOption.TCP_KEEPINTVL, KEEPALIVE_INTERVAL_SECONDS);
         channel.config().setOption(EpollChannelOption.TCP_KEEPCNT, KEEPALIVE_PROBES);
         if (admission.settings.tcp().syslog() == null) {
-            channel.config().setRecvByteBufAllocator(ByteRelay.LARGE_READS);
+            ByteRelay.configureReads(channel, certificates != null);
         }
         new TcpConnectionSetup(admission, certificates, channel).start();
     }

@@ -74,6 +74,11 @@ public final class DataPlane {
         if (settings.protocol() instanceof UdpListenerSettings) {
             return new UdpListenerBinder(settings, this, shared, netty).bind(states.values());
         }
+        if (settings.protocol() instanceof TcpListenerSettings tcp && tcp.syslog() == null && certificates == null) {
+            for (var state : states.values()) {
+                state.openSplicer();
+            }
+        }
         var bound = bindTcp(settings, certificates).awaitUninterruptibly();
         if (!bound.isSuccess()) {
             throw new IOException(bound.cause().getMessage(), bound.cause());

@@ -9,6 +9,7 @@ import dev.usher.gateway.data.auth.TokenAuthenticationStage;
 import dev.usher.gateway.data.balance.DirectorPicker;
 import dev.usher.gateway.data.relay.http.HttpEventLoopState;
 import dev.usher.gateway.data.relay.http.HttpExchange;
+import dev.usher.gateway.data.relay.tcp.SocketSplicer;
 import dev.usher.gateway.data.state.ClusterBalancingState;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
@@ -18,6 +19,7 @@ import dev.usher.gateway.data.state.TrafficCounters.Count;
 import dev.usher.membership.log.LogThrottle;
 import dev.usher.membership.time.Timers;
 import io.netty.channel.EventLoop;
+import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -32,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /// Clusters, connection pools, balancer and exchanges in flight of one event loop. Event loops share
 /// only [DataPlaneDependencies] and what [DataPlane] holds.
 ///
-/// *Confined to its event loop,* except the constructor and [#takeTrafficLedger].
+/// *Confined to its event loop,* except the constructor, [#openSplicer] and [#takeTrafficLedger].
 final class EventLoopState {
 
     private static final Duration PERIOD = Duration.ofMillis(100);
@@ -54,6 +56,7 @@ final class EventLoopState {
     private volatile Map<ClusterName, ClusterConnectionPools> clusters = Map.of();
     private ConfigurationSnapshot currentSnapshot = ConfigurationSnapshot.EMPTY;
     private long periodicRuns;
+    private volatile @Nullable SocketSplicer splicer;
 
     /// @param eventLoopCount number of all event loops, which share each cluster's retry budget
     EventLoopState(
@@ -74,6 +77,20 @@ final class EventLoopState {
         this.tcpExchanges = new TcpExchangeRegistry(shared.ticker());
         register(tcpExchanges);
         var _ = Timers.on(eventLoop).every(PERIOD, this::runPeriodicTasks);
+    }
+
+    /// Opens the pipe for splicing, unless it is open. To be called before a listener is bound, not on the event loop.
+    void openSplicer() throws IOException {
+        var opened = splicer == null ? SocketSplicer.open() : null;
+        if (opened != null) {
+            splicer = opened;
+            eventLoop.terminationFuture().addListener(_ -> opened.close());
+        }
+    }
+
+    @Nullable
+    SocketSplicer splicer() {
+        return splicer;
     }
 
     /// Tells `traffic` of snapshots, failed Directors and the shutdown from now on.

@@ -16,6 +16,7 @@ import dev.usher.gateway.data.relay.device.SyslogOriginInserter;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.data.relay.syslog.SyslogRelay;
 import dev.usher.gateway.data.relay.tcp.ByteRelay;
+import dev.usher.gateway.data.relay.tcp.SocketSplicer;
 import dev.usher.gateway.data.relay.tcp.TcpPeer;
 import dev.usher.gateway.data.relay.tcp.TcpRelay;
 import dev.usher.gateway.data.relay.tcp.TcpRelayCallbacks;
@@ -182,6 +183,11 @@ final class TcpExchange implements TcpRelayCallbacks {
     @Override
     public DirectorSelector directors() {
         return directors;
+    }
+
+    @Override
+    public @Nullable SocketSplicer splicer() {
+        return state.splicer();
     }
 
     @Override

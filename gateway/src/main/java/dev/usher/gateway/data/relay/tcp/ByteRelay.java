@@ -8,11 +8,13 @@ import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.InFlightSlot;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
+import io.netty.channel.Channel;
 import io.netty.channel.RecvByteBufAllocator;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Relays bytes in both directions between a Device and one Director. Each direction ends on its own, and is read only
@@ -21,9 +23,14 @@ import org.jspecify.annotations.Nullable;
 /// The relay knows nothing of the bytes, so it stays with its Director: a drain waits for it until the deadline.
 /// *Confined to one event loop.*
 public final class ByteRelay implements TcpRelay {
-    /// Reads grow to this size while they fill their buffer. Throughput is nearly twice that of 16 KiB.
-    /// A channel must get it before its first read.
-    public static final RecvByteBufAllocator LARGE_READS = new AdaptiveRecvByteBufAllocator(64, 2 << 10, 256 << 10);
+    /// A read of this size shows that more has probably arrived, which is then spliced.
+    private static final int FULL_READ_BYTES = 16 << 10;
+
+    private static final RecvByteBufAllocator READS_BEFORE_SPLICING =
+            new AdaptiveRecvByteBufAllocator(64, 2 << 10, FULL_READ_BYTES).maxMessagesPerRead(1);
+
+    /// With TLS, reads grow to 256 KiB while they fill their buffer.
+    private static final RecvByteBufAllocator LARGE_READS = new AdaptiveRecvByteBufAllocator(64, 2 << 10, 256 << 10);
 
     /// While memory is short, a connection that holds bytes and passes none on for this long is cut.
     private static final long STALL_NANOS = Duration.ofSeconds(5).toNanos();
@@ -41,6 +48,7 @@ public final class ByteRelay implements TcpRelay {
     private boolean deviceEnded;
     private boolean deviceBroken;
     private boolean directorEnded;
+    private boolean lastReadWasFull;
     private boolean ended;
     private long lastActivityNanos;
     private long reportedBytes;
@@ -49,6 +57,11 @@ public final class ByteRelay implements TcpRelay {
         this.device = device;
         this.callbacks = callbacks;
         this.timeouts = timeouts;
+    }
+
+    /// Sets the size of reads; a channel must get it before its first one.
+    public static void configureReads(Channel channel, boolean usesTls) {
+        channel.config().setRecvByteBufAllocator(usesTls ? LARGE_READS : READS_BEFORE_SPLICING);
     }
 
     @Override
@@ -83,9 +96,31 @@ public final class ByteRelay implements TcpRelay {
         }
     }
 
-    private static void pass(ByteBuf data, TcpPeer from, TcpPeer to) {
+    @Override
+    public void onReadComplete() {
+        var target = connectedDirector();
+        if (target != null) {
+            splice(device, target, bytes -> callbacks.onReceived(bytes, 0, lastActivityNanos));
+        }
+    }
+
+    private void pass(ByteBuf data, TcpPeer from, TcpPeer to) {
+        lastReadWasFull = data.readableBytes() >= FULL_READ_BYTES;
         to.write(data);
         to.flush();
+        pauseIfBehind(from, to);
+    }
+
+    private void splice(TcpPeer from, TcpPeer to, LongConsumer count) {
+        var splicer = callbacks.splicer();
+        if (lastReadWasFull && splicer != null) {
+            lastReadWasFull = false;
+            splicer.move(from, to, count);
+            pauseIfBehind(from, to);
+        }
+    }
+
+    private static void pauseIfBehind(TcpPeer from, TcpPeer to) {
         if (!to.isWritable() && !to.isFinished()) {
             from.setReading(false);
         }
@@ -251,7 +286,7 @@ public final class ByteRelay implements TcpRelay {
 
         private void onConnected() {
             connected = true;
-            peer.channel().config().setRecvByteBufAllocator(LARGE_READS);
+            configureReads(peer.channel(), !peer.isPlainAndOpen() || !device.isPlainAndOpen());
             callbacks.onRouted(slot.director());
             callbacks.onEstablished();
             while (!early.isEmpty()) {
@@ -273,6 +308,13 @@ public final class ByteRelay implements TcpRelay {
             lastActivityNanos = callbacks.nowNanos();
             callbacks.onSent(data.readableBytes());
             pass(data, peer, device);
+        }
+
+        @Override
+        public void onReadComplete() {
+            if (connected) {
+                splice(peer, device, callbacks::onSent);
+            }
         }
 
         @Override

@@ -36,6 +36,9 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter {
         /// Must release `data`.
         void onData(ByteBuf data);
 
+        /// All that was read has been passed to [#onData].
+        default void onReadComplete() {}
+
         /// The peer has half-closed the connection, or closed it in order.
         void onInputEnd();
 
@@ -181,6 +184,13 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter {
     }
 
     @Override
+    public void channelReadComplete(ChannelHandlerContext ctx) {
+        if (!closed && !inputEnded) {
+            listener.onReadComplete();
+        }
+    }
+
+    @Override
     public void channelWritabilityChanged(ChannelHandlerContext ctx) {
         if (isWritable()) {
             listener.onWritable();
@@ -207,6 +217,17 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable error) {
+        fail(error);
+    }
+
+    /// Whether its socket carries the relayed bytes themselves, with no handler in between.
+    boolean isPlainAndOpen() {
+        return !closed
+                && channel() instanceof EpollSocketChannel
+                && equals(channel().pipeline().first());
+    }
+
+    void fail(Throwable error) {
         if (!closed) {
             closed = true;
             reset();

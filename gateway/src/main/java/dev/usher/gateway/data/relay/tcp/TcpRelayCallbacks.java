@@ -14,6 +14,10 @@ public interface TcpRelayCallbacks {
 
     DirectorSelector directors();
 
+    /// That of the event loop; null if bytes cannot be spliced here.
+    @Nullable
+    SocketSplicer splicer();
+
     /// Opens a connection to `endpoint`, with the PROXY header and TLS if they are configured.
     ///
     /// @param done gets null once `peer` can be used, or why it cannot

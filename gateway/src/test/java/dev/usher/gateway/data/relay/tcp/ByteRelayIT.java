@@ -99,6 +99,41 @@ class ByteRelayIT {
         }
     }
 
+    /// They share the pipe of the event loop, and one of them breaks again and again.
+    @Test
+    void busyConnectionsGetOnlyTheirOwnBytesInBothDirections() throws Exception {
+        var options = TestGatewayOptions.withPooledBuffers().directors(first).listener("protocol: tcp");
+        var data = new byte[32 << 20];
+        new Random(2).nextBytes(data);
+        try (var gateway = options.start();
+                var device = connect(gateway.port());
+                var director = relaying(device)) {
+            var up = CompletableFuture.runAsync(() -> send(device, data), Thread::startVirtualThread);
+            var down = CompletableFuture.runAsync(() -> send(director, data), Thread::startVirtualThread);
+            for (int start = 0; start < data.length; start += 4 << 20) {
+                try (var other = connect(gateway.port());
+                        var breaking = relaying(other)) {
+                    var _ = CompletableFuture.runAsync(
+                            () -> send(other, new byte[16 << 20]), Thread::startVirtualThread);
+                    assertThat(breaking.getInputStream().readNBytes(1 << 20)).isEqualTo(new byte[1 << 20]);
+                    ConnectionFaults.reset(breaking);
+                }
+                var expected = Arrays.copyOfRange(data, start, start + (4 << 20));
+                assertThat(Arrays.mismatch(director.getInputStream().readNBytes(4 << 20), expected))
+                        .isEqualTo(-1);
+                assertThat(Arrays.mismatch(device.getInputStream().readNBytes(4 << 20), expected))
+                        .isEqualTo(-1);
+            }
+            CompletableFuture.allOf(up, down).join();
+            device.shutdownOutput();
+            director.shutdownOutput();
+
+            gateway.logEntry(8);
+            assertThat(gateway.logEntries())
+                    .anyMatch(line -> line.bytesIn() == data.length + 1 && line.bytesOut() == data.length);
+        }
+    }
+
     private static void send(Socket socket, byte[] data) {
         try {
             socket.getOutputStream().write(data);
