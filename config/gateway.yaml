@@ -229,8 +229,11 @@ listeners:
     # CAP_NET_ADMIN and routing). Default: none.
     source_address: syslog_header
     # Where syslog messages end: lf, octet_counted, or auto (as the first message shows). With none, bytes are relayed both
-    # ways, a connection ends with its Director, and the next three keys are not allowed. Default: none.
+    # ways, a connection ends with its Director, and the next four keys are not allowed. Default: none.
     framing: auto
+    # The framing for Directors: as_received, octet_counted, or lf, for which a line feed within a message becomes a space.
+    # Default: as_received.
+    director_framing: octet_counted
     # Deals the messages of each connection out to all Directors; their order is lost. Default: false.
     spread: false
     # on: messages that a failed Director may not have read are sent again, and some arrive twice. off: they are not, and

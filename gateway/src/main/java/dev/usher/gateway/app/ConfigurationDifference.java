@@ -113,7 +113,7 @@ record ConfigurationDifference(List<String> restartRequired, List<String> reload
                 new FieldComparison<>((TcpListenerSettings) before, tcp)
                         .compare("tls_passthrough", TcpListenerSettings::passesTlsThrough)
                         .compare("source_address", TcpListenerSettings::sourceAddress)
-                        .compare("framing, spread, resend or messages", TcpListenerSettings::syslog)
+                        .compare("framing, director_framing, spread, resend or messages", TcpListenerSettings::syslog)
                         .changed();
             case UdpListenerSettings udp ->
                 new FieldComparison<>((UdpListenerSettings) before, udp)

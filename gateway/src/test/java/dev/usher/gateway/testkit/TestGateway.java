@@ -379,6 +379,7 @@ public final class TestGateway implements AutoCloseable {
         healthMonitor.close();
         stopListening();
         options.stubs.forEach(StubDirector::close);
+        options.closeOwnCertificates();
         scheduler.shutdownNow();
         var terminations = List.of(
                 acceptors.shutdownGracefully(0, 5, TimeUnit.SECONDS),

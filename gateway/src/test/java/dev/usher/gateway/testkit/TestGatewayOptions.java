@@ -146,6 +146,13 @@ public final class TestGatewayOptions {
         return this;
     }
 
+    /// Releases the certificates that [#listener] has loaded.
+    void closeOwnCertificates() {
+        if (configured != null && certificates != null) {
+            certificates.close();
+        }
+    }
+
     public TestGatewayOptions eventLoops(int count) {
         eventLoops = count;
         return this;

@@ -15,6 +15,7 @@ import java.time.Duration;
 /// @param confirmTimeout how long a Director may take to read or to confirm
 public record SyslogSettings(
         Framing framing,
+        DirectorFraming directorFraming,
         boolean spread,
         boolean resend,
         int messageBytesMax,
@@ -37,10 +38,20 @@ public record SyslogSettings(
         AUTO
     }
 
+    /// How messages are framed for Directors.
+    public enum DirectorFraming {
+        AS_RECEIVED,
+        /// A line feed within a message becomes a space.
+        LF,
+        OCTET_COUNTED
+    }
+
     /// Reads the section `messages`.
-    static SyslogSettings read(ConfigSection section, Framing framing, boolean spread, boolean resend) {
+    static SyslogSettings read(
+            ConfigSection section, Framing framing, DirectorFraming directorFraming, boolean spread, boolean resend) {
         var settings = new SyslogSettings(
                 framing,
+                directorFraming,
                 spread,
                 resend,
                 Math.toIntExact(section.size("max_size", 64 << 10, 480, 1 << 20)),

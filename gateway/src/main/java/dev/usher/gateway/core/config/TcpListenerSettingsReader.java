@@ -125,7 +125,7 @@ final class TcpListenerSettingsReader implements ListenerSettings.ProtocolReader
 
     private @Nullable SyslogSettings syslog() {
         if (framing == Framing.NONE) {
-            Stream.of("spread", "resend", "messages")
+            Stream.of("director_framing", "spread", "resend", "messages")
                     .filter(section::hasValue)
                     .forEach(key -> section.addMistake(
                             key, "has no effect (expected: together with framing: lf, octet_counted or auto)"));
@@ -137,9 +137,11 @@ final class TcpListenerSettingsReader implements ListenerSettings.ProtocolReader
                     ClusterPolicies.lowerCaseName(framing)
                             + " (expected: none with tls_passthrough, as the gateway cannot read TLS)");
         }
+        var directorFraming = section.choice("director_framing", SyslogSettings.DirectorFraming.AS_RECEIVED);
         boolean spread = section.bool("spread", false);
         boolean resend = section.choice("resend", Resend.ON) == Resend.ON;
-        return section.section("messages", messages -> SyslogSettings.read(messages, framing, spread, resend))
+        return section.section(
+                        "messages", messages -> SyslogSettings.read(messages, framing, directorFraming, spread, resend))
                 .orNull();
     }
 }

@@ -147,6 +147,10 @@ final class EventLoopState {
             var measured = sample.of(name);
             measured.requests = cluster.traffic.sample(Count.REQUESTS_IN) + cluster.traffic.sample(Count.STREAMS_IN);
             measured.failures = cluster.traffic.sample(Count.FAILED);
+            // A lost message counts as a failed request. The others do not count, as they would hide failed requests.
+            long lostMessages = cluster.traffic.sample(Count.MESSAGES_FAILED);
+            measured.requests += lostMessages;
+            measured.failures += lostMessages;
         });
         pools.addTo(sample);
         return sample;

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests that syslog-ng as a Director confirms messages by closing, and understands the origin that the gateway adds.
+/// The sender uses the other framing than the one that syslog-ng expects.
 @Tag("full")
 @Tag("no-retry")
 class SyslogNgPeerIT {
@@ -31,7 +32,7 @@ class SyslogNgPeerIT {
     private static final Pattern RECORD = Pattern.compile("origin ip=\"127.0.0.1\".*seq: (\\d+),");
 
     @ParameterizedTest
-    @CsvSource({"lf, network, --no-framing", "octet_counted, syslog, --syslog-proto"})
+    @CsvSource({"lf, network, --syslog-proto", "octet_counted, syslog, --no-framing"})
     void everyMessageArrivesOnceAndInOrderOverManyConfirmations(
             String framing, String driver, String loggenOption, @TempDir Path folder) throws IOException {
         int port = new LocalPorts().findFree();
@@ -39,7 +40,7 @@ class SyslogNgPeerIT {
                 var gateway = TestGatewayOptions.with()
                         .director("syslog-ng", port)
                         .listener(
-                                "protocol: tcp, framing: %s, source_address: syslog_header, messages: {resend_window: 64KiB}"
+                                "protocol: tcp, framing: auto, director_framing: %s, source_address: syslog_header, messages: {resend_window: 64KiB}"
                                         .formatted(framing))
                         .start()) {
             syslogNg.awaitListening(port);

@@ -116,14 +116,17 @@ public final class SyslogOriginInserter {
         return at(in, data, end) == '[' ? placeInStructuredData(in, data, end) : -1;
     }
 
-    /// -1 if there are two `origin` elements, which is no valid message.
+    /// -1 if there are two `origin` elements, which is no valid message, or one that a parser may take for a part of
+    /// it.
     private int placeInStructuredData(ByteBuf in, int data, int end) {
         int place = data;
         for (int i = data; at(in, i, end) == '['; i = skipElement(in, i, end)) {
-            if (isOriginElement(in, i, end)) {
-                if (place != data) {
-                    return -1;
-                }
+            int next = byteAfterOrigin(in, i, end);
+            boolean origin = next == ' ' || next == ']';
+            if (origin && place != data || next == '.' || next >= 0 && next < ' ') {
+                return -1;
+            }
+            if (origin) {
                 inserted = elementEnd;
                 place = i + ORIGIN.length;
             }
@@ -131,14 +134,14 @@ public final class SyslogOriginInserter {
         return place;
     }
 
-    private static boolean isOriginElement(ByteBuf in, int start, int end) {
+    /// -1 unless the element begins with `[origin`.
+    private static int byteAfterOrigin(ByteBuf in, int start, int end) {
         for (int i = 0; i < ORIGIN.length; i++) {
             if (at(in, start + i, end) != ORIGIN[i]) {
-                return false;
+                return -1;
             }
         }
-        int next = at(in, start + ORIGIN.length, end);
-        return next == ' ' || next == ']';
+        return at(in, start + ORIGIN.length, end);
     }
 
     /// The index after the element of structured data that begins at `start`.

@@ -21,6 +21,7 @@ import java.net.BindException;
 import java.net.InetAddress;
 import java.net.SocketAddress;
 import java.net.UnknownHostException;
+import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -99,7 +100,8 @@ public final class UpstreamEndpoint {
         if (foreignSource != null) {
             options.option(EpollChannelOption.IP_TRANSPARENT, true).localAddress(foreignSource, 0);
         }
-        report(options.connect(address), NO_PROTOCOL, done);
+        // Not during an event: the socket could get the descriptor of one that was just closed, and its next event.
+        eventLoop().execute(() -> report(options.connect(address), NO_PROTOCOL, done));
     }
 
     private Bootstrap withTimeout(Duration timeout) {
@@ -176,7 +178,7 @@ public final class UpstreamEndpoint {
     /// Whether the gateway has run out of file descriptors, ports or memory, or cannot resolve the host
     /// name: none of these is the Director's fault.
     private static boolean causedByGateway(Throwable cause) {
-        if (!(cause instanceof IOException)) {
+        if (!(cause instanceof IOException) || cause instanceof ClosedChannelException) {
             return true;
         }
         for (var error = cause; error != null; error = error.getCause()) {

@@ -355,7 +355,8 @@ final class SyslogForwarder implements DirectorConnection.Owner {
                     && !failedDirectors.contains(failed.endpoint().director());
             callbacks.onMessagesLost(
                     queue.recordBrokenConnection(atOnce ? 2 : 3),
-                    "one Director after the other closed its connection when it got them");
+                    "one Director after the other closed its connection when it got them; check that they "
+                            + "expect this framing, size and source_address");
         }
         onProbation = cause == RejectionCause.DIRECTOR_RESET || onProbation;
         failOver(failed.endpoint(), reason);

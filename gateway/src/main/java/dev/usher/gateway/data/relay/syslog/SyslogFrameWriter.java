@@ -1,18 +1,21 @@
 package dev.usher.gateway.data.relay.syslog;
 
+import dev.usher.gateway.core.config.SyslogSettings;
 import dev.usher.gateway.data.relay.device.SyslogOriginInserter;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
-/// Appends messages to a [MessageQueue] with the framing that they came in, and with the Device's address if the
-/// listener asks for that. *Confined to one event loop.*
+/// Appends messages to a [MessageQueue] in the framing for Directors, with the Device's address if the listener asks
+/// for that. *Confined to one event loop.*
 final class SyslogFrameWriter {
     private final int messageBytesMax;
+    private final SyslogSettings.DirectorFraming framing;
     private final @Nullable SyslogOriginInserter origin;
 
     /// @param origin null to leave the messages as they are
-    SyslogFrameWriter(@Nullable SyslogOriginInserter origin, int messageBytesMax) {
-        this.messageBytesMax = messageBytesMax;
+    SyslogFrameWriter(@Nullable SyslogOriginInserter origin, SyslogSettings settings) {
+        this.messageBytesMax = settings.messageBytesMax();
+        this.framing = settings.directorFraming();
         this.origin = origin;
     }
 
@@ -21,7 +24,12 @@ final class SyslogFrameWriter {
 
     /// @param followingBytes about how much more `queue` gets from the same read
     /// @return whether the message had to be truncated to make room for the address
-    boolean write(Message message, boolean countsOctets, MessageQueue queue, int followingBytes) {
+    boolean write(Message message, boolean cameCounted, MessageQueue queue, int followingBytes) {
+        boolean countsOctets = switch (framing) {
+            case AS_RECEIVED -> cameCounted;
+            case LF -> false;
+            case OCTET_COUNTED -> true;
+        };
         int kept = message.length;
         int length = origin == null ? kept : origin.prepare(message.in, message.start, kept);
         while (origin != null && length > messageBytesMax) {
@@ -39,20 +47,27 @@ final class SyslogFrameWriter {
         } else {
             origin.write(message.in, message.start, kept, out);
         }
-        if (origin != null && !countsOctets) {
-            replaceNulBytes(out, out.writerIndex() - length);
-        }
         if (!countsOctets) {
-            out.writeByte('\n');
+            endLine(out, out.writerIndex() - length, cameCounted);
         }
         return kept < message.length;
     }
 
-    /// Some servers end a line at a NUL, and would take the rest for a message with an origin of the Device's choice.
-    private static void replaceNulBytes(ByteBuf out, int start) {
-        for (int i = out.indexOf(start, out.writerIndex(), (byte) 0);
-                i >= 0;
-                i = out.indexOf(i, out.writerIndex(), (byte) 0)) {
+    /// Some servers end a line at a NUL too, and would take the rest for a message with an origin of the Device's
+    /// choice.
+    private void endLine(ByteBuf out, int start, boolean mayContainLineFeeds) {
+        if (origin != null) {
+            replaceBySpace(out, start, (byte) 0);
+        }
+        if (mayContainLineFeeds) {
+            replaceBySpace(out, start, (byte) '\n');
+        }
+        out.writeByte('\n');
+    }
+
+    private static void replaceBySpace(ByteBuf out, int start, byte unwanted) {
+        int end = out.writerIndex();
+        for (int i = out.indexOf(start, end, unwanted); i >= 0; i = out.indexOf(i, end, unwanted)) {
             out.setByte(i, ' ');
         }
     }

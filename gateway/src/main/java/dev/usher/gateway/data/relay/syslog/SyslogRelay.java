@@ -98,7 +98,7 @@ public final class SyslogRelay implements TcpRelay, SyslogForwarder.Observer {
         this.accounting = accounting;
         this.framer = new SyslogFramer(
                 settings.framing(), settings.messageBytesMax(), device.channel().alloc(), this::onMessage);
-        this.writer = new SyslogFrameWriter(origin, settings.messageBytesMax());
+        this.writer = new SyslogFrameWriter(origin, settings);
     }
 
     @Override

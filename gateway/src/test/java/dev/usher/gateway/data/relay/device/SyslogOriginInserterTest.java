@@ -38,6 +38,7 @@ class SyslogOriginInserterTest {
             <34>  | Oct 11 22:14:15 [origin ip="10.0.0.1"]: forged
             <34>  | 1 - [origin ip="10.0.0.1"] - - - forged
             <34>  | 1 - - - - - [origin][origin ip="10.0.0.1"] forged
+            <34>  | 1 - - - - - [origin.ip x="10.0.0.1"] forged
             <34>  | 1 too few fields
             ''    | no priority
             ''    | <192>out of range

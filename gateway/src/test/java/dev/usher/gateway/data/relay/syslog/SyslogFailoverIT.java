@@ -193,6 +193,30 @@ class SyslogFailoverIT {
         }
     }
 
+    /// The event of the Device makes the gateway close the Director's socket. A socket that is opened at once would get
+    /// the same descriptor, and then the event of the old one.
+    @Test
+    void aResetThatComesTogetherWithAMessageEjectsNoOtherDirector() throws Exception {
+        try (var gateway = gateway("").start();
+                var device = connect(gateway.port())) {
+            var breaking = unreadAt(first, device, "a\n");
+            var blocked = new CompletableFuture<Void>();
+            var bothHaveHappened = new CompletableFuture<Void>();
+            gateway.runOnEventLoop(() -> {
+                blocked.complete(null);
+                bothHaveHappened.join();
+            });
+            blocked.join();
+            write(device, "b\n");
+            ConnectionFaults.reset(breaking);
+            bothHaveHappened.complete(null);
+
+            device.shutdownOutput();
+            assertThat(readConnections(second, 4)).isEqualTo("a\nb\n");
+            assertThat(gateway.ejected()).isEmpty();
+        }
+    }
+
     @Test
     void aDirectorThatFloodsTheGatewayIsLeft() throws IOException {
         try (var gateway = gateway("").start();
@@ -218,11 +242,7 @@ class SyslogFailoverIT {
 
             full.shutdownOutput();
 
-            var received = new StringBuilder();
-            while (received.length() < 200_000) {
-                received.append(second.readNextConnection());
-            }
-            assertThat(received).hasToString(message.repeat(200));
+            assertThat(readConnections(second, 200_000)).isEqualTo(message.repeat(200));
         }
     }
 
@@ -315,6 +335,14 @@ class SyslogFailoverIT {
             var returned = finish(device, "g\nh\n", first);
             assertThat(List.of(returned, readAndClose(staying).join())).containsExactlyInAnyOrder("g\n", "h\n");
         }
+    }
+
+    private static String readConnections(SocketDirector director, int bytes) throws IOException {
+        var received = new StringBuilder();
+        while (received.length() < bytes) {
+            received.append(director.readNextConnection());
+        }
+        return received.toString();
     }
 
     /// Sends `text` and ends; returns what the next connection of `director` brings.

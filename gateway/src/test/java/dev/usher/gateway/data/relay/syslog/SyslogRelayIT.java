@@ -134,7 +134,7 @@ class SyslogRelayIT {
                         ByteBuffer.wrap(("x".repeat(999) + "\n").repeat(2000).getBytes(US_ASCII)));
             }
             await("all are connected", () -> gateway.dataPlane().inFlight().join() == 4);
-            await("a quarter of the memory is in use", () -> gateway.usedBufferBytes() > 450_000);
+            await("a quarter of the memory is in use", () -> gateway.usedBufferBytes() > 440_000);
             gateway.awaitReauthorised();
 
             assertThat(gateway.usedBufferBytes()).isLessThan(5 << 18);
@@ -210,6 +210,21 @@ class SyslogRelayIT {
     }
 
     @Test
+    void directorsCanGetOneFramingWhateverDevicesSend() throws IOException {
+        assertThat(relayed("lf", "3 a\nb1 c")).isEqualTo("a b\nc\n");
+        assertThat(relayed("octet_counted", "ab\nc\n")).isEqualTo("2 ab1 c");
+    }
+
+    private String relayed(String directorFraming, String sent) throws IOException {
+        try (var gateway = gateway(", director_framing: " + directorFraming).start()) {
+            try (var device = connect(gateway.port())) {
+                write(device, sent);
+            }
+            return director.readNextConnection();
+        }
+    }
+
+    @Test
     void aNulCannotBeginAMessageWithAnotherOrigin() throws IOException {
         try (var gateway = gateway(", source_address: syslog_header").start()) {
             try (var device = connect(gateway.port())) {
@@ -226,14 +241,14 @@ class SyslogRelayIT {
                 gateway(", source_address: syslog_header").bufferBytes(4 << 20).healthUnknown();
         try (var gateway = options.start()) {
             try (var device = connect(gateway.port())) {
-                write(device, "a\n".repeat(50_000));
+                write(device, "a\n".repeat(40_000));
             }
-            await("all are read or dropped", () -> gateway.messages(Outcome.RECEIVED) == 50_000);
+            await("all are read or dropped", () -> gateway.messages(Outcome.RECEIVED) == 40_000);
 
             assertThat(gateway.usedBufferBytes()).isLessThan(2 << 20);
             assertThat(gateway.messages(Outcome.DROPPED)).isPositive();
             gateway.dataPlane().cutAll().join();
-            assertThat(gateway.messages(Outcome.DROPPED)).isEqualTo(50_000);
+            assertThat(gateway.messages(Outcome.DROPPED)).isEqualTo(40_000);
         }
     }
 

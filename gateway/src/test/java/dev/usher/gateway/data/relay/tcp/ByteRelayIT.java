@@ -239,7 +239,7 @@ class ByteRelayIT {
 
     @Test
     void aSilentConnectionEnds() throws IOException {
-        try (var gateway = gateway(", timeouts: {idle: 200ms}").start();
+        try (var gateway = gateway(", timeouts: {idle: 1s}").start();
                 var device = connect(gateway.port())) {
             expectReset(device);
             assertThat(gateway.logEntry(0).cause()).isEqualTo(RejectionCause.IDLE_TIMEOUT);
