@@ -2,6 +2,7 @@ package dev.usher.gateway.fuzz;
 
 import dev.usher.gateway.core.config.UdpListenerSettings.FlowProtocol;
 import dev.usher.gateway.core.config.UdpListenerSettings.Flows;
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.relay.flow.FlowHeader;
 import dev.usher.gateway.data.relay.flow.TemplateCache;
 import dev.usher.gateway.data.state.DatagramCounters;
@@ -25,14 +26,14 @@ public final class TemplateParserFuzz {
             return;
         }
         var counters = new DatagramCounters();
-        var cache = new TemplateCache(LIMITS, counters);
+        var cache = new TemplateCache(LIMITS, counters, IpAddress.v4(1));
         for (var datagram : datagrams) {
             cache.learn(datagram, 0, datagram.readableBytes());
             check(counters.templateBytes.get() <= LIMITS.bytesPerExporter(), "the limit is kept");
         }
 
         var copyCounters = new DatagramCounters();
-        var copy = new TemplateCache(LIMITS, copyCounters);
+        var copy = new TemplateCache(LIMITS, copyCounters, IpAddress.v4(1));
         var next = datagrams.getLast();
         cache.replay(next, 0, datagram -> {
             check(domain(datagram) == domain(next), "a replay has the exporter's domain");

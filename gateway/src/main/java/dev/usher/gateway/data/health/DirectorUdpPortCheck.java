@@ -5,13 +5,17 @@ import dev.usher.membership.probe.ProbeListener;
 import dev.usher.membership.probe.ProbeResult;
 import dev.usher.membership.probe.ProbeResult.Cause;
 import dev.usher.membership.time.Timers;
+import io.netty.channel.ChannelException;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.unix.Socket;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.DatagramPacket;
-import java.net.DatagramSocket;
 import java.net.InetAddress;
-import java.net.SocketTimeoutException;
+import java.net.InetSocketAddress;
+import java.net.PortUnreachableException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Checks an ejected UDP port by empty datagrams: it passes when none of them is refused. So no datagram of a Device
@@ -21,12 +25,13 @@ final class DirectorUdpPortCheck implements HealthCheckScheduler.RepeatedCheck {
     private static final int DATAGRAMS = 5;
     private static final int WAIT_MILLIS = 275;
     private static final Duration INTERVAL = Duration.ofMillis(250);
+    private static final ByteBuffer EMPTY = ByteBuffer.allocateDirect(0);
 
     private final EndpointHealth.Address address;
     private final ProbeListener listener;
     private final AtomicBoolean running = new AtomicBoolean();
     private final Timers.ScheduledTask timer;
-    private volatile boolean stopped;
+    private final CountDownLatch stopped = new CountDownLatch(1);
     /// Whether the last check passed. The following ones then send a single datagram.
     private volatile boolean passed;
 
@@ -38,12 +43,12 @@ final class DirectorUdpPortCheck implements HealthCheckScheduler.RepeatedCheck {
 
     @Override
     public void runNow() {
-        if (!stopped && running.compareAndSet(false, true)) {
+        if (stopped.getCount() > 0 && running.compareAndSet(false, true)) {
             Thread.ofVirtual().name("udp-port-check").start(() -> {
                 var result = check();
                 passed = result.ok();
                 running.set(false);
-                if (!stopped) {
+                if (stopped.getCount() > 0) {
                     listener.onResult(result);
                 }
             });
@@ -52,29 +57,37 @@ final class DirectorUdpPortCheck implements HealthCheckScheduler.RepeatedCheck {
 
     @Override
     public void stop() {
-        stopped = true;
+        stopped.countDown();
         timer.cancel();
     }
 
     private ProbeResult check() {
-        try (var socket = new DatagramSocket()) {
-            socket.connect(InetAddress.getByName(address.host()), address.port());
-            socket.setSoTimeout(WAIT_MILLIS);
-            for (int i = passed ? 1 : DATAGRAMS; i > 0 && !stopped; i--) {
-                sendAndWait(socket);
-            }
+        try {
+            sendAndWait(new InetSocketAddress(InetAddress.getByName(address.host()), address.port()));
             return new ProbeResult(Cause.ANSWERED, "the UDP port refuses no datagram", 0);
-        } catch (IOException | UncheckedIOException failure) {
+        } catch (IOException | ChannelException | InterruptedException failure) {
             return new ProbeResult(Cause.REFUSED, failure.toString(), 0);
         }
     }
 
-    private static void sendAndWait(DatagramSocket socket) throws IOException {
-        socket.send(new DatagramPacket(new byte[0], 0));
+    /// Uses a native socket: one of the JDK learns of refusals only if it is connected, and then sends nothing empty.
+    private void sendAndWait(InetSocketAddress target) throws IOException, InterruptedException {
+        Epoll.ensureAvailability();
+        var socket = Socket.newSocketDgram();
         try {
-            socket.receive(new DatagramPacket(new byte[1], 1));
-        } catch (SocketTimeoutException _) {
-            // An open port need not answer.
+            socket.connect(target);
+            for (int i = passed ? 1 : DATAGRAMS; i > 0; i--) {
+                socket.sendTo(EMPTY, 0, 0, target.getAddress(), target.getPort());
+                if (stopped.await(WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
+                    return;
+                }
+                int error = socket.getSoError();
+                if (error != 0) {
+                    throw new PortUnreachableException("errno " + error);
+                }
+            }
+        } finally {
+            socket.close();
         }
     }
 }

@@ -64,6 +64,13 @@ public final class ConnectionLimiter {
         removeFromSource(source, 1);
     }
 
+    /// Whether the total, or the count of `source`, is within a tenth of its limit.
+    public boolean isNearlyFull(IpAddress source) {
+        return total.get() >= limits.connections() - limits.connections() / 10
+                || bySource.getOrDefault(source, 0)
+                        >= limits.connectionsPerSource() - limits.connectionsPerSource() / 10;
+    }
+
     private boolean isFull(IpAddress source) {
         return bySource.getOrDefault(source, 0) >= limits.connectionsPerSource() && !isProxy.test(source);
     }

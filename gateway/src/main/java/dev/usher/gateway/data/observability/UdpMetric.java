@@ -42,6 +42,10 @@ record UdpMetric(String name, boolean isCounter, String help, ToLongFunction<Dat
                     "Templates sent to a Director from the cache.",
                     udp -> udp.templatesReplayed.sum()),
             counter(
+                    "usher_flow_replays_abandoned",
+                    "Times that an exporter's templates were forgotten, as two Directors failed after getting them.",
+                    udp -> udp.replaysAbandoned.sum()),
+            counter(
                     "usher_flow_templates_refused",
                     "Templates and options data that were relayed, but did not fit into the cache.",
                     udp -> udp.templatesRefused.sum()),

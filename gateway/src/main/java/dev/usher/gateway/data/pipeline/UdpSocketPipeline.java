@@ -112,6 +112,11 @@ final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     }
 
     @Override
+    public boolean isNearlyFull(IpAddress source) {
+        return limiter.isNearlyFull(source);
+    }
+
+    @Override
     public void removeSession(IpAddress source) {
         limiter.remove(source, 1);
     }
@@ -157,8 +162,16 @@ final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     }
 
     @Override
+    public void onReplayAbandoned(IpAddress source, DirectorName director) {
+        log(
+                new SessionSummary(source, -1, director, 0, 0, 0, 0, 0, RejectionCause.DIRECTOR_RESET),
+                "two Directors failed soon after getting the exporter's templates, so these were forgotten",
+                null);
+    }
+
+    @Override
     public void onSessionEnded(SessionSummary summary) {
-        if (summary.cause() == RejectionCause.CONNECTION_LIMIT) {
+        if (summary.cause() == RejectionCause.CONNECTION_LIMIT || summary.cause() == RejectionCause.SOURCE_LIMIT) {
             // These come in floods, so their lines are limited like those of refusals.
             log(summary, "a provisional session gave way to a new one", null);
         } else {

@@ -1,6 +1,9 @@
 package dev.usher.gateway.data.state;
 
+import dev.usher.gateway.core.net.IpAddress;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -25,6 +28,10 @@ public final class DatagramCounters {
 
     public final LongAdder templates = new LongAdder();
     public final AtomicLong templateBytes = new AtomicLong();
+    /// Has only sources with cached templates, so no more than there are sessions.
+    public final Map<IpAddress, Long> templateBytesBySource = new ConcurrentHashMap<>();
+
+    public final LongAdder replaysAbandoned = new LongAdder();
     public final LongAdder templatesReplayed = new LongAdder();
     public final LongAdder templatesRefused = new LongAdder();
     public final LongAdder setsWithoutTemplate = new LongAdder();

@@ -44,6 +44,9 @@ public interface DatagramCallbacks {
     @Nullable
     RejectionCause tryAddSession(IpAddress source);
 
+    /// Whether the sessions of the listener, or those of `source`, are within a tenth of their limit.
+    boolean isNearlyFull(IpAddress source);
+
     void removeSession(IpAddress source);
 
     DeviceAccount acquireAccount(IpAddress source);
@@ -61,6 +64,9 @@ public interface DatagramCallbacks {
     /// @param source null if they are those of several sources
     /// @param detail explains the cause to people; null if there is nothing to add
     void onDropped(@Nullable IpAddress source, RejectionCause cause, int datagrams, @Nullable String detail);
+
+    /// The templates of an exporter were forgotten, as `director` was the second to fail after getting them.
+    void onReplayAbandoned(IpAddress source, DirectorName director);
 
     void onSessionEnded(SessionSummary summary);
 

@@ -222,10 +222,12 @@ final class DatagramForwarder {
         queue.trim();
     }
 
-    void onPossiblyLost(long datagrams) {
+    /// @param datagrams how many the Director may not have read
+    void onDirectorFailed(DirectorSocket failed, long datagrams) {
         context.count(Outcome.POSSIBLY_LOST, datagrams);
         if (session != null) {
             session.countLost(datagrams);
+            session.onDirectorFailed(failed);
         }
     }
 

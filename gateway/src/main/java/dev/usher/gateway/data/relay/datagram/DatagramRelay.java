@@ -88,6 +88,11 @@ public final class DatagramRelay {
             refuse(key, RejectionCause.BAD_REQUEST, "not the flow protocol of the listener");
             return;
         }
+        if (key.port() == listener.port() && key.source().equals(key.destination())) {
+            // A reply would come back as a request.
+            refuse(key, RejectionCause.BAD_REQUEST, "the source is the listener's own address and port");
+            return;
+        }
         var limit = sessions.reserve(key);
         if (limit == null) {
             var session = new DatagramSession(context, listener, key, hasSessions);
@@ -144,6 +149,7 @@ public final class DatagramRelay {
                 sessions.end(session, null);
             }
         }
+        sessions.makeRoom();
         shared.check(selectable);
         if (context.nowNanos - lastRebalanceNanos >= REBALANCE_NANOS) {
             lastRebalanceNanos = context.nowNanos;

@@ -28,6 +28,7 @@ public final class DatagramRelayContext {
     final DatagramCounters counters;
     final DatagramReader reader = new DatagramReader();
     final DatagramWriter writer = new DatagramWriter();
+    final IcmpErrorFilter icmpErrors = new IcmpErrorFilter();
     /// The forwarders that got datagrams in the current round of reading.
     final List<DatagramForwarder> unflushed = new ArrayList<>();
     /// Sockets that nothing is sent by any more, and whose Directors may still be busy with what they got.

@@ -55,7 +55,8 @@ final class DatagramSession {
         this.origin = mode == SourceAddressMode.SYSLOG_HEADER
                 ? new SyslogOriginInserter(key.source(), context.ticker::epochMillis)
                 : null;
-        this.templates = FlowHeader.hasTemplates(key.domain()) ? new TemplateReplay(context, prefix) : null;
+        this.templates =
+                FlowHeader.hasTemplates(key.domain()) ? new TemplateReplay(context, prefix, key.source()) : null;
         this.account = context.callbacks.acquireAccount(key.source());
         this.forwarder = ownSocket ? new DatagramForwarder(context, this) : null;
         if (!ownSocket) {
@@ -153,6 +154,12 @@ final class DatagramSession {
         director = endpoint.director().name();
         context.callbacks.routeAccount(account, director);
         repeatTemplates();
+    }
+
+    void onDirectorFailed(DirectorSocket socket) {
+        if (templates != null) {
+            templates.onFailed(socket);
+        }
     }
 
     void repeatTemplates() {

@@ -30,6 +30,7 @@ final class DirectorSocket {
     private final InFlightSlot slot;
     private final InetSocketAddress address;
     private final RecentDatagrams recent;
+    private final long openedNanos;
     private long resolvedNanos;
     private boolean segmented;
     private boolean blocked;
@@ -48,6 +49,7 @@ final class DirectorSocket {
         this.owner = owner;
         this.address = address;
         this.recent = new RecentDatagrams(context.nowNanos);
+        this.openedNanos = context.nowNanos;
         this.resolvedNanos = context.nowNanos;
         this.socket = UdpSocket.connectTo(address, device);
         try {
@@ -152,8 +154,8 @@ final class DirectorSocket {
             socket.close();
             slot.release(failed);
             if (failed) {
-                owner.onPossiblyLost(
-                        recent.within(isDirectorDown() ? UNREAD_IF_DOWN : UNREAD_IF_REFUSED, context.nowNanos));
+                owner.onDirectorFailed(
+                        this, recent.within(isDirectorDown() ? UNREAD_IF_DOWN : UNREAD_IF_REFUSED, context.nowNanos));
             }
         }
     }
@@ -180,8 +182,11 @@ final class DirectorSocket {
 
     private void onUnreachable(int result) {
         close(true);
-        context.callbacks.onUnreachable(
-                endpoint(), result == -LinuxConstants.ECONNREFUSED ? "UDP port unreachable" : "no route to the host");
+        if (context.icmpErrors.shouldEject(endpoint(), context.callbacks.directors(), openedNanos, context.nowNanos)) {
+            context.callbacks.onUnreachable(
+                    endpoint(),
+                    result == -LinuxConstants.ECONNREFUSED ? "UDP port unreachable" : "no route to the host");
+        }
     }
 
     private static boolean isUnreachable(int result) {

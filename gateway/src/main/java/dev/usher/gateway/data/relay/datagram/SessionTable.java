@@ -2,6 +2,7 @@ package dev.usher.gateway.data.relay.datagram;
 
 import dev.usher.gateway.core.config.UdpListenerSettings.SessionMode;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.net.IpAddress;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -17,11 +18,14 @@ import org.jspecify.annotations.Nullable;
 /// only provisional ones give way to new ones. *Confined to one event loop.*
 final class SessionTable {
     private static final long ESTABLISHED_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long SILENT_NANOS = Duration.ofSeconds(5).toNanos();
 
     private final DatagramRelayContext context;
     private final Map<SessionKey, DatagramSession> sessions = new HashMap<>();
     /// Oldest first.
     private final SequencedSet<DatagramSession> provisional = new LinkedHashSet<>();
+
+    private final Map<IpAddress, SequencedSet<DatagramSession>> provisionalBySource = new HashMap<>();
 
     SessionTable(DatagramRelayContext context) {
         this.context = context;
@@ -33,7 +37,7 @@ final class SessionTable {
         var session = sessions.get(key);
         if (session != null && !session.isEstablished() && context.nowNanos - session.startNanos >= ESTABLISHED_NANOS) {
             session.markEstablished();
-            provisional.remove(session);
+            removeProvisional(session);
         }
         return session;
     }
@@ -44,12 +48,14 @@ final class SessionTable {
     @Nullable
     RejectionCause reserve(SessionKey key) {
         var limit = context.callbacks.tryAddSession(key.source());
-        if (limit != RejectionCause.CONNECTION_LIMIT
-                || provisional.isEmpty()
-                || context.settings.allowsSharedSockets()) {
+        if (limit == null || context.settings.allowsSharedSockets()) {
             return limit;
         }
-        var oldest = provisional.getFirst();
+        var candidates = limit == RejectionCause.SOURCE_LIMIT ? provisionalBySource.get(key.source()) : provisional;
+        if (candidates == null || candidates.isEmpty()) {
+            return limit;
+        }
+        var oldest = candidates.getFirst();
         if (oldest.forwarder != null) {
             oldest.forwarder.flush();
         }
@@ -57,16 +63,42 @@ final class SessionTable {
         return context.callbacks.tryAddSession(key.source());
     }
 
+    /// Ends silent provisional sessions while a limit is nearly reached. The limits are those of all sockets of the
+    /// listener, and the other sockets cannot make these sessions give way.
+    void makeRoom() {
+        if (context.settings.allowsSharedSockets()) {
+            return;
+        }
+        for (var session : List.copyOf(provisional)) {
+            if (session.idleNanos() >= SILENT_NANOS
+                    && !session.isBusy()
+                    && context.callbacks.isNearlyFull(session.key.source())) {
+                end(session, RejectionCause.CONNECTION_LIMIT);
+            }
+        }
+    }
+
+    private void removeProvisional(DatagramSession session) {
+        provisional.remove(session);
+        provisionalBySource.computeIfPresent(session.key.source(), (_, ofSource) -> {
+            ofSource.remove(session);
+            return ofSource.isEmpty() ? null : ofSource;
+        });
+    }
+
     void add(DatagramSession session) {
         sessions.put(session.key, session);
         provisional.add(session);
+        provisionalBySource
+                .computeIfAbsent(session.key.source(), _ -> new LinkedHashSet<>())
+                .add(session);
         countSessions(1);
     }
 
     /// @param cause null for a normal end
     void end(DatagramSession session, @Nullable RejectionCause cause) {
         sessions.remove(session.key);
-        provisional.remove(session);
+        removeProvisional(session);
         context.callbacks.removeSession(session.key.source());
         session.end(cause);
         countSessions(-1);

@@ -1,6 +1,10 @@
 package dev.usher.gateway.data.relay.datagram;
 
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.relay.flow.TemplateCache;
+import dev.usher.gateway.data.state.DirectorRuntimeState;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /// Sends an exporter's templates ahead of its data: to each new Director, and from time to time to the same one, which
 /// may have been restarted unnoticed.
@@ -8,6 +12,9 @@ import dev.usher.gateway.data.relay.flow.TemplateCache;
 /// The cache learns from datagrams as they leave the queue, so it always has the templates that hold for the first one
 /// that waits. *Confined to one event loop.*
 final class TemplateReplay {
+    /// A Director that fails within this time after its first replay may have failed because of it.
+    private static final long SUSPECT_NANOS = Duration.ofSeconds(5).toNanos();
+
     final TemplateCache cache;
 
     private final DatagramRelayContext context;
@@ -16,16 +23,56 @@ final class TemplateReplay {
     private final DatagramQueue unsent = new DatagramQueue();
     private boolean due;
     private long lastNanos;
+    private final IpAddress source;
+    /// The socket of the latest replay, until it fails.
+    private @Nullable DirectorSocket current;
+    /// When `current` got its first replay, and whether that had any templates.
+    private long firstNanos;
 
-    TemplateReplay(DatagramRelayContext context, byte[] prefix) {
+    private boolean firstHadTemplates;
+    /// The Director that failed soon after its replay, unless one has outlasted a replay since.
+    private @Nullable DirectorRuntimeState failedBefore;
+
+    TemplateReplay(DatagramRelayContext context, byte[] prefix, IpAddress source) {
+        this.source = source;
         this.context = context;
         this.prefix = prefix;
-        this.cache = new TemplateCache(context.settings.flows(), context.counters);
+        this.cache = new TemplateCache(context.settings.flows(), context.counters, source);
     }
 
     /// Has the templates sent before the next datagram.
     void request() {
         due = true;
+    }
+
+    /// Forgets the templates if this is the second Director in a row that fails soon after getting them.
+    void onFailed(DirectorSocket socket) {
+        if (!socket.equals(current)) {
+            return;
+        }
+        current = null;
+        var director = socket.endpoint().director();
+        if (!firstHadTemplates || context.nowNanos - firstNanos > SUSPECT_NANOS) {
+            failedBefore = null;
+        } else if (failedBefore == null || failedBefore.equals(director)) {
+            failedBefore = director;
+        } else {
+            failedBefore = null;
+            cache.clear();
+            context.counters.replaysAbandoned.increment();
+            context.callbacks.onReplayAbandoned(source, director.name());
+        }
+    }
+
+    private void noteReplay(DirectorSocket socket) {
+        if (!socket.equals(current)) {
+            if (current != null && context.nowNanos - firstNanos > SUSPECT_NANOS) {
+                failedBefore = null;
+            }
+            current = socket;
+            firstNanos = context.nowNanos;
+            firstHadTemplates = !cache.isEmpty();
+        }
     }
 
     void learnFromFirst(DatagramQueue queue) {
@@ -41,6 +88,7 @@ final class TemplateReplay {
                 || context.nowNanos - lastNanos
                         >= context.settings.flows().refresh().toNanos()) {
             due = false;
+            noteReplay(socket);
             lastNanos = context.nowNanos;
             unsent.clear();
             cache.replay(waiting.bytes(), waiting.bytes().readerIndex() + prefix.length, datagram -> {

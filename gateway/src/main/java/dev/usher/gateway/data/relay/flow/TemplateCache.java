@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.relay.flow;
 
 import dev.usher.gateway.core.config.UdpListenerSettings.Flows;
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.state.DatagramCounters;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -20,9 +21,12 @@ public final class TemplateCache {
     /// What an entry takes of the heap besides its bytes.
     private static final int OVERHEAD_BYTES = 128;
     private static final int OPTIONS_SETS_MAX = 16;
+    /// All exporters of one source address may take this part of the listener's memory.
+    private static final int SOURCE_SHARE = 32;
 
     private final Flows limits;
     private final DatagramCounters counters;
+    private final IpAddress source;
     private final Map<Integer, Template> templates = new LinkedHashMap<>();
     /// They share their ids with [#templates], but are withdrawn apart from them.
     private final Map<Integer, Template> optionsTemplates = new LinkedHashMap<>();
@@ -46,7 +50,8 @@ public final class TemplateCache {
     }
 
     /// @param counters of the listener, which hold the memory that all its exporters use
-    public TemplateCache(Flows limits, DatagramCounters counters) {
+    public TemplateCache(Flows limits, DatagramCounters counters, IpAddress source) {
+        this.source = source;
         this.limits = limits;
         this.counters = counters;
     }
@@ -82,6 +87,10 @@ public final class TemplateCache {
         counters.templatesReplayed.add((long) templates.size() + optionsTemplates.size());
     }
 
+    public boolean isEmpty() {
+        return usedBytes == 0;
+    }
+
     /// Forgets everything, and gives its memory back.
     public void clear() {
         clear(templates);
@@ -107,12 +116,20 @@ public final class TemplateCache {
     private boolean tryReserve(int length) {
         int bytes = length + OVERHEAD_BYTES;
         long shared = established ? limits.bytes() : limits.bytes() / 2;
-        if (usedBytes + bytes > limits.bytesPerExporter() || counters.templateBytes.get() + bytes > shared) {
+        long ofSource = Math.max(limits.bytes() / SOURCE_SHARE, limits.bytesPerExporter());
+        if (usedBytes + bytes > limits.bytesPerExporter()
+                || counters.templateBytes.get() + bytes > shared
+                || counters.templateBytesBySource.getOrDefault(source, 0L) + bytes > ofSource) {
             return false;
         }
+        count(bytes);
+        return true;
+    }
+
+    private void count(int bytes) {
         usedBytes += bytes;
         counters.templateBytes.addAndGet(bytes);
-        return true;
+        counters.templateBytesBySource.merge(source, (long) bytes, (sum, more) -> sum + more == 0 ? null : sum + more);
     }
 
     private void release(Template template) {
@@ -123,8 +140,7 @@ public final class TemplateCache {
     }
 
     private void release(byte[] entry) {
-        usedBytes -= entry.length + OVERHEAD_BYTES;
-        counters.templateBytes.addAndGet(-entry.length - OVERHEAD_BYTES);
+        count(-entry.length - OVERHEAD_BYTES);
     }
 
     /// Templates matter more than options data, which gives way to them.

@@ -86,10 +86,17 @@ class UdpLimitsIT extends UdpFixture {
     @Test
     void oneSourceCannotTakeAllSessions() {
         try (var gateway = one("flow: ipfix, limits: {sessions_per_source: 2}").start()) {
+            IntStream.range(0, 2).forEach(domain -> device.send(gateway, ipfix(0, domain)));
+            a.await(1);
+            long start = Ticker.system().nanos();
+            await(
+                    "a second has passed",
+                    () -> Ticker.system().nanos() - start
+                            > Duration.ofSeconds(1).toNanos());
             IntStream.range(0, 5).forEach(domain -> device.send(gateway, ipfix(0, domain)));
             peer("127.0.0.3", 0).send(gateway, ipfix(0, 0));
 
-            a.await(2);
+            a.await(4);
             awaitRefused(gateway, "source_limit", 3);
         }
     }

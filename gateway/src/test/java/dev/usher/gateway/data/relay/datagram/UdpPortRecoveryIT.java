@@ -24,8 +24,10 @@ class UdpPortRecoveryIT extends UdpFixture {
             gateway.changeDirector(
                     http,
                     one -> new Director(one.cluster(), one.name(), one.address(), services, one.eligibility(), 0));
-            device.send(gateway, "refused");
-            await("the port is ejected", () -> !gateway.ejected().isEmpty());
+            await("the port is ejected", () -> {
+                device.send(gateway, "refused");
+                return !gateway.ejected().isEmpty();
+            });
             device.send(gateway, "waits");
 
             var restarted = peer("127.0.0.1", port);

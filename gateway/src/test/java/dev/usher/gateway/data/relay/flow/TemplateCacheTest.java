@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.config.UdpListenerSettings.FlowProtocol;
 import dev.usher.gateway.core.config.UdpListenerSettings.Flows;
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.state.DatagramCounters;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -124,7 +125,8 @@ class TemplateCacheTest {
     }
 
     private TemplateCache cache(int bytesPerExporter, long bytes) {
-        return new TemplateCache(new Flows(FlowProtocol.AUTO, bytesPerExporter, bytes, Duration.ZERO), counters);
+        return new TemplateCache(
+                new Flows(FlowProtocol.AUTO, bytesPerExporter, bytes, Duration.ZERO), counters, IpAddress.v4(1));
     }
 
     private static void learnTemplates(TemplateCache target, int count) {
