@@ -81,7 +81,7 @@ public final class UpstreamEndpoint {
             ChannelHandler handler, String protocol, Duration timeout, Consumer<@Nullable ConnectFailure> done) {
         var options = withTimeout(timeout)
                 .handler(tls == null ? handler : initializer(handler, protocol, timeout, new byte[0]));
-        report(options.connect(address), protocol, done);
+        connect(options, protocol, done);
     }
 
     /// Opens a connection for relayed bytes, whose two directions end independently.
@@ -100,8 +100,12 @@ public final class UpstreamEndpoint {
         if (foreignSource != null) {
             options.option(EpollChannelOption.IP_TRANSPARENT, true).localAddress(foreignSource, 0);
         }
-        // Not during an event: the socket could get the descriptor of one that was just closed, and its next event.
-        eventLoop().execute(() -> report(options.connect(address), NO_PROTOCOL, done));
+        connect(options, NO_PROTOCOL, done);
+    }
+
+    /// Not during an event: the socket could get the descriptor of one that was just closed, and its next event.
+    private void connect(Bootstrap options, String protocol, Consumer<@Nullable ConnectFailure> done) {
+        eventLoop().execute(() -> report(options.connect(address), protocol, done));
     }
 
     private Bootstrap withTimeout(Duration timeout) {

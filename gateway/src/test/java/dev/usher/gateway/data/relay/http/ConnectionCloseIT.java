@@ -8,6 +8,8 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.RawClient;
+import dev.usher.gateway.testkit.SocketDirector;
+import dev.usher.gateway.testkit.Sockets;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.gateway.testkit.TestGatewayOptions;
@@ -15,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,6 +54,43 @@ class ConnectionCloseIT {
 
             assertThat(client.reply().body().length()).isEqualTo(MEDIUM);
             assertThat(client.ended()).isTrue();
+        }
+    }
+
+    /// One round of the event loop has: a malformed chunk, which closes its Director's socket; requests of
+    /// other clients; and the reset of that socket. Sockets that are opened at once get its descriptor.
+    @Test
+    void aNewDirectorConnectionDoesNotGetTheEventOfAClosedOne() throws Exception {
+        try (var director = new SocketDirector("one");
+                var gateway = TestGatewayOptions.with().directors(director).start();
+                var first = RawClient.connect(gateway.port());
+                var second = RawClient.connect(gateway.port());
+                var leaving = RawClient.connect(gateway.port())) {
+            leaving.send(POST + "Transfer-Encoding: chunked\r\n\r\n1\r\na\r\n");
+            var breaking = director.accept();
+            Sockets.expect(breaking, "POST");
+            var blocked = new CompletableFuture<Void>();
+            var allHaveHappened = new CompletableFuture<Void>();
+            gateway.runOnEventLoop(() -> {
+                blocked.complete(null);
+                allHaveHappened.join();
+            });
+            blocked.join();
+            leaving.send("no chunk\r\n");
+            first.send(POST + "Content-Length: 0\r\n\r\n");
+            second.send(POST + "Content-Length: 0\r\n\r\n");
+            ConnectionFaults.reset(breaking);
+            allHaveHappened.complete(null);
+
+            for (var next : List.of(director.accept(), director.accept())) {
+                Sockets.expect(next, "POST");
+                Sockets.write(next, "HTTP/1.1 204 No Content\r\n\r\n");
+            }
+
+            assertThat(first.reply().status()).isEqualTo(204);
+            assertThat(second.reply().status()).isEqualTo(204);
+            assertThat(gateway.logEntries()).allMatch(entry -> entry.retries() == 0);
+            assertThat(gateway.ejected()).isEmpty();
         }
     }
 
