@@ -39,7 +39,8 @@ final class DrainApiHandlers {
     private static final System.Logger LOG = System.getLogger(DrainApiHandlers.class.getName());
     private static final String NOT_PERSISTENT = "This does not survive a restart of the gateway.";
     private static final String NOT_SAVED_YET =
-            "The store is unreachable: other gateways follow the drain when it answers, unless this one restarts.";
+            "The store is unreachable: other gateways follow the drain when it answers, unless this one restarts."
+                    + " Their drains were not counted for the majority.";
     private static final long SAVE_RETRY_MILLIS = 1_000;
     private static final String NOT_REMOVED_YET =
             "The store is unreachable: other gateways undrain the Director when it answers, unless this one restarts.";

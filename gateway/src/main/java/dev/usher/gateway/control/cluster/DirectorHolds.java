@@ -1,6 +1,8 @@
 package dev.usher.gateway.control.cluster;
 
 import dev.usher.gateway.control.change.ChangeAuthor;
+import dev.usher.gateway.control.store.ActivityLogEntry;
+import dev.usher.gateway.control.store.ChangeTransaction;
 import dev.usher.gateway.control.store.DrainRow;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.core.model.DirectorName;
@@ -9,6 +11,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +28,7 @@ public final class DirectorHolds {
     private final ClusterStateTracker states;
     private final @Nullable Store store;
     private final Ticker ticker;
-    private final Consumer<Runnable> retryLater;
+    private final @Nullable UnsavedDrainChanges unsaved;
 
     /// The latest undrain of each Director that the store does not have yet.
     private final Map<DirectorName, PendingUndrain> pendingUndrains = new ConcurrentHashMap<>();
@@ -33,8 +36,34 @@ public final class DirectorHolds {
     /// For each Director, completes when its drains that wait for the store's majority check are decided.
     private final Map<DirectorName, CompletableFuture<?>> undecidedDrains = new ConcurrentHashMap<>();
 
-    /// Compared by identity: a new drain or undrain replaces an older one.
-    private static final class PendingUndrain {}
+    /// An undrain that is to be stored. A new drain or undrain replaces an older one.
+    ///
+    /// @param wasDrained whether it ended a drain at this gateway
+    private record PendingUndrain(ChangeAuthor author, DirectorName director, boolean wasDrained, long epochMillis) {
+
+        ActivityLogEntry activityEntry(String description) {
+            return author.activityEntry("Director", director.value(), "UndrainedDirector", description);
+        }
+    }
+
+    /// A drain that is to be stored.
+    ///
+    /// @param afterUnsavedUndrain whether the drain that the store may have for the Director has ended
+    private record DrainRequest(ChangeAuthor author, DrainRow row, boolean afterUnsavedUndrain) {
+
+        boolean replaces(@Nullable DrainRow stored) {
+            return stored == null || afterUnsavedUndrain || stored.deadlineEpochMillis() > row.deadlineEpochMillis();
+        }
+
+        ActivityLogEntry activityEntry(String suffix) {
+            return author.activityEntry(
+                    "Director",
+                    row.director().value(),
+                    "DrainedDirector",
+                    "deadline for requests in flight: " + Instant.ofEpochMilli(row.deadlineEpochMillis())
+                            + (row.forced() ? "; forced" : "") + suffix);
+        }
+    }
 
     /// Whether the store has a change.
     public enum Saving {
@@ -54,7 +83,8 @@ public final class DirectorHolds {
         this.states = states;
         this.store = store;
         this.ticker = ticker;
-        this.retryLater = retryLater;
+        // A late undrain could delete the row of a newer drain that is being decided.
+        this.unsaved = store == null ? null : new UnsavedDrainChanges(store, retryLater, undecidedDrains::isEmpty);
     }
 
     /// Drains a Director. While the store is unavailable, the drain is saved as soon as it answers.
@@ -85,15 +115,17 @@ public final class DirectorHolds {
             DrainDeadline requested,
             boolean force,
             Set<DirectorName> unhealthy) {
+        boolean afterUndrain = pendingUndrains.containsKey(director);
         var result = hold(director, requested, force, unhealthy);
         var deadline = states.deadline(director, HoldReason.OPERATOR).orElse(null);
         if (store == null || deadline == null || !(result instanceof DrainResult.Draining)) {
             return CompletableFuture.completedFuture(new Outcome(result, Saving.NONE));
         }
         var row = new DrainRow(director, author.user(), deadline.untilEpochMillis(), force, ticker.epochMillis());
-        return save(store, author, row, null)
+        var request = new DrainRequest(author, row, afterUndrain);
+        return save(store, request, null)
                 .handle((_, problem) ->
-                        new Outcome(result, problem == null ? Saving.DONE : saveLater(store, author, row, problem)));
+                        new Outcome(result, problem == null ? Saving.DONE : saveLater(request, problem)));
     }
 
     /// For a drain that the store may refuse because of drains at other gateways. The hold comes last, as it closes
@@ -105,14 +137,14 @@ public final class DirectorHolds {
             DrainDeadline deadline,
             Set<DirectorName> unhealthy) {
         var row = new DrainRow(director, author.user(), deadline.untilEpochMillis(), false, ticker.epochMillis());
-        return save(target, author, row, unhealthy).handle((tooFew, problem) -> {
+        var request = new DrainRequest(author, row, pendingUndrains.containsKey(director));
+        return save(target, request, unhealthy).handle((tooFew, problem) -> {
             if (problem == null) {
                 return new Outcome(tooFew.orElseGet(() -> hold(director, deadline, true, unhealthy)), Saving.DONE);
             }
             var result = hold(director, deadline, false, unhealthy);
             return new Outcome(
-                    result,
-                    result instanceof DrainResult.Draining ? saveLater(target, author, row, problem) : Saving.NONE);
+                    result, result instanceof DrainResult.Draining ? saveLater(request, problem) : Saving.NONE);
         });
     }
 
@@ -125,55 +157,57 @@ public final class DirectorHolds {
         return result;
     }
 
-    private Saving saveLater(Store target, ChangeAuthor author, DrainRow row, Throwable problem) {
-        LOG.log(Level.WARNING, "the drain of {0} is not saved yet: {1}", row.director(), problem.getMessage());
-        retrySaving(target, author, row);
-        return Saving.PENDING;
-    }
-
     /// Stores a drain, unless the store has one of that Director with the same or an earlier deadline.
     ///
     /// @param unhealthy null to store it even if too few Directors remain
     /// @return why it is rejected: with the drains of other gateways too few Directors would remain
     private CompletableFuture<Optional<DrainResult>> save(
-            Store target, ChangeAuthor author, DrainRow row, @Nullable Set<DirectorName> unhealthy) {
+            Store target, DrainRequest request, @Nullable Set<DirectorName> unhealthy) {
+        var director = request.row().director();
         return target.change(changes -> {
-            var before = changes.drain(row.director()).orElse(null);
-            if (before != null && before.deadlineEpochMillis() <= row.deadlineEpochMillis()) {
+            var before = changes.drain(director).orElse(null);
+            if (!request.replaces(before)) {
                 return Optional.empty();
             }
             if (before == null && unhealthy != null) {
-                var tooFew = states.tooFewWithout(row.director(), changes.drains(), unhealthy);
+                var tooFew = states.tooFewWithout(director, changes.drains(), unhealthy);
                 if (tooFew.isPresent()) {
                     return tooFew;
                 }
             }
-            changes.put(row);
-            changes.logActivity(author.activityEntry(
-                    "Director",
-                    row.director().value(),
-                    "DrainedDirector",
-                    "deadline for requests in flight: " + Instant.ofEpochMilli(row.deadlineEpochMillis())
-                            + (row.forced() ? "; forced" : "")));
+            changes.put(request.row());
+            changes.logActivity(request.activityEntry(""));
             return Optional.empty();
         });
     }
 
-    /// Saves the drain as soon as the store answers, so that other gateways follow it and can end it. Stops
-    /// when the drain was ended here or replaced by another one. The majority was checked when the drain
-    /// started, and is not checked again.
-    private void retrySaving(Store target, ChangeAuthor author, DrainRow row) {
-        retryLater.accept(() -> {
-            if (isCurrent(row)) {
-                save(target, author, row, null).whenComplete((_, problem) -> {
-                    if (problem != null) {
-                        retrySaving(target, author, row);
-                    } else if (!isCurrent(row)) {
-                        removeOrRetry(target, author, row.director());
-                    }
-                });
+    /// Saves the drain as soon as the store answers, so that other gateways follow it and can end it. If it has ended
+    /// or was replaced by then, it is only logged. The majority is not checked again.
+    private Saving saveLater(DrainRequest request, Throwable problem) {
+        var row = request.row();
+        LOG.log(Level.WARNING, "the drain of {0} is not saved yet: {1}", row.director(), problem.getMessage());
+        var entry = request.activityEntry("; " + duringOutage(row.createdEpochMillis()));
+        Objects.requireNonNull(unsaved).add(row.director(), changes -> {
+            var before = changes.drain(row.director()).orElse(null);
+            if (before != null && before.deadlineEpochMillis() == row.deadlineEpochMillis()) {
+                return;
             }
+            if (isCurrent(row) && request.replaces(before)) {
+                changes.put(row);
+            }
+            logLate(changes, entry);
         });
+        return Saving.PENDING;
+    }
+
+    private static String duringOutage(long epochMillis) {
+        return "at " + Instant.ofEpochMilli(epochMillis) + ", while the store was unreachable";
+    }
+
+    /// The store takes no entry without a change, and no row may be left to change.
+    private static void logLate(ChangeTransaction changes, ActivityLogEntry entry) {
+        changes.logActivity(entry);
+        changes.markClustersChanged();
     }
 
     /// Whether this gateway still follows this drain.
@@ -192,57 +226,48 @@ public final class DirectorHolds {
     }
 
     private CompletableFuture<Outcome> release(ChangeAuthor author, DirectorName director) {
+        boolean wasDrained = states.deadline(director, HoldReason.OPERATOR).isPresent();
         var result = states.release(director, HoldReason.OPERATOR);
-        return store == null || !(result instanceof DrainResult.NotDraining)
-                ? CompletableFuture.completedFuture(new Outcome(result, Saving.NONE))
-                : removeOrRetry(store, author, director)
-                        .thenApply(removed -> new Outcome(
-                                result, removed || !states.isDrainStored(director) ? Saving.DONE : Saving.PENDING));
-    }
-
-    /// Removes a drain that was ended here from the store, now or as soon as the store answers.
-    ///
-    /// @return whether the store answered
-    private CompletableFuture<Boolean> removeOrRetry(Store target, ChangeAuthor author, DirectorName director) {
-        var undrain = new PendingUndrain();
+        if (store == null || !(result instanceof DrainResult.NotDraining)) {
+            return CompletableFuture.completedFuture(new Outcome(result, Saving.NONE));
+        }
+        var undrain = new PendingUndrain(author, director, wasDrained, ticker.epochMillis());
         pendingUndrains.put(director, undrain);
-        return remove(target, author, director).handle((_, problem) -> {
+        return store.change(changes -> remove(changes, undrain)).handle((_, problem) -> {
             if (problem == null) {
                 pendingUndrains.remove(director, undrain);
-                return true;
+                return new Outcome(result, Saving.DONE);
             }
-            LOG.log(Level.WARNING, "the undrain of {0} is not saved yet: {1}", director, problem.getMessage());
-            retryRemoving(target, author, director, undrain);
-            return false;
-        });
-    }
-
-    private void retryRemoving(Store target, ChangeAuthor author, DirectorName director, PendingUndrain undrain) {
-        retryLater.accept(() -> {
-            if (undecidedDrains.containsKey(director)) {
-                // A removal now could delete the row of the newer drain.
-                retryRemoving(target, author, director, undrain);
-            } else if (pendingUndrains.get(director) == undrain) {
-                remove(target, author, director).whenComplete((_, problem) -> {
-                    if (problem != null) {
-                        retryRemoving(target, author, director, undrain);
-                    } else {
-                        pendingUndrains.remove(director, undrain);
-                    }
-                });
-            }
+            removeLater(undrain, problem);
+            return new Outcome(result, states.isDrainStored(director) ? Saving.PENDING : Saving.DONE);
         });
     }
 
     /// @return whether there was a drain
-    private static CompletableFuture<Boolean> remove(Store target, ChangeAuthor author, DirectorName director) {
-        return target.change(changes -> {
-            boolean found = changes.drain(director).isPresent();
-            if (found) {
-                changes.removeDrain(director);
-                changes.logActivity(author.activityEntry("Director", director.value(), "UndrainedDirector", ""));
-            }
-            return found;
-        });
+    private static boolean remove(ChangeTransaction changes, PendingUndrain undrain) {
+        boolean found = changes.drain(undrain.director()).isPresent();
+        if (found) {
+            changes.removeDrain(undrain.director());
+            changes.logActivity(undrain.activityEntry(""));
+        }
+        return found;
+    }
+
+    /// Removes the drain as soon as the store answers. If a new one has begun by then, the undrain is only logged.
+    private void removeLater(PendingUndrain undrain, Throwable problem) {
+        var director = undrain.director();
+        LOG.log(Level.WARNING, "the undrain of {0} is not saved yet: {1}", director, problem.getMessage());
+        Objects.requireNonNull(unsaved)
+                .add(director, changes -> {
+                    boolean removes = undrain.equals(pendingUndrains.get(director))
+                            && changes.drain(director).isPresent();
+                    if (removes) {
+                        changes.removeDrain(director);
+                    }
+                    if (removes || undrain.wasDrained()) {
+                        logLate(changes, undrain.activityEntry(duringOutage(undrain.epochMillis())));
+                    }
+                })
+                .thenRun(() -> pendingUndrains.remove(director, undrain));
     }
 }

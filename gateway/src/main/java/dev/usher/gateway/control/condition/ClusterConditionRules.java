@@ -49,6 +49,7 @@ record ClusterConditionRules(
                         byOutage(),
                         byQuorum(),
                         byFailedDirectors(),
+                        byDrains(),
                         byRollout(now),
                         byDrift(),
                         byCertificate(now),
@@ -96,7 +97,7 @@ record ClusterConditionRules(
         if (failed.isEmpty()) {
             return Condition.HEALTHY;
         }
-        int majority = directors.size() / 2 + 1;
+        int majority = majority();
         boolean noReserve =
                 quorum == Quorum.REACHED && serving - in(State.NOT_CONNECTED).size() == majority;
         var reason = subject(failed, "is", "are")
@@ -110,14 +111,29 @@ record ClusterConditionRules(
                 times(state).min(Long::compare).orElse(null));
     }
 
+    /// Drains leave a majority, unless they were forced, or made at two gateways while the store was unreachable.
+    private Condition byDrains() {
+        var drained = in(State.DRAINING, State.DRAINED);
+        return drained.isEmpty() || serving + in(State.STARTING).size() >= majority()
+                ? Condition.HEALTHY
+                : new Condition(
+                        State.DEGRADED,
+                        Severity.WARNING,
+                        subject(drained, "is", "are") + " drained. " + servingText(),
+                        null);
+    }
+
+    private int majority() {
+        return directors.size() / 2 + 1;
+    }
+
     private Condition byRollout(long now) {
         if (rollout == null) {
             return Condition.HEALTHY;
         }
         var done = rollout.done() + " of " + rollout.total() + " Directors done.";
         boolean stalled = now - rollout.changedEpochMillis() >= ROLLOUT_STALLED_MILLIS
-                && in(State.DRAINED).isEmpty()
-                && in(State.DRAINING).isEmpty();
+                && in(State.DRAINING, State.DRAINED).isEmpty();
         return switch (rollout.state()) {
             case RUNNING -> new Condition(State.UPDATING, Severity.ACTIVE, done, rollout.startedEpochMillis());
             case ROLLING_BACK ->
@@ -202,9 +218,10 @@ record ClusterConditionRules(
         return serving + " of " + directors.size() + " Directors " + (serving == 1 ? "takes" : "take") + " traffic.";
     }
 
-    private List<DirectorName> in(State state) {
+    private List<DirectorName> in(State... states) {
+        var wanted = List.of(states);
         return directors.entrySet().stream()
-                .filter(each -> each.getValue().state() == state)
+                .filter(each -> wanted.contains(each.getValue().state()))
                 .map(Map.Entry::getKey)
                 .toList();
     }

@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /// Counts the open connections of each token over all gateways that share the store.
 ///
-/// Each gateway writes its own counts to the store at its start, and every 15 s if they changed.
+/// Each gateway writes its own counts to the store at its start and every 15 s; also unchanged ones, as a
+/// backup with others may have been restored.
 /// *Thread-safe.*
 public final class TokenConnectionCounts {
 
@@ -28,9 +28,6 @@ public final class TokenConnectionCounts {
     private final boolean shared;
     private final TokenUsageProvider tokenUsage;
     private final AtomicBoolean updating = new AtomicBoolean();
-
-    /// This gateway's counts in the store; null if unknown. Accessed only by the holder of `updating`.
-    private @Nullable Map<TokenDigest, Integer> storedCounts;
 
     /// @param gateway this gateway's name
     /// @param shared whether other gateways can use the store
@@ -58,25 +55,18 @@ public final class TokenConnectionCounts {
         return tokenUsage
                 .inFlightExchanges()
                 .thenComposeAsync(this::storeCounts)
-                .handle((_, problem) -> {
-                    if (problem != null) {
-                        storedCounts = null;
-                    }
+                .handle((_, _) -> {
                     updating.set(false);
                     return null;
                 });
     }
 
-    private CompletableFuture<Void> storeCounts(Map<TokenDigest, Integer> counts) {
-        if (counts.equals(storedCounts)) {
-            return CompletableFuture.completedFuture(null);
-        }
+    private CompletableFuture<Integer> storeCounts(Map<TokenDigest, Integer> counts) {
         var reported = counts.size() <= STORED_TOKENS_MAX ? counts : withMostConnections(counts);
         return store.writeInternalState(transaction -> {
-                    transaction.recordTokenConnections(gateway, reported);
-                    return reported.size();
-                })
-                .thenAccept(_ -> storedCounts = counts);
+            transaction.recordTokenConnections(gateway, reported);
+            return reported.size();
+        });
     }
 
     private static Map<TokenDigest, Integer> withMostConnections(Map<TokenDigest, Integer> counts) {

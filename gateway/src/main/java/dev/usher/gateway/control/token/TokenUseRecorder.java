@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// Writes to the store when each token was last used, at most once a minute for each.
 ///
 /// Every 15 s it collects the uses and writes those of tokens whose last write is a minute old. While the
-/// store is unavailable they stay in memory. *Thread-safe:* one lock, held briefly; never while the store
-/// works.
+/// store is unavailable they stay in memory. After an outage or a restore all are written again, as the store may
+/// be a backup that lacks them. *Thread-safe:* one lock, held briefly; never while the store works.
 public final class TokenUseRecorder {
 
     static final Duration UPDATE_INTERVAL = Duration.ofSeconds(15);
@@ -47,6 +47,12 @@ public final class TokenUseRecorder {
             return size() > TRACKED_MAX;
         }
     };
+
+    private @Nullable StoreGeneration generation;
+
+    /// Changes whenever the store may have been replaced by a backup.
+    private record StoreGeneration(
+            long availabilitySinceNanos, @Nullable Long restoredEpochMillis) {}
 
     /// @param stored whether the store has it
     /// @param storedNanos when a use of this token was last written to the store; null for never
@@ -74,6 +80,7 @@ public final class TokenUseRecorder {
         tokenUsage.takeUsedTokens().thenAccept(digests -> {
             recordUses(digests);
             if (writing.compareAndSet(false, true)) {
+                forgetWritesOfEarlierGeneration();
                 write(dueWrites());
             }
         });
@@ -84,6 +91,14 @@ public final class TokenUseRecorder {
         for (var digest : digests) {
             var before = lastUses.get(digest);
             lastUses.put(digest, new LastUse(now, false, before == null ? null : before.storedNanos));
+        }
+    }
+
+    private synchronized void forgetWritesOfEarlierGeneration() {
+        var current = new StoreGeneration(store.availability().sinceNanos(), store.restoredEpochMillis());
+        if (!current.equals(generation)) {
+            generation = current;
+            lastUses.replaceAll((_, use) -> new LastUse(use.epochMillis, false, use.storedNanos));
         }
     }
 

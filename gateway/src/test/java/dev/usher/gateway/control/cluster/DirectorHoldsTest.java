@@ -7,6 +7,7 @@ import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.change.MemoryStore;
 import dev.usher.gateway.control.cluster.DirectorHolds.Outcome;
 import dev.usher.gateway.control.cluster.DirectorHolds.Saving;
+import dev.usher.gateway.control.store.ActivityLogEntry;
 import dev.usher.gateway.control.store.DrainRow;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.membership.time.FakeTicker;
@@ -105,6 +106,65 @@ class DirectorHoldsTest {
         assertThat(retries).isEmpty();
     }
 
+    @Test
+    void aDrainThatBeginsAndEndsWhileTheStoreIsAwayIsLoggedWithItsTimes() {
+        store.setAvailable(false);
+        var drained = Instant.ofEpochMilli(time.epochMillis());
+        drain(holds, 1, TIMEOUT, true);
+        time.advance(Duration.ofSeconds(5));
+        holds.undrain(AUTHOR, director(1)).join();
+        holds.undrain(AUTHOR, director(2)).join();
+
+        store.setAvailable(true);
+        runRetries();
+
+        assertThat(storedDrains()).isEmpty();
+        assertThat(store.activityLog())
+                .extracting(entry -> entry.action() + " " + entry.object() + ": " + entry.description())
+                .containsExactly(
+                        "DrainedDirector director-1: deadline for requests in flight: " + drained.plus(TIMEOUT)
+                                + "; forced; at " + drained + ", while the store was unreachable",
+                        "UndrainedDirector director-1: at " + drained.plusSeconds(5)
+                                + ", while the store was unreachable");
+    }
+
+    /// The old deadline has passed, and would cut the requests in flight at once.
+    @Test
+    void aDrainAfterAnUnsavedUndrainHasItsOwnDeadlineAndEntry() {
+        drain(holds, 1, TIMEOUT, false);
+        store.setAvailable(false);
+        holds.undrain(AUTHOR, director(1)).join();
+        time.advance(Duration.ofHours(1));
+        drain(holds, 1, TIMEOUT, false);
+
+        store.setAvailable(true);
+        runRetries();
+
+        assertThat(storedDrains())
+                .extracting(DrainRow::deadlineEpochMillis)
+                .containsExactly(time.epochMillis() + TIMEOUT.toMillis());
+        assertThat(store.activityLog())
+                .extracting(ActivityLogEntry::action)
+                .containsExactly("DrainedDirector", "UndrainedDirector", "DrainedDirector");
+    }
+
+    @Test
+    void ofTooManyUnsavedChangesTheLastOfEachDirectorIsKept() {
+        store.setAvailable(false);
+        drain(holds, 2, TIMEOUT, true);
+        for (int i = 0; i < 600; i++) {
+            time.advance(Duration.ofSeconds(1));
+            drain(holds, 1, TIMEOUT, true);
+            holds.undrain(AUTHOR, director(1)).join();
+        }
+
+        store.setAvailable(true);
+        runRetries();
+
+        assertThat(storedDrains()).extracting(DrainRow::director).containsExactly(director(2));
+        assertThat(store.activityLog()).hasSize(1_000);
+    }
+
     /// The other gateway has not heard of the first drain yet.
     @Test
     void drainsFromTwoGatewaysLeaveAMajority() {
@@ -201,6 +261,12 @@ class DirectorHoldsTest {
 
         assertThat(outcome.result()).isInstanceOf(DrainResult.Draining.class);
         assertThat(storedDrains()).extracting(DrainRow::director).containsExactly(director(1));
+    }
+
+    private void runRetries() {
+        while (!retries.isEmpty()) {
+            retries.remove().run();
+        }
     }
 
     private DirectorHolds holds(ClusterStateTracker tracker) {

@@ -57,6 +57,7 @@ class ConditionTest {
     @CsvSource(delimiter = '|', textBlock = """
             up,up,up            | UNUSED  | healthy ok       |
             up,draining down,up | REACHED | healthy ok       |
+            draining,draining,up | UNUSED | degraded warning | d-1 and d-2 are drained. 1 of 3 Directors takes traffic.
             up,down,up          | REACHED | degraded warning | d-2 is down. The next failure loses quorum.
             up,down,up          | UNUSED  | degraded warning | d-2 is down. 2 of 3 Directors take traffic.
             up,down,up,up,up    | REACHED | degraded warning | d-2 is down. 4 of 5 Directors take traffic.

@@ -16,6 +16,8 @@ import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.membership.time.FakeTicker;
 import dev.usher.membership.time.Ticker;
 import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -36,11 +38,13 @@ class TokenUseRecorderIT {
 
     private final FakeTicker time = new FakeTicker();
     private final Queue<Set<TokenDigest>> usedTokens = new ArrayDeque<>();
+    private final Path file;
     private final Store store;
     private final TokenUseRecorder recorder;
 
     TokenUseRecorderIT(@TempDir Path folder) {
-        this.store = SqlStore.open(new DatabaseLocation.Sqlite(folder.resolve("usher.db")), Ticker.system());
+        this.file = folder.resolve("usher.db");
+        this.store = SqlStore.open(new DatabaseLocation.Sqlite(file), Ticker.system());
         var copies = new StoreCopyCache(store, time);
         join(store.change(transaction -> {
             IntStream.range(0, TOKENS).forEach(number -> transaction.put(token(number)));
@@ -96,6 +100,25 @@ class TokenUseRecorderIT {
         awaitStored(1, second);
         assertThat(lastUsed(2)).isNull();
         assertThat(recorder.lastUsedEpochMillis(digest(2))).isNull();
+    }
+
+    @Test
+    void aUseThatARestoredBackupLacksIsStoredAgain() throws SQLException {
+        long used = time.epochMillis();
+        use(1);
+        awaitStored(1, used);
+        recorder.update();
+
+        try (var database = DriverManager.getConnection("jdbc:sqlite:" + file);
+                var statement = database.createStatement()) {
+            statement.execute("update token set last_used = null");
+            statement.execute("update counter set value = value - 1 where kind = 'tokens'");
+        }
+        ConnectionFaults.await("the restore is noticed", () -> store.restoredEpochMillis() != null);
+        time.advance(Duration.ofMinutes(1));
+        recorder.update();
+
+        awaitStored(1, used);
     }
 
     @Test
