@@ -2,6 +2,7 @@ package dev.usher.gateway.data.relay.datagram;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.relay.device.DirectorSelector;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
@@ -131,14 +132,19 @@ final class DatagramForwarder {
             leave();
         }
         if (socket == null && !resolving && openFailure == null) {
-            var endpoint =
-                    preferred != null && directors.isSelectable(preferred) ? preferred : directors.pick(Set.of());
+            var endpoint = preferred != null && directors.isSelectable(preferred) ? preferred : pick(directors);
             preferred = null;
             if (endpoint != null) {
                 resolveAndOpen(endpoint);
             }
         }
         return socket != null && socket.isWritable();
+    }
+
+    private @Nullable EndpointHealth pick(DirectorSelector directors) {
+        return session != null && session.hasTemplates()
+                ? ExporterHashing.choose(session.key, directors.selectable())
+                : directors.pick(Set.of());
     }
 
     private void resolveAndOpen(EndpointHealth endpoint) {

@@ -154,7 +154,7 @@ public final class DatagramRelay {
         if (context.nowNanos - lastRebalanceNanos >= REBALANCE_NANOS) {
             lastRebalanceNanos = context.nowNanos;
             if (context.settings.session() == SessionMode.SOURCE && context.callbacks.rebalances()) {
-                SessionRebalancer.step(sessionForwarders(), selectable);
+                SessionRebalancer.step(sessions.all(), selectable);
             }
         }
     }

@@ -162,6 +162,11 @@ final class DatagramSession {
         }
     }
 
+    /// Whether it is an exporter whose data needs templates.
+    boolean hasTemplates() {
+        return templates != null;
+    }
+
     void repeatTemplates() {
         if (templates != null) {
             templates.request();

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// The cache learns from datagrams as they leave the queue, so it always has the templates that hold for the first one
 /// that waits. *Confined to one event loop.*
 final class TemplateReplay {
-    /// A Director that fails within this time after its first replay may have failed because of it.
+    /// A Director that fails this soon after getting templates that are new to it may have failed because of them.
     private static final long SUSPECT_NANOS = Duration.ofSeconds(5).toNanos();
 
     final TemplateCache cache;
@@ -26,11 +26,11 @@ final class TemplateReplay {
     private final IpAddress source;
     /// The socket of the latest replay, until it fails.
     private @Nullable DirectorSocket current;
-    /// When `current` got its first replay, and whether that had any templates.
-    private long firstNanos;
+    /// When `current` got its first replay or the last new template, and whether it has got any templates.
+    private long newTemplatesNanos;
 
-    private boolean firstHadTemplates;
-    /// The Director that failed soon after its replay, unless one has outlasted a replay since.
+    private boolean gotTemplates;
+    /// The Director that failed soon after getting them, unless one has outlasted them since.
     private @Nullable DirectorRuntimeState failedBefore;
 
     TemplateReplay(DatagramRelayContext context, byte[] prefix, IpAddress source) {
@@ -52,7 +52,7 @@ final class TemplateReplay {
         }
         current = null;
         var director = socket.endpoint().director();
-        if (!firstHadTemplates || context.nowNanos - firstNanos > SUSPECT_NANOS) {
+        if (!gotTemplates || context.nowNanos - newTemplatesNanos > SUSPECT_NANOS) {
             failedBefore = null;
         } else if (failedBefore == null || failedBefore.equals(director)) {
             failedBefore = director;
@@ -66,17 +66,23 @@ final class TemplateReplay {
 
     private void noteReplay(DirectorSocket socket) {
         if (!socket.equals(current)) {
-            if (current != null && context.nowNanos - firstNanos > SUSPECT_NANOS) {
-                failedBefore = null;
-            }
+            noteNewTemplates();
             current = socket;
-            firstNanos = context.nowNanos;
-            firstHadTemplates = !cache.isEmpty();
         }
     }
 
+    private void noteNewTemplates() {
+        if (current != null && context.nowNanos - newTemplatesNanos > SUSPECT_NANOS) {
+            failedBefore = null;
+        }
+        newTemplatesNanos = context.nowNanos;
+        gotTemplates = !cache.isEmpty();
+    }
+
     void learnFromFirst(DatagramQueue queue) {
-        cache.learn(queue.bytes(), queue.bytes().readerIndex() + prefix.length, queue.length(0) - prefix.length);
+        if (cache.learn(queue.bytes(), queue.bytes().readerIndex() + prefix.length, queue.length(0) - prefix.length)) {
+            noteNewTemplates();
+        }
     }
 
     /// Sends the templates if they are due.

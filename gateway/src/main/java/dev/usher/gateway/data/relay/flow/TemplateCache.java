@@ -63,10 +63,14 @@ public final class TemplateCache {
     }
 
     /// Takes over what a datagram defines or withdraws. [FlowHeader#hasTemplates] must hold for it.
-    public void learn(ByteBuf in, int start, int length) {
+    ///
+    /// @return whether a template was added or changed
+    public boolean learn(ByteBuf in, int start, int length) {
+        updater.added = false;
         if (!TemplateParser.parse(in, start, length, updater)) {
             counters.malformedFlows.increment();
         }
+        return updater.added;
     }
 
     /// Writes all templates, then the options data, as datagrams that can precede the one at `start` of `next`.
@@ -157,6 +161,8 @@ public final class TemplateCache {
     }
 
     private final class Updater implements TemplateParser.Visitor {
+        private boolean added;
+
         @Override
         public void onTemplate(int setId, ByteBuf in, int start, int length) {
             int id = in.getUnsignedShort(start);
@@ -170,6 +176,7 @@ public final class TemplateCache {
             if (tryReserveTemplate(length)) {
                 ofSet(setId).put(id, new Template(id, setId, record));
                 counters.templates.increment();
+                added = true;
             } else {
                 counters.templatesRefused.increment();
             }

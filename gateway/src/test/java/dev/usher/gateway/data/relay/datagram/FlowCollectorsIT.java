@@ -18,6 +18,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,11 +49,12 @@ class FlowCollectorsIT {
             long sent = send(exporter, gateway, export.subList(0, 3));
             awaitDecoded(all, sent);
 
-            UdpFixture.drain(gateway, "a");
+            var drained = firstWithRecords(all, null);
+            UdpFixture.drain(gateway, drained.name);
             sent += send(exporter, gateway, export.subList(3, 6));
             awaitDecoded(all, sent);
 
-            (b.decoded() > 0 ? b : c).close();
+            firstWithRecords(all, drained).close();
             exporter.send(gateway, export.get(6));
             await("the dead collector is ejected", () -> !gateway.ejected().isEmpty());
             assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isPositive();
@@ -65,6 +67,13 @@ class FlowCollectorsIT {
             assertThat(UdpFixture.metric(gateway, "usher_flow_sets_without_template_total", ""))
                     .isZero();
         }
+    }
+
+    private static Nfcapd firstWithRecords(List<Nfcapd> collectors, @Nullable Nfcapd except) {
+        return collectors.stream()
+                .filter(collector -> !collector.equals(except) && collector.decoded() > 0)
+                .findFirst()
+                .orElseThrow();
     }
 
     private static TestGateway gateway(Nfcapd... collectors) {

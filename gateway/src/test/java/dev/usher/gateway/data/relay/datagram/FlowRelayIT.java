@@ -6,18 +6,26 @@ import static dev.usher.gateway.testkit.FlowDatagrams.netflow;
 import static dev.usher.gateway.testkit.FlowDatagrams.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.gateway.core.config.RebalanceSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.UdpPeer.Datagram;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// Exporters, and the templates that Directors get of them.
+/// Exporters, and the templates that Directors get of them. The hash gives domain 1 of the Device to `b`.
 class FlowRelayIT extends UdpFixture {
     private static final String TEMPLATE = set(2, "0100 0001 0008 0004");
     private static final String CHANGED = set(2, "0100 0001 000c 0004");
     private static final String DATA = set(256, "0a000001");
+    private static final List<Integer> DOMAINS =
+            IntStream.rangeClosed(1, 40).boxed().toList();
 
     @Test
     void eachObservationDomainHasASocketOfItsOwn() {
@@ -36,14 +44,14 @@ class FlowRelayIT extends UdpFixture {
     void theNewDirectorGetsTheTemplatesBeforeTheDataBothWithTheProxyHeader() {
         try (var gateway = both("flow: ipfix, source_address: proxy_v2").start()) {
             device.send(gateway, ipfix(0, 1, TEMPLATE, DATA));
-            var header = a.await(0).text().substring(0, 28);
+            var header = b.await(0).text().substring(0, 28);
 
-            drain(gateway, "a");
+            drain(gateway, "b");
             device.send(gateway, ipfix(1, 1, DATA));
 
-            b.await(1);
-            assertThat(b.texts()).allMatch(text -> text.startsWith(header));
-            assertThat(b.received())
+            a.await(1);
+            assertThat(a.texts()).allMatch(text -> text.startsWith(header));
+            assertThat(a.received())
                     .map(each -> Arrays.copyOfRange(each.bytes(), 28, each.bytes().length))
                     .containsExactly(ipfix(1, 1, TEMPLATE), ipfix(1, 1, DATA));
         }
@@ -78,6 +86,44 @@ class FlowRelayIT extends UdpFixture {
                 return a.received().stream().anyMatch(each -> Arrays.equals(each.bytes(), ipfix(9, 1, TEMPLATE)));
             });
         }
+    }
+
+    /// A new gateway has no templates to replay; only the Director that had the exporter before can decode its data.
+    @Test
+    void everyGatewaySendsAnExporterToTheSameDirectorWhateverComesFirst() {
+        try (var gateway = both("flow: ipfix").start()) {
+            exportFrom(gateway, DOMAINS, 1);
+        }
+        var atA = a.texts();
+        try (var gateway = both("flow: ipfix").start()) {
+            exportFrom(gateway, DOMAINS.reversed(), 2);
+        }
+
+        assertThat(atA).hasSizeBetween(DOMAINS.size() / 4, DOMAINS.size() * 3 / 4);
+        assertThat(a.texts().subList(atA.size(), a.texts().size())).containsExactlyInAnyOrderElementsOf(atA);
+    }
+
+    @Test
+    void anExporterReturnsToItsDirectorAfterADrain() {
+        var options = both("flow: ipfix").rebalance(new RebalanceSettings(true, 10, Duration.ZERO, Duration.ZERO));
+        try (var gateway = options.start()) {
+            drain(gateway, "b");
+            device.send(gateway, ipfix(0, 1, TEMPLATE));
+            a.await(0);
+
+            gateway.changeDirector("b", director -> director.withEligibility(Eligibility.ELIGIBLE, 0));
+
+            await("it has returned", () -> {
+                device.send(gateway, ipfix(1, 1, DATA));
+                return !b.received().isEmpty();
+            });
+            assertThat(b.await(0).bytes()).isEqualTo(ipfix(1, 1, TEMPLATE));
+        }
+    }
+
+    private void exportFrom(TestGateway gateway, List<Integer> domains, int round) {
+        domains.forEach(domain -> device.send(gateway, ipfix(0, domain, DATA)));
+        await("all have arrived", () -> a.received().size() + b.received().size() == round * domains.size());
     }
 
     @Test

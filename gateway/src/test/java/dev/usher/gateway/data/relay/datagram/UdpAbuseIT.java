@@ -24,15 +24,12 @@ class UdpAbuseIT extends UdpFixture {
     private static final String DATA = set(256, "0a000001");
 
     @Test
-    void templatesAreForgottenWhenTwoDirectorsFailAfterTheirReplay() {
+    void templatesAreForgottenBeforeTheyReachAThirdDirector() {
         var directors = new HashMap<>(Map.of("a", a, "b", b));
         directors.put("c", peer("127.0.0.1", 0));
-        directors.put("d", peer("127.0.0.1", 0));
-        var options = both("flow: ipfix")
-                .director("c", directors.get("c").port())
-                .director("d", directors.get("d").port());
+        var options = both("flow: ipfix").director("c", directors.get("c").port());
         try (var gateway = options.start()) {
-            for (int i = 0; i < 3; i++) {
+            for (int i = 0; i < 2; i++) {
                 device.send(gateway, ipfix(0, 1, i == 0 ? TEMPLATE : DATA));
                 await("one gets it", () -> directors.values().stream().anyMatch(UdpAbuseIT::hasAny));
                 var failed = directors.entrySet().stream()

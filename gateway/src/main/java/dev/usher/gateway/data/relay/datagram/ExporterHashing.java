@@ -1,0 +1,36 @@
+package dev.usher.gateway.data.relay.datagram;
+
+import dev.usher.gateway.data.state.EndpointHealth;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Gives each flow exporter a Director by rendezvous hashing: the same at every gateway, and after a restart. A gateway
+/// that has just started has no templates to replay, so only that Director can decode the exporter's data. When a
+/// Director leaves, only its own exporters move. *Stateless.*
+///
+/// Gateways of different versions must agree, so the function must never change.
+final class ExporterHashing {
+    private ExporterHashing() {}
+
+    /// Ignores the exporter's port, as some change it.
+    static @Nullable EndpointHealth choose(SessionKey exporter, List<EndpointHealth> selectable) {
+        long hash = mix(mix(mix(exporter.source().high()) ^ exporter.source().low()) ^ exporter.domain());
+        EndpointHealth chosen = null;
+        long highest = Long.MIN_VALUE;
+        for (var endpoint : selectable) {
+            long score = mix(hash ^ endpoint.director().name().value().hashCode());
+            if (score >= highest) {
+                highest = score;
+                chosen = endpoint;
+            }
+        }
+        return chosen;
+    }
+
+    /// The finaliser of SplitMix64.
+    private static long mix(long value) {
+        long bits = (value ^ value >>> 30) * 0xbf58476d1ce4e5b9L;
+        bits = (bits ^ bits >>> 27) * 0x94d049bb133111ebL;
+        return bits ^ bits >>> 31;
+    }
+}
