@@ -228,8 +228,8 @@ listeners:
     # How Directors learn a Device's address: none, proxy_v2, syslog_header (needs framing) or transparent (needs
     # CAP_NET_ADMIN and routing). Default: none.
     source_address: syslog_header
-    # Where syslog messages end: lf, octet_counted, or auto (as the first message shows). With none, bytes are relayed both
-    # ways, a connection ends with its Director, and the next four keys are not allowed. Default: none.
+    # Where syslog messages end: lf, octet_counted, or auto (as the first message shows; a NUL ends a line too). With none,
+    # bytes are relayed both ways, a connection ends with its Director, and the next four keys are not allowed. Default: none.
     framing: auto
     # The framing for Directors: as_received, octet_counted, or lf, for which a line feed within a message becomes a space.
     # Default: as_received.

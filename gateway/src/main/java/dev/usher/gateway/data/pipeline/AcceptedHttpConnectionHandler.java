@@ -15,18 +15,18 @@ import org.jspecify.annotations.Nullable;
 
 /// Installs the TLS and HTTP handlers on the connections that an HTTP listener has accepted. *Thread-safe.*
 final class AcceptedHttpConnectionHandler extends ChannelInitializer<Channel> {
-    private final ConnectionAdmission admission;
+    private final ListenerContext listener;
     private final @Nullable ReloadableCertificates certificates;
 
     /// @param certificates null for a listener without TLS
-    AcceptedHttpConnectionHandler(ConnectionAdmission admission, @Nullable ReloadableCertificates certificates) {
-        this.admission = admission;
+    AcceptedHttpConnectionHandler(ListenerContext listener, @Nullable ReloadableCertificates certificates) {
+        this.listener = listener;
         this.certificates = certificates;
     }
 
     @Override
     protected void initChannel(Channel channel) {
-        var settings = admission.settings;
+        var settings = listener.settings;
         var peer = AcceptedConnectionFilter.peer(channel);
         if (certificates != null) {
             var alerts = new UnencryptedAlertReader();
@@ -35,19 +35,17 @@ final class AcceptedHttpConnectionHandler extends ChannelInitializer<Channel> {
                     .addLast(certificates.tlsDetectingHandler(
                             settings.timeouts().handshake(), ctx -> rejectPlainHttp(ctx, peer)))
                     .addLast(new HandshakeResultHandler(
-                            admission,
-                            alerts,
-                            (cause, detail) -> admission.recordRejection(peer, cause, true, detail)));
+                            listener, alerts, (cause, detail) -> listener.recordRejection(peer, cause, true, detail)));
         }
-        var state = admission.dataPlane.stateOf(channel.eventLoop());
+        var state = listener.dataPlane.stateOf(channel.eventLoop());
         var requestPipeline = new HttpRequestPipeline(
-                admission, settings, state, admission.dataPlane, admission.shared, admission.meters, peer);
+                listener, settings, state, listener.dataPlane, listener.shared, listener.meters, peer);
         channel.pipeline().addLast(new Http1DownstreamHandler(state.httpState, requestPipeline, settings, peer));
     }
 
     /// Rejects plain HTTP on a TLS port, with a plain HTTP response, as that is all the client understands.
     private void rejectPlainHttp(ChannelHandlerContext ctx, IpAddress peer) {
-        admission.recordRejection(peer, RejectionCause.PLAIN_HTTP_ON_TLS, true, null);
+        listener.recordRejection(peer, RejectionCause.PLAIN_HTTP_ON_TLS, true, null);
         ctx.writeAndFlush(ErrorResponse.plainHttpOnTls(ctx.alloc())).addListener(ChannelFutureListener.CLOSE);
     }
 }

@@ -15,26 +15,26 @@ final class AcceptedTcpConnectionHandler extends ChannelInitializer<Channel> {
     private static final int KEEPALIVE_INTERVAL_SECONDS = 30;
     private static final int KEEPALIVE_PROBES = 4;
 
-    private final ConnectionAdmission admission;
+    private final ListenerContext listener;
     private final @Nullable ReloadableCertificates certificates;
 
     /// @param certificates null if the gateway does not terminate TLS
-    AcceptedTcpConnectionHandler(ConnectionAdmission admission, @Nullable ReloadableCertificates certificates) {
-        this.admission = admission;
+    AcceptedTcpConnectionHandler(ListenerContext listener, @Nullable ReloadableCertificates certificates) {
+        this.listener = listener;
         this.certificates = certificates;
         // Makes the listener's metrics exist before its first connection.
-        admission.meters.messages();
+        listener.meters.messages();
     }
 
     @Override
     protected void initChannel(Channel channel) {
-        channel.closeFuture().addListener(_ -> admission.meters.connectionClosed());
+        channel.closeFuture().addListener(_ -> listener.meters.connectionClosed());
         channel.config().setOption(EpollChannelOption.TCP_KEEPIDLE, KEEPALIVE_IDLE_SECONDS);
         channel.config().setOption(EpollChannelOption.TCP_KEEPINTVL, KEEPALIVE_INTERVAL_SECONDS);
         channel.config().setOption(EpollChannelOption.TCP_KEEPCNT, KEEPALIVE_PROBES);
-        if (admission.settings.tcp().syslog() == null) {
+        if (listener.settings.tcp().syslog() == null) {
             ByteRelay.configureReads(channel, certificates != null);
         }
-        new TcpConnectionSetup(admission, certificates, channel).start();
+        new TcpConnectionSetup(listener, certificates, channel).start();
     }
 }

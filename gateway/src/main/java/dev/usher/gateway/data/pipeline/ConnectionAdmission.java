@@ -1,112 +1,27 @@
 package dev.usher.gateway.data.pipeline;
 
-import dev.usher.gateway.core.config.ListenerSettings;
-import dev.usher.gateway.core.config.TcpListenerSettings;
-import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.acl.AclStage;
 import dev.usher.gateway.data.ingress.AcceptedConnectionFilter;
-import dev.usher.gateway.data.ingress.ConnectionLimiter;
-import dev.usher.gateway.data.observability.ListenerMeters;
-import dev.usher.gateway.data.relay.http.ErrorResponse;
-import dev.usher.membership.log.LogThrottle;
 import org.jspecify.annotations.Nullable;
 
-/// Decides whether an HTTP or TCP listener accepts a connection, and counts and logs those that it rejects.
-/// *Thread-safe.*
-final class ConnectionAdmission implements AcceptedConnectionFilter.ConnectionCheck {
-    final ListenerSettings settings;
-    final DataPlane dataPlane;
-    final DataPlaneDependencies shared;
-    final ListenerMeters meters;
-    final ConnectionLimiter limiter;
-    final LogThrottle lossWarnings;
-    final LogThrottle stallWarnings;
-
-    ConnectionAdmission(ListenerSettings settings, DataPlane dataPlane, DataPlaneDependencies shared) {
-        this.settings = settings;
-        this.dataPlane = dataPlane;
-        this.shared = shared;
-        this.meters = shared.meters().listener(settings.name());
-        this.lossWarnings = new LogThrottle(shared.ticker());
-        this.stallWarnings = new LogThrottle(shared.ticker());
-        this.limiter = new ConnectionLimiter(settings.limits(), this::sendsProxyHeaders);
-    }
-
-    /// Whether `peer` must begin each connection with a PROXY header.
-    boolean sendsProxyHeaders(IpAddress peer) {
-        if (!(settings.protocol() instanceof TcpListenerSettings)) {
-            return false;
-        }
-        var policy = shared.snapshots().current().listener(settings.name());
-        return policy != null && policy.trustedProxies().contains(peer);
-    }
+/// Decides whether an HTTP or TCP listener accepts a connection. *Thread-safe.*
+record ConnectionAdmission(ListenerContext listener) implements AcceptedConnectionFilter.ConnectionCheck {
 
     @Override
     public @Nullable RejectionCause rejectionCause(IpAddress peer) {
-        meters.connectionOpened();
-        if (dataPlane.memory().scarce()) {
+        listener.meters.connectionOpened();
+        if (listener.dataPlane.memory().scarce()) {
             return RejectionCause.OVERLOADED;
         }
-        var listener = shared.snapshots().current().listener(settings.name());
-        return listener == null ? RejectionCause.NOT_READY : AclStage.checkConnection(listener, peer);
+        var policy = listener.shared.snapshots().current().listener(listener.settings.name());
+        return policy == null ? RejectionCause.NOT_READY : AclStage.checkConnection(policy, peer);
     }
 
     @Override
     public void onRejected(IpAddress peer, RejectionCause cause) {
-        meters.connectionClosed();
-        recordRejection(peer, cause, false, null);
-    }
-
-    /// Counts and logs a connection that the gateway closed, except during a request.
-    ///
-    /// @param detail explains the cause to people; null if there is nothing to add
-    void recordRejection(IpAddress peer, RejectionCause cause, boolean usesTls, @Nullable String detail) {
-        recordRejection(peer, peer, new StageResult.Rejected<>(cause), usesTls, detail);
-    }
-
-    /// The same for a connection of which more is known.
-    void recordRejection(
-            IpAddress peer,
-            IpAddress source,
-            StageResult.Rejected<?> rejected,
-            boolean usesTls,
-            @Nullable String detail) {
-        var cause = rejected.cause();
-        var routed = rejected.routed();
-        meters.rejected(cause);
-        shared.accessLog()
-                .write(new AccessLogEntry(
-                        shared.ticker().epochMillis(),
-                        settings.name(),
-                        source,
-                        peer,
-                        routed == null ? null : routed.cluster().name(),
-                        routed == null ? null : routed.service(),
-                        null,
-                        null,
-                        null,
-                        null,
-                        null,
-                        protocol(usesTls),
-                        cause == RejectionCause.PLAIN_HTTP_ON_TLS ? ErrorResponse.status(cause) : 0,
-                        null,
-                        cause,
-                        detail,
-                        0,
-                        0,
-                        0,
-                        AccessLogEntry.Timings.NONE,
-                        null));
-    }
-
-    /// The protocol as the access log names it.
-    String protocol(boolean usesTls) {
-        var name = settings.protocol() instanceof TcpListenerSettings tcp
-                ? (tcp.syslog() == null ? "TCP" : "syslog")
-                : "HTTP/1.1";
-        return usesTls ? name + " TLS" : name;
+        listener.meters.connectionClosed();
+        listener.recordRejection(peer, cause, false, null);
     }
 }

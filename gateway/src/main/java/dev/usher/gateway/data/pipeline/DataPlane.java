@@ -90,10 +90,10 @@ public final class DataPlane {
     }
 
     private ChannelFuture bindTcp(ListenerSettings settings, @Nullable ReloadableCertificates certificates) {
-        var admission = new ConnectionAdmission(settings, this, shared);
+        var listener = new ListenerContext(settings, this, shared);
         var handler = settings.protocol() instanceof TcpListenerSettings
-                ? new AcceptedTcpConnectionHandler(admission, certificates)
-                : new AcceptedHttpConnectionHandler(admission, certificates);
+                ? new AcceptedTcpConnectionHandler(listener, certificates)
+                : new AcceptedHttpConnectionHandler(listener, certificates);
         return new ServerBootstrap()
                 .group(netty.acceptors(), netty.eventLoops())
                 .channelFactory(netty.serverChannelFactory())
@@ -102,7 +102,7 @@ public final class DataPlane {
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.SO_KEEPALIVE, true)
                 .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-                .handler(new AcceptedConnectionFilter(admission.limiter, admission))
+                .handler(new AcceptedConnectionFilter(listener.limiter, new ConnectionAdmission(listener)))
                 .childHandler(handler)
                 .bind(settings.address().host(), settings.address().port());
     }

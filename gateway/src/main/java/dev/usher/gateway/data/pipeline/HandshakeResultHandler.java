@@ -13,17 +13,15 @@ import java.util.function.BiConsumer;
 /// Counts the TLS handshake of a client's connection, and closes the connection if it failed. *Confined to one event
 /// loop.*
 final class HandshakeResultHandler extends ChannelInboundHandlerAdapter {
-    private final ConnectionAdmission admission;
+    private final ListenerContext listener;
     private final UnencryptedAlertReader alerts;
     private final BiConsumer<RejectionCause, String> onFailure;
 
     /// @param alerts the handler before that of TLS
     /// @param onFailure gets the cause and an explanation
     HandshakeResultHandler(
-            ConnectionAdmission admission,
-            UnencryptedAlertReader alerts,
-            BiConsumer<RejectionCause, String> onFailure) {
-        this.admission = admission;
+            ListenerContext listener, UnencryptedAlertReader alerts, BiConsumer<RejectionCause, String> onFailure) {
+        this.listener = listener;
         this.alerts = alerts;
         this.onFailure = onFailure;
     }
@@ -33,7 +31,7 @@ final class HandshakeResultHandler extends ChannelInboundHandlerAdapter {
         switch (event) {
             case SslHandshakeCompletionEvent handshake
             when handshake.isSuccess() -> {
-                admission.meters.handshakeFinished(true);
+                listener.meters.handshakeFinished(true);
                 ctx.pipeline().remove(alerts);
                 ctx.pipeline().remove(this);
                 ctx.fireUserEventTriggered(event);
@@ -46,10 +44,10 @@ final class HandshakeResultHandler extends ChannelInboundHandlerAdapter {
     }
 
     private void onHandshakeFailed(ChannelHandlerContext ctx, Throwable error) {
-        admission.meters.handshakeFinished(false);
+        listener.meters.handshakeFinished(false);
         // A handshake that failed for lack of memory is not the client's fault.
         var cause = error instanceof OutOfMemoryError
-                ? admission.dataPlane.reportInternalError(error)
+                ? listener.dataPlane.reportInternalError(error)
                 : RejectionCause.TLS_HANDSHAKE_FAILED;
         onFailure.accept(cause, ClientHandshakeFailure.describe(error, alerts));
         ctx.pipeline().remove(this);

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param peer the address at the other end of the connection
 record HttpRequestPipeline(
-        ConnectionAdmission listener,
+        ListenerContext listener,
         ListenerSettings settings,
         EventLoopState state,
         DataPlane dataPlane,

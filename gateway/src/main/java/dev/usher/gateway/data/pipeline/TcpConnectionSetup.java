@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 final class TcpConnectionSetup implements TcpPeer.Listener {
     private static final Pattern SERVER_NAME = Pattern.compile("[a-z0-9._:-]{1,255}");
 
-    private final ConnectionAdmission admission;
+    private final ListenerContext listener;
     private final ListenerSettings settings;
     private final @Nullable ReloadableCertificates certificates;
     private final Channel channel;
@@ -62,12 +62,12 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
     private boolean done;
 
     /// @param certificates null if the gateway does not terminate TLS
-    TcpConnectionSetup(ConnectionAdmission admission, @Nullable ReloadableCertificates certificates, Channel channel) {
-        this.admission = admission;
-        this.settings = admission.settings;
+    TcpConnectionSetup(ListenerContext listener, @Nullable ReloadableCertificates certificates, Channel channel) {
+        this.listener = listener;
+        this.settings = listener.settings;
         this.certificates = certificates;
         this.channel = channel;
-        this.state = admission.dataPlane.stateOf(channel.eventLoop());
+        this.state = listener.dataPlane.stateOf(channel.eventLoop());
         this.peer = AcceptedConnectionFilter.peer(channel);
         this.source = (InetSocketAddress) channel.remoteAddress();
         this.destination = (InetSocketAddress) channel.localAddress();
@@ -75,7 +75,7 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
 
     void start() {
         var policy = state.currentSnapshot().listener(settings.name());
-        boolean proxy = admission.sendsProxyHeaders(peer);
+        boolean proxy = listener.sendsProxyHeaders(peer);
         if (policy != null && !policy.trustedProxies().ranges().isEmpty()) {
             channel.pipeline().addLast(new ProxyHeaderDecoder(proxy, this::onProxyHeader));
         }
@@ -116,10 +116,10 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
         var policy = state.currentSnapshot().listener(settings.name());
         var cause = policy == null ? RejectionCause.NOT_READY : AclStage.checkConnection(policy, address);
         if (cause == null) {
-            cause = admission.limiter.tryAddForwarded(address);
+            cause = listener.limiter.tryAddForwarded(address);
         }
         if (cause == null) {
-            channel.closeFuture().addListener(_ -> admission.limiter.removeForwarded(address));
+            channel.closeFuture().addListener(_ -> listener.limiter.removeForwarded(address));
             startTls();
         } else {
             reject(new StageResult.Rejected<>(cause), null);
@@ -131,7 +131,7 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
         if (certificates != null) {
             var alerts = new UnencryptedAlertReader();
             var result = new HandshakeResultHandler(
-                    admission, alerts, (cause, detail) -> reject(new StageResult.Rejected<>(cause), detail));
+                    listener, alerts, (cause, detail) -> reject(new StageResult.Rejected<>(cause), detail));
             addHandlers(alerts, certificates.serverNameReportingHandler(limit), result, new TlsEvents());
         } else if (settings.tcp().passesTlsThrough()) {
             addHandlers(new ServerNameReader(limit), new TlsEvents());
@@ -197,7 +197,7 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
 
     /// Routes again, as the configuration may have changed while the token was on its way.
     private void authenticate(byte[] credential) {
-        long nowMillis = admission.shared.ticker().epochMillis();
+        long nowMillis = listener.shared.ticker().epochMillis();
         switch (DeviceAuthoriser.route(state, settings.name(), peer, sourceAddress(), serverName)) {
             case StageResult.Rejected<RoutedExchange> rejected -> reject(rejected, null);
             case StageResult.Passed(var routed) -> {
@@ -215,7 +215,7 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
         var token = authenticated.token();
         var identity = new ClientIdentity(serverName, tls, token == null ? null : token.name());
         var client = new AuthorisedTcpConnection(connection, source, destination, identity, awaitsConnectResponse());
-        new TcpExchange(admission, state, client, authenticated).start();
+        new TcpExchange(listener, state, client, authenticated).start();
         while (!unread.isEmpty()) {
             connection.deliver(unread.removeFirst());
         }
@@ -241,7 +241,7 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
         if (NetworkErrorDetector.causedByPeer(error) || awaitsTls) {
             abandon();
         } else {
-            reject(new StageResult.Rejected<>(admission.dataPlane.reportInternalError(error)), null);
+            reject(new StageResult.Rejected<>(listener.dataPlane.reportInternalError(error)), null);
         }
     }
 
@@ -250,7 +250,7 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
             return;
         }
         abandon();
-        admission.recordRejection(peer, sourceAddress(), rejected, certificates != null, detail);
+        listener.recordRejection(peer, sourceAddress(), rejected, certificates != null, detail);
         if (awaitsConnectResponse()) {
             ConnectResponse.sendRefusal(connection, rejected.cause());
         } else if (rejected.cause() == RejectionCause.TLS_HANDSHAKE_FAILED) {

@@ -39,7 +39,7 @@ final class TcpExchange implements TcpRelayCallbacks {
     final AuthorisedTcpConnection client;
     final TcpRelay relay;
 
-    private final ConnectionAdmission admission;
+    private final ListenerContext listener;
     private final TcpListenerSettings settings;
     private final EventLoopState state;
     private final Ticker ticker;
@@ -59,32 +59,32 @@ final class TcpExchange implements TcpRelayCallbacks {
     private long lostMessages;
 
     TcpExchange(
-            ConnectionAdmission admission,
+            ListenerContext listener,
             EventLoopState state,
             AuthorisedTcpConnection client,
             AuthenticatedExchange authenticated) {
-        this.admission = admission;
-        this.settings = admission.settings.tcp();
+        this.listener = listener;
+        this.settings = listener.settings.tcp();
         this.state = state;
         this.client = client;
         this.authenticated = authenticated;
-        this.ticker = admission.shared.ticker();
+        this.ticker = listener.shared.ticker();
         this.directors = new ServiceDirectorSelector(state, authenticated.routed());
-        this.counters = admission.meters.messages();
-        this.account = admission.shared.meters().deviceAccounts().acquire(admission.settings.name(), source());
+        this.counters = listener.meters.messages();
+        this.account = listener.shared.meters().deviceAccounts().acquire(listener.settings.name(), source());
         this.startedNanos = ticker.nanos();
         this.relay = createRelay();
     }
 
     private TcpRelay createRelay() {
         if (settings.syslog() == null) {
-            return new ByteRelay(client.connection(), this, admission.settings.timeouts());
+            return new ByteRelay(client.connection(), this, listener.settings.timeouts());
         }
         var origin = settings.sourceAddress() == SourceAddressMode.SYSLOG_HEADER
                 ? new SyslogOriginInserter(source(), ticker::epochMillis)
                 : null;
         return new SyslogRelay(
-                client.connection(), this, admission.settings, new MessageAccounting(counters, directors), origin);
+                client.connection(), this, listener.settings, new MessageAccounting(counters, directors), origin);
     }
 
     void start() {
@@ -103,7 +103,7 @@ final class TcpExchange implements TcpRelayCallbacks {
     private void onConnectionClosed() {
         if (!ended) {
             outlivesConnection = true;
-            admission.limiter.add(source());
+            listener.limiter.add(source());
         }
     }
 
@@ -121,7 +121,7 @@ final class TcpExchange implements TcpRelayCallbacks {
             var before = authenticated.routed();
             var routing = DeviceAuthoriser.route(
                     state,
-                    admission.settings.name(),
+                    listener.settings.name(),
                     before.peer(),
                     before.source(),
                     client.identity().serverName());
@@ -205,7 +205,7 @@ final class TcpExchange implements TcpRelayCallbacks {
         var foreignSource =
                 mode == SourceAddressMode.TRANSPARENT ? client.source().getAddress() : null;
         connector.openForRelay(
-                peer, header, foreignSource, admission.settings.timeouts().connect(), failure -> {
+                peer, header, foreignSource, listener.settings.timeouts().connect(), failure -> {
                     // From a Device's address, a failure may be that of the route back to it: no reason to eject a
                     // Director.
                     if (failure != null
@@ -225,11 +225,12 @@ final class TcpExchange implements TcpRelayCallbacks {
 
     @Override
     public void onDirectorStalled(EndpointHealth endpoint) {
-        admission.stallWarnings.log(suppressed -> LOG.log(
+        listener.stallWarnings.log(suppressed -> LOG.log(
                 System.Logger.Level.WARNING,
-                "listener {0}: director {1} has not read the messages from {2} "
-                        + "and closed the connection within messages.confirm_timeout{3}",
-                admission.settings.name(),
+                "listener {0}: director {1} has not confirmed the messages from {2} within messages.confirm_timeout "
+                        + "(expected: that it reads them and closes the connection; if it never closes, set "
+                        + "resend: off){3}",
+                listener.settings.name(),
                 endpoint.director(),
                 source(),
                 suppressed));
@@ -260,15 +261,26 @@ final class TcpExchange implements TcpRelayCallbacks {
     public void onMessagesLost(long count, String reason) {
         if (count > 0) {
             lostMessages += count;
-            admission.lossWarnings.log(suppressed -> LOG.log(
+            listener.lossWarnings.log(suppressed -> LOG.log(
                     System.Logger.Level.WARNING,
                     "listener {0}: messages from {2} may be lost ({1}): {3}{4}",
-                    admission.settings.name(),
+                    listener.settings.name(),
                     Long.toString(count),
                     source(),
                     reason,
                     suppressed));
         }
+    }
+
+    @Override
+    public void onMessageTruncated() {
+        listener.truncationWarnings.log(suppressed -> LOG.log(
+                System.Logger.Level.WARNING,
+                "listener {0}: a message from {1} was truncated (expected: the end that framing names, within "
+                        + "messages.max_size and before the connection breaks){2}",
+                listener.settings.name(),
+                source(),
+                suppressed));
     }
 
     @Override
@@ -280,23 +292,23 @@ final class TcpExchange implements TcpRelayCallbacks {
     @Override
     public void addBufferedBytes(long change) {
         if (change != 0) {
-            admission.dataPlane.memory().addPendingBytes(change);
+            listener.dataPlane.memory().addPendingBytes(change);
         }
     }
 
     @Override
     public boolean isMemoryShort() {
-        return !admission.dataPlane.memory().plentiful();
+        return !listener.dataPlane.memory().plentiful();
     }
 
     @Override
     public boolean isMemoryExhausted() {
-        return admission.dataPlane.memory().nearlyScarce();
+        return listener.dataPlane.memory().nearlyScarce();
     }
 
     @Override
     public RejectionCause onInternalError(Throwable error) {
-        return admission.dataPlane.reportInternalError(error);
+        return listener.dataPlane.reportInternalError(error);
     }
 
     @Override
@@ -307,14 +319,14 @@ final class TcpExchange implements TcpRelayCallbacks {
         state.tcpExchanges.remove(this);
         account.release();
         if (outlivesConnection) {
-            admission.limiter.remove(source(), 1);
+            listener.limiter.remove(source(), 1);
         }
         if (cause != null) {
-            admission.meters.rejected(cause);
+            listener.meters.rejected(cause);
         }
         directors.count(cause == null ? Count.HANDED_OVER : Count.FAILED, 1);
-        if (admission.shared.accessLogEnabled()) {
-            admission.shared.accessLog().write(accessLogEntry(result));
+        if (listener.shared.accessLogEnabled()) {
+            listener.shared.accessLog().write(accessLogEntry(result));
         }
     }
 
@@ -336,7 +348,7 @@ final class TcpExchange implements TcpRelayCallbacks {
         long totalNanos = ticker.nanos() - startedNanos;
         return new AccessLogEntry(
                 ticker.epochMillis() - totalNanos / 1_000_000,
-                admission.settings.name(),
+                listener.settings.name(),
                 routed.source(),
                 routed.peer(),
                 routed.cluster().name(),
@@ -346,7 +358,7 @@ final class TcpExchange implements TcpRelayCallbacks {
                 null,
                 null,
                 null,
-                admission.protocol(tls != null),
+                listener.protocol(tls != null),
                 0,
                 null,
                 result.cause(),

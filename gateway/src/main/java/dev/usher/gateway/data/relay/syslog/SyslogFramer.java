@@ -18,6 +18,9 @@ public final class SyslogFramer {
     private final int messageBytesMax;
     private final ByteBufAllocator allocator;
     private final Sink sink;
+    /// With `auto` a NUL ends a line too, as some senders write nothing else.
+    private final boolean nulEndsLines;
+
     private Framing framing;
 
     /// The beginning of the current message; null if it has none in an earlier read.
@@ -44,6 +47,7 @@ public final class SyslogFramer {
 
     public SyslogFramer(Framing framing, int messageBytesMax, ByteBufAllocator allocator, Sink sink) {
         this.framing = framing;
+        this.nulEndsLines = framing == Framing.AUTO;
         this.messageBytesMax = messageBytesMax;
         this.allocator = allocator;
         this.sink = sink;
@@ -68,7 +72,7 @@ public final class SyslogFramer {
         }
         while (in.isReadable()) {
             if (framing == Framing.LF) {
-                readLine(in);
+                readLines(in);
             } else if (inMessage) {
                 readCounted(in);
             } else if (!readLength(in.readByte())) {
@@ -106,17 +110,29 @@ public final class SyslogFramer {
             return true;
         }
         inMessage = next == ' ' && digits > 0;
-        return inMessage || digits == 0 && (next == '\n' || next == '\r');
+        return inMessage || digits == 0 && (next == '\n' || next == '\r' || next == 0);
     }
 
-    private void readLine(ByteBuf in) {
-        int lineFeed = in.indexOf(in.readerIndex(), in.writerIndex(), (byte) '\n');
-        if (lineFeed < 0) {
-            hold(in, in.readableBytes());
-        } else {
-            complete(in, lineFeed - in.readerIndex());
-            in.skipBytes(1);
+    /// Each kind of line end is searched again only once it is passed, so no byte is looked at more than twice.
+    private void readLines(ByteBuf in) {
+        int lineFeed = -1;
+        int nul = nulEndsLines ? -1 : in.writerIndex();
+        while (in.isReadable()) {
+            lineFeed = lineFeed < in.readerIndex() ? indexOrEnd(in, '\n') : lineFeed;
+            nul = nul < in.readerIndex() ? indexOrEnd(in, '\0') : nul;
+            int end = Math.min(lineFeed, nul);
+            if (end == in.writerIndex()) {
+                hold(in, in.readableBytes());
+            } else {
+                complete(in, end - in.readerIndex());
+                in.skipBytes(1);
+            }
         }
+    }
+
+    private static int indexOrEnd(ByteBuf in, char wanted) {
+        int index = in.indexOf(in.readerIndex(), in.writerIndex(), (byte) wanted);
+        return index < 0 ? in.writerIndex() : index;
     }
 
     private void readCounted(ByteBuf in) {

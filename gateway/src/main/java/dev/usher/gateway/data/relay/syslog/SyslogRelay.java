@@ -180,6 +180,7 @@ public final class SyslogRelay implements TcpRelay, SyslogForwarder.Observer {
                 receiving.size() == 1 ? followingBytes : followingBytes / receiving.size());
         if (truncated || shortened) {
             accounting.count(Outcome.TRUNCATED, 1);
+            callbacks.onMessageTruncated();
         }
     }
 

@@ -43,6 +43,9 @@ public interface TcpRelayCallbacks {
     /// Logs that `count` messages, if any, may have reached no Director.
     void onMessagesLost(long count, String reason);
 
+    /// Logs that the end of a message was lost.
+    void onMessageTruncated();
+
     /// Called for each write to the Device.
     void onSent(long bytes);
 

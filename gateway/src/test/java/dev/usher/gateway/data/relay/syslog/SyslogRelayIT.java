@@ -224,9 +224,18 @@ class SyslogRelayIT {
         }
     }
 
+    /// As Python's `SysLogHandler` sends them.
+    @Test
+    void messagesThatEndWithANulArePassedOnAsLines() throws IOException {
+        assertThat(relayed("as_received", "<14>a\0<14>b\nc\0<14>d\n\0")).isEqualTo("<14>a\n<14>b\nc\n<14>d\n");
+    }
+
     @Test
     void aNulCannotBeginAMessageWithAnotherOrigin() throws IOException {
-        try (var gateway = gateway(", source_address: syslog_header").start()) {
+        try (var gateway = TestGatewayOptions.with()
+                .directors(director)
+                .listener("protocol: tcp, framing: lf, source_address: syslog_header")
+                .start()) {
             try (var device = connect(gateway.port())) {
                 write(device, "<13>1 - - - - - - a\0<13>forged\n");
             }
