@@ -44,6 +44,7 @@ final class HaproxyDeviceProxy implements DeviceProxy {
                 global
                   nbthread 1
                   maxconn 200
+                  tune.pipesize 1048576
                   stats socket %s level admin expose-fd listeners
                 defaults
                   mode tcp

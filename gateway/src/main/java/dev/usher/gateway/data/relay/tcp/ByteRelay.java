@@ -113,9 +113,12 @@ public final class ByteRelay implements TcpRelay {
 
     private void splice(TcpPeer from, TcpPeer to, LongConsumer count) {
         var splicer = callbacks.splicer();
-        if (lastReadWasFull && splicer != null) {
+        if (lastReadWasFull && splicer != null && !callbacks.isMemoryShort()) {
             lastReadWasFull = false;
             splicer.move(from, to, count);
+            if (!ended) {
+                reportBuffered();
+            }
             pauseIfBehind(from, to);
         }
     }
@@ -166,11 +169,7 @@ public final class ByteRelay implements TcpRelay {
 
     @Override
     public void runPeriodicTasks(long nowNanos) {
-        long pending = device.pendingBytes() + (director == null ? 0 : director.peer.pendingBytes());
-        for (var data : early) {
-            pending += data.capacity();
-        }
-        reportBuffered(pending);
+        long pending = reportBuffered();
         long idleNanos = nowNanos - lastActivityNanos;
         boolean halfClosed = (deviceEnded || directorEnded) && pending == 0;
         if (idleNanos >= timeouts.idle().toNanos()
@@ -179,6 +178,16 @@ public final class ByteRelay implements TcpRelay {
         } else if (pending > 0 && idleNanos >= STALL_NANOS && callbacks.isMemoryShort()) {
             end(RejectionCause.OVERLOADED, "one side did not read while buffer memory was short");
         }
+    }
+
+    /// @return the bytes that wait to be written
+    private long reportBuffered() {
+        long pending = device.pendingBytes() + (director == null ? 0 : director.peer.pendingBytes());
+        for (var data : early) {
+            pending += data.capacity();
+        }
+        reportBuffered(pending);
+        return pending;
     }
 
     private void reportBuffered(long bytes) {

@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 /// *Confined to one event loop.*
 @SuppressWarnings("restricted")
 public final class SocketSplicer implements AutoCloseable {
-    private static final int PIPE_BYTES = 256 << 10;
+    /// The most that Linux grants by default, and the most that a stalled connection keeps of one read.
+    private static final int PIPE_BYTES = 1 << 20;
 
     /// How often the pipe is filled before other connections have their turn.
     private static final int ROUNDS_MAX = 8;
