@@ -172,9 +172,11 @@ record QuickstartConfigRenderer(
 
                   curl -isS --http1.1 --cacert %9$s -H 'Authorization: Bearer %4$s' -H 'Connection: Upgrade' -H 'Upgrade: websocket' -H 'Sec-WebSocket-Version: 13' -H 'Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==' https://127.0.0.1:%2$d/hello | tr -cd ' -~\\n'
 
-                Send a syslog message by TCP and one by UDP, as a firewall does, and see who has sent what:
+                Send a syslog message by TCP and one by UDP, as a firewall does. See them arrive, and who has sent them:
+
                   logger --tcp --server 127.0.0.1 --port %14$d 'Hello by TCP'
                   logger --udp --server 127.0.0.1 --port %14$d 'Hello by UDP'
+                  grep -h received: %15$s/director-?.log
                   source %10$s && %11$s get devices
 
                 See what happens when a Director fails. Open a second terminal and keep sending requests:
@@ -216,7 +218,8 @@ record QuickstartConfigRenderer(
                 ShellQuoting.quote(System.getProperty("usher.launcher", "usher")),
                 QuickstartUser.EMAIL,
                 user.password(),
-                ports.syslog());
+                ports.syslog(),
+                ShellQuoting.quote(directory.root().toString()));
     }
 
     /// Renders `quickstart.env`: addresses, tokens and PIDs as shell variables. Scripts use their names.

@@ -1,6 +1,7 @@
 package dev.usher.gateway.app.quickstart;
 
 import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.DatagramPacket;
@@ -8,11 +9,14 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// Receives syslog for a [SampleDirector] on one port number, and counts the messages: one for each UDP datagram, and
 /// by TCP in both framings of RFC 6587. It closes a connection when it has read all of it, which confirms the messages
-/// to the gateway. *Thread-safe.*
+/// to the gateway. It prints the first 100 messages. *Thread-safe.*
 final class SampleSyslogReceiver implements AutoCloseable {
 
     private static final int CONNECTIONS_MAX = 2000;
@@ -21,11 +25,14 @@ final class SampleSyslogReceiver implements AutoCloseable {
     private static final int DATAGRAM_BYTES_MAX = 65_535;
     private static final int RECEIVE_BUFFER_BYTES = 4 << 20;
     private static final int LENGTH_DIGITS_MAX = 9;
+    private static final int SHOWN_MESSAGES = 100;
+    private static final int SHOWN_BYTES = 300;
 
     private final SampleDirector director;
     private final ServerSocket server;
     private final DatagramSocket datagrams;
     private final Semaphore connectionSlots = new Semaphore(CONNECTIONS_MAX);
+    private final AtomicLong messages = new AtomicLong();
 
     private SampleSyslogReceiver(SampleDirector director, ServerSocket server, DatagramSocket datagrams) {
         this.director = director;
@@ -62,7 +69,8 @@ final class SampleSyslogReceiver implements AutoCloseable {
             datagrams.setReceiveBufferSize(RECEIVE_BUFFER_BYTES);
             while (true) {
                 datagrams.receive(packet);
-                director.countSyslogMessage(packet.getLength());
+                onMessage(
+                        Arrays.copyOf(packet.getData(), Math.min(packet.getLength(), SHOWN_BYTES)), packet.getLength());
             }
         } catch (IOException problem) {
             reportEnd("UDP", problem);
@@ -93,10 +101,7 @@ final class SampleSyslogReceiver implements AutoCloseable {
             socket.setSoTimeout(IDLE_MILLIS);
             var input = new BufferedInputStream(socket.getInputStream());
             for (int first = input.read(); first >= 0; first = input.read()) {
-                long length = readMessage(input, first);
-                if (length > 0) {
-                    director.countSyslogMessage(length);
-                }
+                readMessage(input, first);
             }
         } catch (IOException _) {
             // The sender disconnected within a message, or was idle for too long.
@@ -105,22 +110,38 @@ final class SampleSyslogReceiver implements AutoCloseable {
         }
     }
 
-    /// Reads the rest of a message, and returns its length without the framing. Digits and a space start a counted one.
-    private static long readMessage(InputStream input, int first) throws IOException {
+    /// Reads the rest of a message. Digits and a space start a counted one.
+    private void readMessage(InputStream input, int first) throws IOException {
+        var beginning = new ByteArrayOutputStream();
         int next = first;
-        long length = 0;
         long announced = 0;
-        for (; next >= '0' && next <= '9' && length < LENGTH_DIGITS_MAX; next = input.read(), length++) {
+        for (; next >= '0' && next <= '9' && beginning.size() < LENGTH_DIGITS_MAX; next = input.read()) {
             announced = announced * 10 + (next - '0');
+            beginning.write(next);
         }
         if (announced > 0 && next == ' ') {
-            input.skipNBytes(announced);
-            return announced;
+            var shown = input.readNBytes((int) Math.min(announced, SHOWN_BYTES));
+            input.skipNBytes(announced - shown.length);
+            onMessage(shown, announced);
+            return;
         }
-        for (; next >= 0 && next != '\n'; next = input.read()) {
-            length++;
+        long length = beginning.size();
+        for (; next >= 0 && next != '\n'; next = input.read(), length++) {
+            if (length < SHOWN_BYTES) {
+                beginning.write(next);
+            }
         }
-        return length;
+        if (length > 0) {
+            onMessage(beginning.toByteArray(), length);
+        }
+    }
+
+    private void onMessage(byte[] beginning, long length) {
+        if (messages.incrementAndGet() <= SHOWN_MESSAGES) {
+            var text = new String(beginning, StandardCharsets.UTF_8).replaceAll("\\p{Cc}", " ");
+            System.out.println(director.name() + " received: " + text);
+        }
+        director.countSyslogMessage(length);
     }
 
     @Override

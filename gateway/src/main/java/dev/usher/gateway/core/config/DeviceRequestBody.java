@@ -2,6 +2,7 @@ package dev.usher.gateway.core.config;
 
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.net.IpRange;
 import dev.usher.membership.address.NameSyntax;
 import dev.usher.membership.configreader.ConfigSection;
@@ -24,6 +25,7 @@ public record DeviceRequestBody(
 
     private static final Pattern TYPE = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N} ._/+-]{0,63}");
     private static final Pattern ADDRESS = Pattern.compile("[0-9A-Fa-f.:]{2,45}");
+    private static final IpAddress BROADCAST = IpAddress.v4(0xffff_ffff);
     private static final String TYPE_EXPECTED =
             "1 to 64 letters, digits, spaces, '.', '_', '/', '+' or '-', the first one a letter or digit";
 
@@ -46,7 +48,8 @@ public record DeviceRequestBody(
 
     private static DeviceRequestBody read(ConfigSection section, @Nullable String name, @Nullable String type) {
         boolean containsAddress = section.containsKey("address");
-        var address = section.optional("address", "one IP address", DeviceRequestBody::parseAddress);
+        var address = section.optional(
+                "address", "one IP address that a Device can send from", DeviceRequestBody::parseAddress);
         boolean containsDirector = section.containsKey("director");
         boolean containsCluster = section.containsKey("cluster");
         var director = section.optional("director", NameSyntax.EXPECTED, DirectorName::new);
@@ -67,7 +70,12 @@ public record DeviceRequestBody(
         if (!ADDRESS.matcher(text).matches()) {
             throw new IllegalArgumentException("not one address");
         }
-        return IpRange.parse(text).first().toString();
+        var address = IpRange.parse(text).first();
+        var inet = address.toInetAddress();
+        if (inet.isAnyLocalAddress() || inet.isMulticastAddress() || address.equals(BROADCAST)) {
+            throw new IllegalArgumentException("not a source address");
+        }
+        return address.toString();
     }
 
     private static String parseType(String text) {

@@ -59,7 +59,16 @@ class DeviceAccountsIT extends CommandFixture {
 
         assertThat(run("create device b --type b --address 192.0.2.9").failed(1))
                 .contains("Device fw has it");
-        Stream.of("192.0.2.0/24", "fw.example.com", "192.0.2.256", "abc")
+        Stream.of(
+                        "192.0.2.0/24",
+                        "fw.example.com",
+                        "192.0.2.256",
+                        "abc",
+                        "0.0.0.0",
+                        "::",
+                        "224.0.0.1",
+                        "ff02::1",
+                        "255.255.255.255")
                 .forEach(address -> assertThat(run("create device b --type b --address " + address)
                                 .failed(1))
                         .contains("one IP address"));

@@ -190,17 +190,11 @@ class QuickstartIT {
     }
 
     private static void assertSyslogWorksAsPrinted(RunningQuickstart quickstart) {
-        var loggers = quickstart
-                .output()
-                .lines()
-                .filter(line -> line.startsWith("  logger "))
-                .toList();
-        var getDevices = quickstart
-                .output()
-                .lines()
-                .filter(line -> line.endsWith(" get devices"))
-                .findFirst()
-                .orElseThrow();
+        var lines = quickstart.output().lines().map(String::strip).toList();
+        var loggers = lines.stream().filter(line -> line.startsWith("logger ")).toList();
+        int next = lines.indexOf(loggers.getLast()) + 1;
+        var showMessages = lines.get(next);
+        var getDevices = lines.get(next + 1);
 
         assertThat(loggers)
                 .hasSize(2)
@@ -208,6 +202,9 @@ class QuickstartIT {
 
         Eventually.holds(
                 "the Directors have both messages", TIMEOUT, () -> counted(quickstart, "syslog_messages") == 2);
+        assertThat(Assertions.assertDoesNotThrow(() -> run(showMessages)))
+                .containsPattern("director-[123] received: <13>.*Hello by TCP\n")
+                .containsPattern("director-[123] received: <13>.*Hello by UDP\n");
         assertThat(Assertions.assertDoesNotThrow(() -> run(getDevices)))
                 .containsPattern("127.0.0.1 +active +syslog-tcp +quickstart +director-[123] +1 +\\d+B ")
                 .containsPattern("127.0.0.1 +active +syslog-udp +quickstart +\\S+ +1 +\\d+B ");
