@@ -40,7 +40,7 @@ final class DrainApiHandlers {
     private static final String NOT_PERSISTENT = "This does not survive a restart of the gateway.";
     private static final String NOT_SAVED_YET =
             "The store is unreachable: other gateways follow the drain when it answers, unless this one restarts."
-                    + " Their drains were not counted for the majority.";
+                    + " Drains that they began meanwhile are unknown here, so fewer than a majority may remain.";
     private static final long SAVE_RETRY_MILLIS = 1_000;
     private static final String NOT_REMOVED_YET =
             "The store is unreachable: other gateways undrain the Director when it answers, unless this one restarts.";

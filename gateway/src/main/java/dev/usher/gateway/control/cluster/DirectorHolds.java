@@ -1,7 +1,6 @@
 package dev.usher.gateway.control.cluster;
 
 import dev.usher.gateway.control.change.ChangeAuthor;
-import dev.usher.gateway.control.store.ActivityLogEntry;
 import dev.usher.gateway.control.store.ChangeTransaction;
 import dev.usher.gateway.control.store.DrainRow;
 import dev.usher.gateway.control.store.Store;
@@ -17,10 +16,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Holds Directors out of rotation for operators: at this gateway, and through the store at all others
-/// and after a restart. *Thread-safe.*
+/// and after a restart. The store gets the drains and undrains of a Director in their order. *Thread-safe.*
 public final class DirectorHolds {
 
     private static final System.Logger LOG = System.getLogger(DirectorHolds.class.getName());
@@ -28,42 +28,14 @@ public final class DirectorHolds {
     private final ClusterStateTracker states;
     private final @Nullable Store store;
     private final Ticker ticker;
-    private final @Nullable UnsavedDrainChanges unsaved;
+    private final Consumer<Runnable> retryLater;
+    private final UnsavedDrainChanges unsaved;
 
-    /// The latest undrain of each Director that the store does not have yet.
-    private final Map<DirectorName, PendingUndrain> pendingUndrains = new ConcurrentHashMap<>();
+    /// Directors for which [#readBack] is scheduled.
+    private final Set<DirectorName> readBackScheduled = ConcurrentHashMap.newKeySet();
 
-    /// For each Director, completes when its drains that wait for the store's majority check are decided.
-    private final Map<DirectorName, CompletableFuture<?>> undecidedDrains = new ConcurrentHashMap<>();
-
-    /// An undrain that is to be stored. A new drain or undrain replaces an older one.
-    ///
-    /// @param wasDrained whether it ended a drain at this gateway
-    private record PendingUndrain(ChangeAuthor author, DirectorName director, boolean wasDrained, long epochMillis) {
-
-        ActivityLogEntry activityEntry(String description) {
-            return author.activityEntry("Director", director.value(), "UndrainedDirector", description);
-        }
-    }
-
-    /// A drain that is to be stored.
-    ///
-    /// @param afterUnsavedUndrain whether the drain that the store may have for the Director has ended
-    private record DrainRequest(ChangeAuthor author, DrainRow row, boolean afterUnsavedUndrain) {
-
-        boolean replaces(@Nullable DrainRow stored) {
-            return stored == null || afterUnsavedUndrain || stored.deadlineEpochMillis() > row.deadlineEpochMillis();
-        }
-
-        ActivityLogEntry activityEntry(String suffix) {
-            return author.activityEntry(
-                    "Director",
-                    row.director().value(),
-                    "DrainedDirector",
-                    "deadline for requests in flight: " + Instant.ofEpochMilli(row.deadlineEpochMillis())
-                            + (row.forced() ? "; forced" : "") + suffix);
-        }
-    }
+    /// For each Director, completes when its latest drain or undrain is in the store or in `unsaved`.
+    private final Map<DirectorName, CompletableFuture<Void>> lastChanges = new ConcurrentHashMap<>();
 
     /// Whether the store has a change.
     public enum Saving {
@@ -83,8 +55,8 @@ public final class DirectorHolds {
         this.states = states;
         this.store = store;
         this.ticker = ticker;
-        // A late undrain could delete the row of a newer drain that is being decided.
-        this.unsaved = store == null ? null : new UnsavedDrainChanges(store, retryLater, undecidedDrains::isEmpty);
+        this.retryLater = retryLater;
+        this.unsaved = new UnsavedDrainChanges(this::change, retryLater);
     }
 
     /// Drains a Director. While the store is unavailable, the drain is saved as soon as it answers.
@@ -94,18 +66,79 @@ public final class DirectorHolds {
     public CompletableFuture<Outcome> drain(
             ChangeAuthor author, DirectorName director, Duration timeout, boolean force, Set<DirectorName> unhealthy) {
         var deadline = states.deadlineAfter(timeout);
-        if (store == null || force || states.isHeld(director)) {
-            return holdThenSave(author, director, deadline, force, unhealthy);
+        if (force) {
+            // It does not wait for earlier changes either.
+            hold(director, deadline, true, unhealthy);
         }
-        var preview = states.previewDrain(director, timeout, false, unhealthy);
-        if (!(preview instanceof DrainResult.Draining)) {
-            return CompletableFuture.completedFuture(new Outcome(preview, Saving.NONE));
-        }
-        var decided = new CompletableFuture<Boolean>();
-        var allDecided = undecidedDrains.merge(director, decided, CompletableFuture::allOf);
-        allDecided.thenRun(() -> undecidedDrains.remove(director, allDecided));
-        return saveThenHold(store, author, director, deadline, unhealthy)
-                .whenComplete((_, _) -> decided.complete(true));
+        var outcome = afterEarlierChanges(director, () -> {
+            if (store == null || force || states.isHeld(director) || unsaved.hasChangeOf(director)) {
+                return holdThenSave(author, director, deadline, force, unhealthy);
+            }
+            var preview = states.previewDrain(director, timeout, false, unhealthy);
+            return preview instanceof DrainResult.Draining
+                    ? saveThenHold(author, director, deadline, unhealthy)
+                    : CompletableFuture.completedFuture(new Outcome(preview, Saving.NONE));
+        });
+        return outcome.thenApply(done -> {
+            if (store != null && done.result() instanceof DrainResult.Draining && readBackScheduled.add(director)) {
+                retryLater.accept(() -> readBack(store, director));
+            }
+            return done;
+        });
+    }
+
+    /// A drain ends here when it is seen to disappear from the store. This ends one that another gateway removed
+    /// before it was seen at all.
+    private void readBack(Store source, DirectorName director) {
+        readBackScheduled.remove(director);
+        afterEarlierChanges(director, () -> {
+                    if (!isNotReadBack(director) || unsaved.hasChangeOf(director)) {
+                        return CompletableFuture.allOf();
+                    }
+                    return source.read(rows -> rows.drain(director).isPresent()).thenAccept(stored -> {
+                        if (!stored) {
+                            states.release(director, HoldReason.OPERATOR);
+                        }
+                    });
+                })
+                .whenComplete((_, _) -> {
+                    if (isNotReadBack(director) && readBackScheduled.add(director)) {
+                        retryLater.accept(() -> readBack(source, director));
+                    }
+                });
+    }
+
+    private boolean isNotReadBack(DirectorName director) {
+        return states.deadline(director, HoldReason.OPERATOR).isPresent() && !states.isDrainStored(director);
+    }
+
+    /// Ends an operator's drain: the Director can be picked again, unless its sidecar shuts down. While the
+    /// store is unavailable, its drain is removed there as soon as it answers.
+    public CompletableFuture<Outcome> undrain(ChangeAuthor author, DirectorName director) {
+        return afterEarlierChanges(director, () -> {
+            var result = states.release(director, HoldReason.OPERATOR);
+            if (store == null || !(result instanceof DrainResult.NotDraining)) {
+                return CompletableFuture.completedFuture(new Outcome(result, Saving.NONE));
+            }
+            long now = ticker.epochMillis();
+            return save(director, now, (changes, note) -> {
+                        if (note.isEmpty() || !hasDrainAfter(changes, director, now)) {
+                            remove(changes, author, director, note);
+                        }
+                    })
+                    .thenApply(saving -> new Outcome(result, states.isDrainStored(director) ? saving : Saving.DONE));
+        });
+    }
+
+    private <T> CompletableFuture<T> afterEarlierChanges(DirectorName director, Supplier<CompletableFuture<T>> change) {
+        var done = new CompletableFuture<Void>();
+        var earlier = lastChanges.put(director, done);
+        return (earlier == null ? CompletableFuture.allOf() : earlier)
+                .thenCompose(_ -> change.get())
+                .whenComplete((_, _) -> {
+                    lastChanges.remove(director, done);
+                    done.complete(null);
+                });
     }
 
     /// For a drain that the store cannot refuse.
@@ -115,159 +148,121 @@ public final class DirectorHolds {
             DrainDeadline requested,
             boolean force,
             Set<DirectorName> unhealthy) {
-        boolean afterUndrain = pendingUndrains.containsKey(director);
         var result = hold(director, requested, force, unhealthy);
         var deadline = states.deadline(director, HoldReason.OPERATOR).orElse(null);
         if (store == null || deadline == null || !(result instanceof DrainResult.Draining)) {
             return CompletableFuture.completedFuture(new Outcome(result, Saving.NONE));
         }
         var row = new DrainRow(director, author.user(), deadline.untilEpochMillis(), force, ticker.epochMillis());
-        var request = new DrainRequest(author, row, afterUndrain);
-        return save(store, request, null)
-                .handle((_, problem) ->
-                        new Outcome(result, problem == null ? Saving.DONE : saveLater(request, problem)));
+        return save(director, row.createdEpochMillis(), (changes, note) -> put(changes, author, row, note))
+                .thenApply(saving -> new Outcome(result, saving));
     }
 
     /// For a drain that the store may refuse because of drains at other gateways. The hold comes last, as it closes
     /// connections, which cannot be undone. If the store fails, this gateway checks the majority alone.
     private CompletableFuture<Outcome> saveThenHold(
-            Store target,
-            ChangeAuthor author,
-            DirectorName director,
-            DrainDeadline deadline,
-            Set<DirectorName> unhealthy) {
+            ChangeAuthor author, DirectorName director, DrainDeadline deadline, Set<DirectorName> unhealthy) {
         var row = new DrainRow(director, author.user(), deadline.untilEpochMillis(), false, ticker.epochMillis());
-        var request = new DrainRequest(author, row, pendingUndrains.containsKey(director));
-        return save(target, request, unhealthy).handle((tooFew, problem) -> {
-            if (problem == null) {
-                return new Outcome(tooFew.orElseGet(() -> hold(director, deadline, true, unhealthy)), Saving.DONE);
-            }
-            var result = hold(director, deadline, false, unhealthy);
-            return new Outcome(
-                    result, result instanceof DrainResult.Draining ? saveLater(request, problem) : Saving.NONE);
-        });
+        return Objects.requireNonNull(store)
+                .change(changes -> putIfMajorityRemains(changes, author, row, unhealthy))
+                .handle((tooFew, problem) -> {
+                    if (problem == null) {
+                        var result = tooFew.orElseGet(() -> hold(director, deadline, true, unhealthy));
+                        return new Outcome(result, Saving.DONE);
+                    }
+                    var result = hold(director, deadline, false, unhealthy);
+                    if (!(result instanceof DrainResult.Draining)) {
+                        return new Outcome(result, Saving.NONE);
+                    }
+                    warn(director, problem);
+                    saveLater(director, row.createdEpochMillis(), (changes, note) -> put(changes, author, row, note));
+                    return new Outcome(result, Saving.PENDING);
+                });
     }
 
     private DrainResult hold(
             DirectorName director, DrainDeadline deadline, boolean force, Set<DirectorName> unhealthy) {
-        var result = states.holdUntil(director, HoldReason.OPERATOR, deadline, force, unhealthy);
-        if (result instanceof DrainResult.Draining) {
-            pendingUndrains.remove(director);
+        return states.holdUntil(director, HoldReason.OPERATOR, deadline, force, unhealthy);
+    }
+
+    /// Writes a drain or undrain.
+    private interface RowChange {
+        /// @param note for the activity log, of a change that is written late; otherwise empty
+        void write(ChangeTransaction changes, String note);
+    }
+
+    private CompletableFuture<Saving> save(DirectorName director, long epochMillis, RowChange rowChange) {
+        if (unsaved.hasChangeOf(director)) {
+            saveLater(director, epochMillis, rowChange);
+            return CompletableFuture.completedFuture(Saving.PENDING);
         }
-        return result;
+        return change(changes -> rowChange.write(changes, "")).handle((_, problem) -> {
+            if (problem == null) {
+                return Saving.DONE;
+            }
+            warn(director, problem);
+            saveLater(director, epochMillis, rowChange);
+            return Saving.PENDING;
+        });
+    }
+
+    private void saveLater(DirectorName director, long epochMillis, RowChange rowChange) {
+        var note = "at " + Instant.ofEpochMilli(epochMillis) + ", while the store was unreachable";
+        unsaved.add(director, changes -> {
+            if (!(states.previewUndrain(director) instanceof DrainResult.UnknownDirector)) {
+                rowChange.write(changes, note);
+            }
+        });
+    }
+
+    private static void warn(DirectorName director, Throwable problem) {
+        LOG.log(Level.WARNING, "the drain or undrain of {0} is not saved yet: {1}", director, problem.getMessage());
+    }
+
+    private CompletableFuture<Boolean> change(Consumer<ChangeTransaction> write) {
+        return Objects.requireNonNull(store).change(changes -> {
+            write.accept(changes);
+            return true;
+        });
+    }
+
+    /// @return why it is rejected: with the drains of other gateways too few Directors would remain
+    private Optional<DrainResult> putIfMajorityRemains(
+            ChangeTransaction changes, ChangeAuthor author, DrainRow row, Set<DirectorName> unhealthy) {
+        Optional<DrainResult> tooFew = changes.drain(row.director()).isPresent()
+                ? Optional.empty()
+                : states.tooFewWithout(row.director(), changes.drains(), unhealthy);
+        if (tooFew.isEmpty()) {
+            put(changes, author, row, "");
+        }
+        return tooFew;
     }
 
     /// Stores a drain, unless the store has one of that Director with the same or an earlier deadline.
-    ///
-    /// @param unhealthy null to store it even if too few Directors remain
-    /// @return why it is rejected: with the drains of other gateways too few Directors would remain
-    private CompletableFuture<Optional<DrainResult>> save(
-            Store target, DrainRequest request, @Nullable Set<DirectorName> unhealthy) {
-        var director = request.row().director();
-        return target.change(changes -> {
-            var before = changes.drain(director).orElse(null);
-            if (!request.replaces(before)) {
-                return Optional.empty();
-            }
-            if (before == null && unhealthy != null) {
-                var tooFew = states.tooFewWithout(director, changes.drains(), unhealthy);
-                if (tooFew.isPresent()) {
-                    return tooFew;
-                }
-            }
-            changes.put(request.row());
-            changes.logActivity(request.activityEntry(""));
-            return Optional.empty();
-        });
+    private static void put(ChangeTransaction changes, ChangeAuthor author, DrainRow row, String note) {
+        var before = changes.drain(row.director()).orElse(null);
+        if (before == null || before.deadlineEpochMillis() > row.deadlineEpochMillis()) {
+            changes.put(row);
+            changes.logActivity(author.activityEntry(
+                    "Director",
+                    row.director().value(),
+                    "DrainedDirector",
+                    "deadline for requests in flight: " + Instant.ofEpochMilli(row.deadlineEpochMillis())
+                            + (row.forced() ? "; forced" : "") + (note.isEmpty() ? "" : "; " + note)));
+        }
     }
 
-    /// Saves the drain as soon as the store answers, so that other gateways follow it and can end it. If it has ended
-    /// or was replaced by then, it is only logged. The majority is not checked again.
-    private Saving saveLater(DrainRequest request, Throwable problem) {
-        var row = request.row();
-        LOG.log(Level.WARNING, "the drain of {0} is not saved yet: {1}", row.director(), problem.getMessage());
-        var entry = request.activityEntry("; " + duringOutage(row.createdEpochMillis()));
-        Objects.requireNonNull(unsaved).add(row.director(), changes -> {
-            var before = changes.drain(row.director()).orElse(null);
-            if (before != null && before.deadlineEpochMillis() == row.deadlineEpochMillis()) {
-                return;
-            }
-            if (isCurrent(row) && request.replaces(before)) {
-                changes.put(row);
-            }
-            logLate(changes, entry);
-        });
-        return Saving.PENDING;
-    }
-
-    private static String duringOutage(long epochMillis) {
-        return "at " + Instant.ofEpochMilli(epochMillis) + ", while the store was unreachable";
-    }
-
-    /// The store takes no entry without a change, and no row may be left to change.
-    private static void logLate(ChangeTransaction changes, ActivityLogEntry entry) {
-        changes.logActivity(entry);
-        changes.markClustersChanged();
-    }
-
-    /// Whether this gateway still follows this drain.
-    private boolean isCurrent(DrainRow row) {
-        return states.deadline(row.director(), HoldReason.OPERATOR)
-                .filter(drain -> drain.untilEpochMillis() == row.deadlineEpochMillis())
+    /// An undrain that reaches the store late must leave such a drain alone.
+    private static boolean hasDrainAfter(ChangeTransaction changes, DirectorName director, long epochMillis) {
+        return changes.drain(director)
+                .filter(row -> row.createdEpochMillis() > epochMillis)
                 .isPresent();
     }
 
-    /// Ends an operator's drain: the Director can be picked again, unless its sidecar shuts down. While the
-    /// store is unavailable, its drain is removed there as soon as it answers.
-    public CompletableFuture<Outcome> undrain(ChangeAuthor author, DirectorName director) {
-        // An undecided drain would otherwise hold the Director after this undrain.
-        var undecided = undecidedDrains.get(director);
-        return undecided == null ? release(author, director) : undecided.thenCompose(_ -> release(author, director));
-    }
-
-    private CompletableFuture<Outcome> release(ChangeAuthor author, DirectorName director) {
-        boolean wasDrained = states.deadline(director, HoldReason.OPERATOR).isPresent();
-        var result = states.release(director, HoldReason.OPERATOR);
-        if (store == null || !(result instanceof DrainResult.NotDraining)) {
-            return CompletableFuture.completedFuture(new Outcome(result, Saving.NONE));
+    private static void remove(ChangeTransaction changes, ChangeAuthor author, DirectorName director, String note) {
+        if (changes.drain(director).isPresent()) {
+            changes.removeDrain(director);
+            changes.logActivity(author.activityEntry("Director", director.value(), "UndrainedDirector", note));
         }
-        var undrain = new PendingUndrain(author, director, wasDrained, ticker.epochMillis());
-        pendingUndrains.put(director, undrain);
-        return store.change(changes -> remove(changes, undrain)).handle((_, problem) -> {
-            if (problem == null) {
-                pendingUndrains.remove(director, undrain);
-                return new Outcome(result, Saving.DONE);
-            }
-            removeLater(undrain, problem);
-            return new Outcome(result, states.isDrainStored(director) ? Saving.PENDING : Saving.DONE);
-        });
-    }
-
-    /// @return whether there was a drain
-    private static boolean remove(ChangeTransaction changes, PendingUndrain undrain) {
-        boolean found = changes.drain(undrain.director()).isPresent();
-        if (found) {
-            changes.removeDrain(undrain.director());
-            changes.logActivity(undrain.activityEntry(""));
-        }
-        return found;
-    }
-
-    /// Removes the drain as soon as the store answers. If a new one has begun by then, the undrain is only logged.
-    private void removeLater(PendingUndrain undrain, Throwable problem) {
-        var director = undrain.director();
-        LOG.log(Level.WARNING, "the undrain of {0} is not saved yet: {1}", director, problem.getMessage());
-        Objects.requireNonNull(unsaved)
-                .add(director, changes -> {
-                    boolean removes = undrain.equals(pendingUndrains.get(director))
-                            && changes.drain(director).isPresent();
-                    if (removes) {
-                        changes.removeDrain(director);
-                    }
-                    if (removes || undrain.wasDrained()) {
-                        logLate(changes, undrain.activityEntry(duringOutage(undrain.epochMillis())));
-                    }
-                })
-                .thenRun(() -> pendingUndrains.remove(director, undrain));
     }
 }

@@ -1,13 +1,12 @@
 package dev.usher.gateway.control.cluster;
 
 import dev.usher.gateway.control.store.ChangeTransaction;
-import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.core.model.DirectorName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// Keeps the drains and undrains that the store has missed, and writes them in their order as soon as it answers. One
 /// transaction has them all, so other gateways never follow a drain that has ended. *Thread-safe:* one lock,
@@ -17,32 +16,31 @@ final class UnsavedDrainChanges {
     /// Beyond this, only the last change of each Director is certain to be kept.
     private static final int CHANGES_MAX = 1_000;
 
-    private final Store store;
+    private final Function<Consumer<ChangeTransaction>, CompletableFuture<?>> inTransaction;
     private final Consumer<Runnable> retryLater;
-    private final BooleanSupplier mayWrite;
     /// A write is scheduled or running while this is not empty.
     private final List<Change> changes = new ArrayList<>();
 
-    private record Change(DirectorName director, Consumer<ChangeTransaction> write, CompletableFuture<Void> saved) {}
+    private record Change(DirectorName director, Consumer<ChangeTransaction> write) {}
 
     /// @param retryLater runs a task in about a second
-    /// @param mayWrite false puts an attempt off
-    UnsavedDrainChanges(Store store, Consumer<Runnable> retryLater, BooleanSupplier mayWrite) {
-        this.store = store;
+    UnsavedDrainChanges(
+            Function<Consumer<ChangeTransaction>, CompletableFuture<?>> inTransaction, Consumer<Runnable> retryLater) {
+        this.inTransaction = inTransaction;
         this.retryLater = retryLater;
-        this.mayWrite = mayWrite;
     }
 
-    /// @return completes when the store has the change; never if it is dropped
-    synchronized CompletableFuture<Void> add(DirectorName director, Consumer<ChangeTransaction> write) {
-        var change = new Change(director, write, new CompletableFuture<>());
-        changes.add(change);
+    synchronized boolean hasChangeOf(DirectorName director) {
+        return changes.stream().anyMatch(change -> change.director().equals(director));
+    }
+
+    synchronized void add(DirectorName director, Consumer<ChangeTransaction> write) {
+        changes.add(new Change(director, write));
         if (changes.size() == 1) {
             retryLater.accept(this::write);
         } else if (changes.size() > CHANGES_MAX) {
             dropOldestSuperseded();
         }
-        return change.saved();
     }
 
     private void dropOldestSuperseded() {
@@ -60,15 +58,9 @@ final class UnsavedDrainChanges {
     }
 
     private void write() {
-        if (!mayWrite.getAsBoolean()) {
-            retryLater.accept(this::write);
-            return;
-        }
         var batch = waiting();
-        store.change(transaction -> {
-                    batch.forEach(change -> change.write().accept(transaction));
-                    return batch.size();
-                })
+        inTransaction
+                .apply(transaction -> batch.forEach(change -> change.write().accept(transaction)))
                 .whenComplete((_, problem) -> onWritten(problem == null ? batch : List.of()));
     }
 
@@ -78,7 +70,6 @@ final class UnsavedDrainChanges {
 
     private synchronized void onWritten(List<Change> written) {
         changes.removeAll(written);
-        written.forEach(change -> change.saved().complete(null));
         if (!changes.isEmpty()) {
             retryLater.accept(this::write);
         }

@@ -85,6 +85,9 @@ public interface ReadTransaction {
     /// Gateways with a heartbeat in the last five seconds, sorted.
     List<String> activeGateways();
 
+    /// Gateways with a heartbeat in the last hour, sorted.
+    List<String> knownGateways();
+
     /// Where sidecars reach the gateways with a heartbeat in the last hour, sorted by the gateways' names.
     List<String> gatewayAddresses();
 

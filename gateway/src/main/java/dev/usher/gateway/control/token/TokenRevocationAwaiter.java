@@ -26,14 +26,16 @@ public final class TokenRevocationAwaiter {
     private final Duration limit;
 
     /// @param connections closed on all gateways that have reported
-    /// @param unreachableGateways live gateways that have not reported; they may still accept the token
+    /// @param unreachableGateways gateways that were seen in the last hour and have not reported; they may still
+    ///     accept the token
     public record ClosedConnections(int connections, List<String> unreachableGateways) {
         public ClosedConnections {
             unreachableGateways = List.copyOf(unreachableGateways);
         }
     }
 
-    private record StoredReports(List<String> activeGateways, List<GatewayClosedConnections> closures) {}
+    private record StoredReports(
+            List<String> activeGateways, List<String> knownGateways, List<GatewayClosedConnections> closures) {}
 
     /// @param gateway this gateway's name
     /// @param limit how long to wait for other gateways
@@ -66,6 +68,9 @@ public final class TokenRevocationAwaiter {
         private final long startNanos;
         private final CompletableFuture<ClosedConnections> result = new CompletableFuture<>();
         private final Set<String> expectedGateways = new TreeSet<>(Set.of(gateway));
+        /// Also those that have fallen silent: they are not waited for, but may serve without the store.
+        private final Set<String> allGateways = new TreeSet<>(Set.of(gateway));
+
         private List<GatewayClosedConnections> closures = List.of();
         private boolean gatewaysKnown;
 
@@ -75,8 +80,10 @@ public final class TokenRevocationAwaiter {
         }
 
         void poll() {
-            store.read(transaction ->
-                            new StoredReports(transaction.activeGateways(), transaction.closedConnections(token)))
+            store.read(transaction -> new StoredReports(
+                            transaction.activeGateways(),
+                            transaction.knownGateways(),
+                            transaction.closedConnections(token)))
                     .whenComplete((reports, _) -> update(reports));
         }
 
@@ -87,24 +94,29 @@ public final class TokenRevocationAwaiter {
                 if (!gatewaysKnown) {
                     gatewaysKnown = true;
                     expectedGateways.addAll(reports.activeGateways);
+                    allGateways.addAll(reports.knownGateways);
                 }
             }
-            // Compared by name: a restarted gateway also reports for its former process.
+            if (gatewaysKnown && withoutReport(expectedGateways).isEmpty()
+                    || ticker.nanos() - startNanos >= limit.toNanos()) {
+                int connections = closures.stream()
+                        .mapToInt(GatewayClosedConnections::connections)
+                        .sum();
+                result.complete(new ClosedConnections(connections, withoutReport(allGateways)));
+            } else {
+                timers.after(POLL_INTERVAL, this::poll);
+            }
+        }
+
+        /// Compares by name: a restarted gateway also reports for its former process.
+        private List<String> withoutReport(Set<String> gateways) {
             var reported =
                     closures.stream().map(closure -> name(closure.gateway())).collect(Collectors.toSet());
-            var missing = expectedGateways.stream()
+            return gateways.stream()
                     .map(TokenRevocationAwaiter::name)
                     .filter(name -> !reported.contains(name))
                     .distinct()
                     .toList();
-            if (gatewaysKnown && missing.isEmpty() || ticker.nanos() - startNanos >= limit.toNanos()) {
-                int connections = closures.stream()
-                        .mapToInt(GatewayClosedConnections::connections)
-                        .sum();
-                result.complete(new ClosedConnections(connections, missing));
-            } else {
-                timers.after(POLL_INTERVAL, this::poll);
-            }
         }
     }
 }

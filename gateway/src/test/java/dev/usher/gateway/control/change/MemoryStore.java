@@ -388,6 +388,11 @@ public final class MemoryStore implements Store {
         }
 
         @Override
+        public List<String> knownGateways() {
+            return List.of();
+        }
+
+        @Override
         public List<String> activeGateways() {
             return List.of();
         }

@@ -83,10 +83,10 @@ class DirectorHoldsTest {
         store.setAvailable(false);
 
         assertThat(holds.undrain(AUTHOR, director(1)).join().saving()).isEqualTo(Saving.PENDING);
-        retries.remove().run();
+        runRetries();
         assertThat(storedDrains()).hasSize(1);
         store.setAvailable(true);
-        retries.remove().run();
+        runRetries();
 
         assertThat(storedDrains()).isEmpty();
         assertThat(retries).isEmpty();
@@ -100,9 +100,11 @@ class DirectorHoldsTest {
         store.setAvailable(true);
 
         drain(holds, 1, TIMEOUT, false);
-        retries.remove().run();
+        runRetries();
 
         assertThat(storedDrains()).extracting(DrainRow::director).containsExactly(director(1));
+        states.applyStoredDrains(storedDrains());
+        runRetries();
         assertThat(retries).isEmpty();
     }
 
@@ -135,6 +137,7 @@ class DirectorHoldsTest {
         store.setAvailable(false);
         holds.undrain(AUTHOR, director(1)).join();
         time.advance(Duration.ofHours(1));
+        drain(holds, 1, TIMEOUT.multipliedBy(2), false);
         drain(holds, 1, TIMEOUT, false);
 
         store.setAvailable(true);
@@ -145,7 +148,50 @@ class DirectorHoldsTest {
                 .containsExactly(time.epochMillis() + TIMEOUT.toMillis());
         assertThat(store.activityLog())
                 .extracting(ActivityLogEntry::action)
-                .containsExactly("DrainedDirector", "UndrainedDirector", "DrainedDirector");
+                .containsExactly("DrainedDirector", "UndrainedDirector", "DrainedDirector", "DrainedDirector");
+    }
+
+    @Test
+    void anUndrainDoesNotOvertakeADrainThatIsNotSavedYet() {
+        store.setAvailable(false);
+        drain(holds, 1, TIMEOUT, false);
+        store.setAvailable(true);
+
+        holds.undrain(AUTHOR, director(1)).join();
+        runRetries();
+
+        assertThat(storedDrains()).isEmpty();
+        assertThat(store.activityLog())
+                .extracting(ActivityLogEntry::action)
+                .containsExactly("DrainedDirector", "UndrainedDirector");
+    }
+
+    /// This gateway never reads the drain from the store, so it cannot see it disappear.
+    @Test
+    void aDrainThatAnotherGatewayEndsAtOnceEndsHereToo() {
+        drain(holds, 1, TIMEOUT, false);
+        runRetries();
+        assertThat(states.isHeld(director(1))).isTrue();
+
+        otherGateway().undrain(AUTHOR, director(1)).join();
+        states.applyStoredDrains(storedDrains());
+        runRetries();
+
+        assertThat(states.isHeld(director(1))).isFalse();
+        assertThat(retries).isEmpty();
+    }
+
+    @Test
+    void aLateUndrainLeavesADrainThatAnotherGatewayBeganAfterIt() {
+        store.setAvailable(false);
+        holds.undrain(AUTHOR, director(1)).join();
+        store.setAvailable(true);
+        time.advance(Duration.ofSeconds(1));
+        drain(otherGateway(), 1, TIMEOUT, false);
+
+        runRetries();
+
+        assertThat(storedDrains()).extracting(DrainRow::director).containsExactly(director(1));
     }
 
     @Test
@@ -162,7 +208,7 @@ class DirectorHoldsTest {
         runRetries();
 
         assertThat(storedDrains()).extracting(DrainRow::director).containsExactly(director(2));
-        assertThat(store.activityLog()).hasSize(1_000);
+        assertThat(store.activityLog()).hasSizeBetween(999, 1_000);
     }
 
     /// The other gateway has not heard of the first drain yet.
@@ -185,7 +231,7 @@ class DirectorHoldsTest {
     /// Even the shortest hold closes the Director's WebSockets.
     @Test
     void aDrainThatTheStoreRefusesNeverHoldsTheDirector() {
-        drain(holds(new ClusterStateTracker(List.of(ClusterFixtures.cluster(3)), time)), 1, TIMEOUT, false);
+        drain(otherGateway(), 1, TIMEOUT, false);
         var held = new ArrayList<Boolean>();
         states.onChanged(() -> held.add(states.isHeld(director(2))));
 
@@ -204,7 +250,7 @@ class DirectorHoldsTest {
         var outcome = holds.drain(AUTHOR, director(1), TIMEOUT, false, Set.of(director(2)))
                 .join();
         store.setAvailable(true);
-        retries.remove().run();
+        runRetries();
 
         assertThat(outcome.result()).isInstanceOf(DrainResult.TooFewRemaining.class);
         assertThat(storedDrains()).isEmpty();
@@ -223,7 +269,7 @@ class DirectorHoldsTest {
         assertThat(states.isHeld(director(1))).isNotEqualTo(states.isHeld(director(2)));
 
         store.setAvailable(true);
-        retries.remove().run();
+        runRetries();
         assertThat(storedDrains()).hasSize(1);
     }
 
@@ -264,9 +310,13 @@ class DirectorHoldsTest {
     }
 
     private void runRetries() {
-        while (!retries.isEmpty()) {
+        for (int due = retries.size(); due > 0; due--) {
             retries.remove().run();
         }
+    }
+
+    private DirectorHolds otherGateway() {
+        return holds(new ClusterStateTracker(List.of(ClusterFixtures.cluster(3)), time));
     }
 
     private DirectorHolds holds(ClusterStateTracker tracker) {

@@ -21,6 +21,8 @@ import dev.usher.gateway.core.status.TokenUsageProvider;
 import dev.usher.membership.time.Ticker;
 import dev.usher.membership.time.Timers;
 import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -51,6 +53,7 @@ class TokenRevocationAwaiterIT {
 
     private final Ticker ticker = Ticker.system();
     private final ScheduledExecutorService timerThread = Executors.newSingleThreadScheduledExecutor();
+    private final Path file;
     private final Store store;
     private final StoreCopyCache copies;
     private final TestCutExchanges cutExchanges = new TestCutExchanges();
@@ -79,7 +82,8 @@ class TokenRevocationAwaiterIT {
     }
 
     TokenRevocationAwaiterIT(@TempDir Path folder) {
-        this.store = SqlStore.open(new DatabaseLocation.Sqlite(folder.resolve("usher.db")), ticker);
+        this.file = folder.resolve("usher.db");
+        this.store = SqlStore.open(new DatabaseLocation.Sqlite(file), ticker);
         this.copies = new StoreCopyCache(store, ticker);
     }
 
@@ -111,6 +115,21 @@ class TokenRevocationAwaiterIT {
 
         assertThat(join(awaiter("edge-1", Duration.ofMillis(200)).await("t")))
                 .isEqualTo(new ClosedConnections(3, List.of("edge-2")));
+    }
+
+    /// It may be cut off from the store and still serve.
+    @Test
+    void aGatewayThatHasFallenSilentIsListedWithoutWaitingForIt() throws SQLException {
+        recordHeartbeats("edge-1", "edge-2");
+        try (var database = DriverManager.getConnection("jdbc:sqlite:" + file);
+                var statement = database.createStatement()) {
+            statement.execute("update gateway set seen = seen - 60000 where name = 'edge-2'");
+        }
+        put(token("t", STORED, DIGEST, 1L));
+        recordClosed("t", "edge-1", 1);
+
+        assertThat(join(awaiter("edge-1", LONG_LIMIT).await("t")))
+                .isEqualTo(new ClosedConnections(1, List.of("edge-2")));
     }
 
     @Test

@@ -208,10 +208,19 @@ class SqlReadTransaction implements ReadTransaction {
 
     @Override
     public final List<String> activeGateways() {
+        return gatewaysSeenWithin(ACTIVE_GATEWAY_MILLIS);
+    }
+
+    @Override
+    public final List<String> knownGateways() {
+        return gatewaysSeenWithin(KNOWN_GATEWAY_MILLIS);
+    }
+
+    private List<String> gatewaysSeenWithin(long millis) {
         var names = sql.list(
                 "select name from gateway where seen > " + sql.database().currentMillisSql() + " - ?",
                 row -> row.text("name"),
-                ACTIVE_GATEWAY_MILLIS);
+                millis);
         return sorted(names, Comparator.naturalOrder());
     }
 

@@ -54,7 +54,7 @@ final class StoreChangeNotifier {
             LOG.log(
                     Level.WARNING,
                     "the store returned to an earlier state, as after a restore of a backup: later changes are lost,"
-                            + " tokens revoked since then are valid again, and sidecars enrolled since then need a new"
+                            + " drains ended and tokens revoked since then are in force again, and sidecars enrolled since then need a new"
                             + " enrolment key");
         }
         update(ownChangeCount == changesBefore ? now : highest(latest, now));
