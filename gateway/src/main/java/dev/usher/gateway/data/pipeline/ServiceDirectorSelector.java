@@ -75,6 +75,12 @@ final class ServiceDirectorSelector implements DirectorSelector {
     }
 
     @Override
+    public boolean hasUnchecked() {
+        var cluster = state.cluster(routed.cluster());
+        return cluster != null && cluster.balancingState().anyUnchecked();
+    }
+
+    @Override
     public RejectionCause noDirectorCause() {
         var cluster = state.cluster(routed.cluster());
         if (cluster == null || !cluster.cluster().enabled()) {

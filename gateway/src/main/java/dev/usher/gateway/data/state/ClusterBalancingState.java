@@ -64,6 +64,16 @@ public final class ClusterBalancingState {
         return bits;
     }
 
+    /// Whether some Director has not been checked yet.
+    public boolean anyUnchecked() {
+        for (var state : directorStates) {
+            if (state.healthCheckStatus().health() == DirectorHealth.UNKNOWN) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /// Whether no Director has been checked yet, so that the cluster's health is unknown.
     public boolean allUnchecked() {
         for (var state : directorStates) {

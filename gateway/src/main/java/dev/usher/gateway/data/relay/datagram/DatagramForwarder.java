@@ -10,6 +10,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,8 @@ final class DatagramForwarder {
     private static final int QUEUE_SHARE = 4;
     /// How many Directors one flush tries; the next periodic run goes on.
     private static final int ATTEMPTS_MAX = 4;
+
+    private static final long FIRST_CHECKS_NANOS = Duration.ofSeconds(5).toNanos();
 
     private final DatagramRelayContext context;
     private final @Nullable DatagramSession session;
@@ -141,10 +144,15 @@ final class DatagramForwarder {
         return socket != null && socket.isWritable();
     }
 
+    /// A new exporter waits for the first health checks, as its Director may be among those that have had none.
     private @Nullable EndpointHealth pick(DirectorSelector directors) {
-        return session != null && session.hasTemplates()
-                ? ExporterHashing.choose(session.key, directors.selectable())
-                : directors.pick(Set.of());
+        if (session == null || !session.hasTemplates()) {
+            return directors.pick(Set.of());
+        }
+        long waitNanos =
+                Math.min(FIRST_CHECKS_NANOS, context.settings.queueTimeout().toNanos() / 2);
+        boolean mayWait = context.nowNanos - session.startNanos < waitNanos;
+        return mayWait && directors.hasUnchecked() ? null : ExporterHashing.choose(session.key, directors.selectable());
     }
 
     private void resolveAndOpen(EndpointHealth endpoint) {

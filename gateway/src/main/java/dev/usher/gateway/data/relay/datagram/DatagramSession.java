@@ -91,7 +91,7 @@ final class DatagramSession {
 
     private void drop(ByteBuf datagram, RejectionCause cause, String detail) {
         if (templates != null) {
-            templates.cache.learn(datagram, datagram.readerIndex(), datagram.readableBytes());
+            templates.learn(datagram, datagram.readerIndex(), datagram.readableBytes());
             templates.request();
         }
         countLost(1);

@@ -3,6 +3,7 @@ package dev.usher.gateway.data.relay.datagram;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.relay.flow.TemplateCache;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
+import io.netty.buffer.ByteBuf;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -80,7 +81,11 @@ final class TemplateReplay {
     }
 
     void learnFromFirst(DatagramQueue queue) {
-        if (cache.learn(queue.bytes(), queue.bytes().readerIndex() + prefix.length, queue.length(0) - prefix.length)) {
+        learn(queue.bytes(), queue.bytes().readerIndex() + prefix.length, queue.length(0) - prefix.length);
+    }
+
+    void learn(ByteBuf in, int start, int length) {
+        if (cache.learn(in, start, length)) {
             noteNewTemplates();
         }
     }

@@ -25,6 +25,9 @@ public interface DirectorSelector {
     /// Whether `endpoint` still belongs to the service, whatever its state.
     boolean contains(EndpointHealth endpoint);
 
+    /// Whether a Director still waits for the result of its first health check.
+    boolean hasUnchecked();
+
     /// Why nothing can be picked.
     RejectionCause noDirectorCause();
 

@@ -28,8 +28,10 @@ import org.jspecify.annotations.Nullable;
 /// *Confined to one event loop.*
 @SuppressWarnings("restricted")
 public final class SocketSplicer implements AutoCloseable {
-    /// The most that Linux grants by default, and the most that a stalled connection keeps of one read.
-    private static final int PIPE_BYTES = 1 << 20;
+    /// Also the most that a stalled connection keeps of one read. By default Linux grants a pipe 1 MiB, and all pipes
+    /// of a user 64 MiB; those of all event loops take half of that at most.
+    private static final int PIPE_BYTES = Integer.highestOneBit(
+            Math.clamp((32 << 20) / Runtime.getRuntime().availableProcessors(), 64 << 10, 1 << 20));
 
     /// How often the pipe is filled before other connections have their turn.
     private static final int ROUNDS_MAX = 8;

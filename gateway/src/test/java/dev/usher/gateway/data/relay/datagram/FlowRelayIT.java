@@ -104,6 +104,20 @@ class FlowRelayIT extends UdpFixture {
     }
 
     @Test
+    void anExporterWaitsForTheFirstHealthCheckOfItsDirector() {
+        try (var gateway = both("flow: ipfix").healthUnknown().start()) {
+            gateway.setHealth("a", DirectorHealth.UP);
+            device.send(gateway, ipfix(0, 1, DATA));
+            await("it is read", () -> gateway.messages(Outcome.RECEIVED) == 1);
+            gateway.awaitReauthorised();
+
+            gateway.setHealth("b", DirectorHealth.UP);
+
+            assertThat(b.await(0).bytes()).isEqualTo(ipfix(0, 1, DATA));
+        }
+    }
+
+    @Test
     void anExporterReturnsToItsDirectorAfterADrain() {
         var options = both("flow: ipfix").rebalance(new RebalanceSettings(true, 10, Duration.ZERO, Duration.ZERO));
         try (var gateway = options.start()) {

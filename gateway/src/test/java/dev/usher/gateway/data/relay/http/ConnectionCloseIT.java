@@ -76,11 +76,14 @@ class ConnectionCloseIT {
                 allHaveHappened.join();
             });
             blocked.join();
-            leaving.send("no chunk\r\n");
-            first.send(POST + "Content-Length: 0\r\n\r\n");
-            second.send(POST + "Content-Length: 0\r\n\r\n");
-            ConnectionFaults.reset(breaking);
-            allHaveHappened.complete(null);
+            try {
+                leaving.send("no chunk\r\n");
+                first.send(POST + "Content-Length: 0\r\n\r\n");
+                second.send(POST + "Content-Length: 0\r\n\r\n");
+                ConnectionFaults.reset(breaking);
+            } finally {
+                allHaveHappened.complete(null);
+            }
 
             for (var next : List.of(director.accept(), director.accept())) {
                 Sockets.expect(next, "POST");

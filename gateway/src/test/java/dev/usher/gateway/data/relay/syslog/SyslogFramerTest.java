@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// A truncated message is shown with `…` at its end, and input that is not valid as `!`.
+/// A truncated message is shown with `…` at its end, and input that is not valid as `!`. `~` is a line
+/// feed, `^` a NUL.
 class SyslogFramerTest {
     private final List<String> messages = new ArrayList<>();
 
@@ -29,10 +30,13 @@ class SyslogFramerTest {
             AUTO          | ~5 <13>a2 ~b             | <13>a,~b
             AUTO          | <13>a~2 bc~              | <13>a,2 bc
             AUTO          | 2026-12 a~b~             | 2026-12 a,b
+            AUTO          | ^<13>a^<13>b~^<13>cdef^  | <13>a,<13>b,<13>cdef
+            AUTO          | 3 a^b^1 c^               | a^b,c
+            LF            | abc^defgh~               | abc^defgh
             AUTO          | 42                       | 42
             """)
     void findsTheSameMessagesHoweverTheBytesAreSplit(Framing framing, String input, String expected) {
-        var text = input.replace('~', '\n');
+        var text = input.replace('~', '\n').replace('^', '\0');
         for (int size = 1; size <= text.length(); size++) {
             messages.clear();
             var framer = framer(framing);
@@ -44,7 +48,7 @@ class SyslogFramerTest {
 
             assertThat(String.join(",", messages) + (valid ? "" : messages.isEmpty() ? "!" : ",!"))
                     .as("in pieces of %d", size)
-                    .isEqualTo(expected.replace('~', '\n'));
+                    .isEqualTo(expected.replace('~', '\n').replace('^', '\0'));
         }
     }
 
