@@ -172,12 +172,12 @@ record QuickstartConfigRenderer(
 
                   curl -isS --http1.1 --cacert %9$s -H 'Authorization: Bearer %4$s' -H 'Connection: Upgrade' -H 'Upgrade: websocket' -H 'Sec-WebSocket-Version: 13' -H 'Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==' https://127.0.0.1:%2$d/hello | tr -cd ' -~\\n'
 
-                Send a syslog message by TCP and one by UDP, as a firewall does. See them arrive, and who has sent them:
+                Send a syslog message by TCP and one by UDP, as a firewall does. See who has sent them, and where they arrived:
 
                   logger --tcp --server 127.0.0.1 --port %14$d 'Hello by TCP'
                   logger --udp --server 127.0.0.1 --port %14$d 'Hello by UDP'
-                  grep -h received: %15$s/director-?.log
                   source %10$s && %11$s get devices
+                  grep -h received: %15$s/director-?.log
 
                 See what happens when a Director fails. Open a second terminal and keep sending requests:
 

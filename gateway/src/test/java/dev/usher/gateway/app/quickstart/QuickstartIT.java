@@ -193,8 +193,8 @@ class QuickstartIT {
         var lines = quickstart.output().lines().map(String::strip).toList();
         var loggers = lines.stream().filter(line -> line.startsWith("logger ")).toList();
         int next = lines.indexOf(loggers.getLast()) + 1;
-        var showMessages = lines.get(next);
-        var getDevices = lines.get(next + 1);
+        var getDevices = lines.get(next);
+        var showMessages = lines.get(next + 1);
 
         assertThat(loggers)
                 .hasSize(2)
