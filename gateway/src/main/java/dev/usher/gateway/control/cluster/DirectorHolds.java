@@ -67,7 +67,7 @@ public final class DirectorHolds {
             ChangeAuthor author, DirectorName director, Duration timeout, boolean force, Set<DirectorName> unhealthy) {
         var deadline = states.deadlineAfter(timeout);
         if (force) {
-            // It does not wait for earlier changes either.
+            // A forced drain holds at once, even while an earlier change waits for the store.
             hold(director, deadline, true, unhealthy);
         }
         var outcome = afterEarlierChanges(director, () -> {

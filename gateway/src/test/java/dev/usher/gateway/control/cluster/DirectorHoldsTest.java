@@ -208,7 +208,9 @@ class DirectorHoldsTest {
         runRetries();
 
         assertThat(storedDrains()).extracting(DrainRow::director).containsExactly(director(2));
-        assertThat(store.activityLog()).hasSizeBetween(999, 1_000);
+        assertThat(store.activityLog())
+                .as("1,000 changes, less an undrain whose drain was dropped")
+                .hasSize(999);
     }
 
     /// The other gateway has not heard of the first drain yet.

@@ -2,6 +2,12 @@ package dev.usher.gateway.control.token;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.gateway.control.store.ChangeTransaction;
+import dev.usher.gateway.control.store.InternalStateTransaction;
+import dev.usher.gateway.control.store.ReadTransaction;
+import dev.usher.gateway.control.store.Store;
+import dev.usher.gateway.control.store.StoreChangeCounters;
+import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.control.store.sql.SqlStore;
 import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.TokenDigest;
@@ -14,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -89,6 +96,18 @@ class TokenConnectionCountsIT {
     }
 
     @Test
+    void countsAreWrittenAgainAfterAnUncertainWrite() {
+        var failingCounts = new TokenConnectionCounts(new FailsAfterWritingStore(store), "edge-2", true, tokenUsage2);
+        tokenUsage2.inFlight = Map.of(digest(1), 5);
+        join(failingCounts.update());
+        assertThat(connections(edge1)).isEqualTo(tokenUsage2.inFlight);
+
+        tokenUsage2.inFlight = Map.of();
+        join(failingCounts.update());
+        assertThat(connections(edge1)).isEmpty();
+    }
+
+    @Test
     void theCountsOfARestoredBackupAreReplaced() {
         join(edge2.update());
         join(store.writeInternalState(transaction -> {
@@ -149,6 +168,48 @@ class TokenConnectionCountsIT {
         @Override
         public CompletableFuture<Set<TokenDigest>> takeUsedTokens() {
             throw new UnsupportedOperationException();
+        }
+    }
+
+    /// Writes, and then fails as if the connection had been lost during the commit.
+    private record FailsAfterWritingStore(Store store) implements Store {
+
+        @Override
+        public <T> CompletableFuture<T> writeInternalState(Function<InternalStateTransaction, T> work) {
+            return store.writeInternalState(work).thenApply(_ -> {
+                throw new StoreUnavailableException(
+                        StoreUnavailableException.Reason.STORE_UNREACHABLE, "connection lost");
+            });
+        }
+
+        @Override
+        public <T> CompletableFuture<T> read(Function<ReadTransaction, T> query) {
+            return store.read(query);
+        }
+
+        @Override
+        public <T> CompletableFuture<T> change(Function<ChangeTransaction, T> work) {
+            return store.change(work);
+        }
+
+        @Override
+        public StoreChangeCounters changeCounters() {
+            return store.changeCounters();
+        }
+
+        @Override
+        public void addChangeListener(ChangeListener listener) {
+            store.addChangeListener(listener);
+        }
+
+        @Override
+        public Availability availability() {
+            return store.availability();
+        }
+
+        @Override
+        public void close() {
+            store.close();
         }
     }
 

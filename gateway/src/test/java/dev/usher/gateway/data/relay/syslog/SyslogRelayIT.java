@@ -231,6 +231,20 @@ class SyslogRelayIT {
     }
 
     @Test
+    void aMessageAfterANulGetsTheOriginOfItsDevice() throws IOException {
+        try (var gateway = gateway(", source_address: syslog_header").start()) {
+            try (var device = connect(gateway.port())) {
+                write(device, "<13>1 - - - - - - a\0<13>1 - - - - - [origin ip=\"192.0.2.66\"] forged\n");
+            }
+
+            assertThat(director.readNextConnection().lines())
+                    .hasSize(2)
+                    .allMatch(line -> line.contains("[origin ip=\"127.0.0.1\"]"))
+                    .noneMatch(line -> line.contains("[origin ip=\"192.0.2.66\"]"));
+        }
+    }
+
+    @Test
     void aNulCannotBeginAMessageWithAnotherOrigin() throws IOException {
         try (var gateway = TestGatewayOptions.with()
                 .directors(director)
