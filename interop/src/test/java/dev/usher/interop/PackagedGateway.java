@@ -79,6 +79,7 @@ final class PackagedGateway implements AutoCloseable {
                         ChildJvm.projectFile("gateway", "target", "usher.jar").toString(),
                         "dev.usher.gateway.app.Usher",
                         "gateway",
+                        "--takeover",
                         folder.resolve("gateway.yaml").toString()));
     }
 
@@ -102,6 +103,15 @@ final class PackagedGateway implements AutoCloseable {
         assertThat(process.stop(STOP_SECONDS)).as(process.output()).isZero();
         process = start();
         awaitReady();
+    }
+
+    /// Starts a process that takes over, and waits until the old one has ended.
+    void upgrade() {
+        try (var old = process) {
+            process = start();
+            Eventually.holds("the old process ends", START_TIMEOUT, () -> !old.alive() || !process.alive());
+            assertThat(process.alive()).as(process.output()).isTrue();
+        }
     }
 
     /// Drains a Director, and waits until it has nothing in flight.

@@ -6,10 +6,12 @@ import dev.usher.gateway.control.api.AdminServerBinding;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.ListenerTlsSettings;
 import dev.usher.gateway.core.config.ListenerTlsSettings.MinVersion;
+import dev.usher.gateway.data.ingress.ServerSockets;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// *Confined to one thread,* except for the certificate reload.
 final class AdminServerLifecycle implements AutoCloseable {
 
-    private final Vertx vertx = EventLoopFactory.forManagementApi();
+    private final Vertx vertx;
     private final AdminServerBinding admin;
     private final @Nullable AdminServerBinding metrics;
     private final @Nullable ReloadableCertificates certificates;
@@ -27,7 +29,9 @@ final class AdminServerLifecycle implements AutoCloseable {
     private AdminServerLifecycle(
             AdminServerBinding admin,
             @Nullable AdminServerBinding metrics,
-            @Nullable ReloadableCertificates certificates) {
+            @Nullable ReloadableCertificates certificates,
+            ServerSockets sockets) {
+        this.vertx = EventLoopFactory.forManagementApi(sockets);
         this.admin = admin;
         this.metrics = metrics;
         this.certificates = certificates;
@@ -36,7 +40,8 @@ final class AdminServerLifecycle implements AutoCloseable {
     /// Loads the certificate; binds nothing yet.
     ///
     /// @throws CertificateLoadException with everything that is wrong with its files
-    static AdminServerLifecycle of(GatewayConfiguration configuration) throws CertificateLoadException {
+    static AdminServerLifecycle of(GatewayConfiguration configuration, ServerSockets sockets)
+            throws CertificateLoadException {
         var address = configuration.admin().address();
         var metricsAddress = configuration.metricsAddress();
         var metrics = metricsAddress == null
@@ -45,13 +50,13 @@ final class AdminServerLifecycle implements AutoCloseable {
         var tls = configuration.admin().tls();
         if (tls == null) {
             return new AdminServerLifecycle(
-                    AdminServerBinding.plainHttp(address.host(), address.port()), metrics, null);
+                    AdminServerBinding.plainHttp(address.host(), address.port()), metrics, null, sockets);
         }
         var certificates = ReloadableCertificates.open(
                 new ListenerTlsSettings(List.of(tls), MinVersion.TLS_1_2), SystemInstantSource.INSTANCE);
         var binding = new AdminServerBinding(
                 address.host(), address.port(), new AdminServerBinding.Tls(tls.certificate(), tls.key()));
-        return new AdminServerLifecycle(binding, metrics, certificates);
+        return new AdminServerLifecycle(binding, metrics, certificates, sockets);
     }
 
     /// Starts listening; returns once it does.
@@ -76,6 +81,14 @@ final class AdminServerLifecycle implements AutoCloseable {
         var current = server;
         if (current != null) {
             current.reloadCertificate();
+        }
+    }
+
+    /// Closes idle connections now, and the others after their responses or `limit`; returns once that is done.
+    void finish(Duration limit) {
+        var current = server;
+        if (current != null) {
+            current.finish(limit).await();
         }
     }
 

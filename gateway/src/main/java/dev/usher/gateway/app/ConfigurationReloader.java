@@ -1,5 +1,7 @@
 package dev.usher.gateway.app;
 
+import dev.usher.gateway.app.takeover.ReloadResult;
+import dev.usher.gateway.app.takeover.ReloadResult.Outcome;
 import dev.usher.gateway.control.api.ConfigurationLoadStatus;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.data.observability.GatewayMeters;
@@ -13,6 +15,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -66,14 +69,17 @@ final class ConfigurationReloader implements AutoCloseable {
     }
 
     /// Reloads the configuration soon, whether its file changed or not.
-    void reloadSoon() {
+    CompletableFuture<ReloadResult> reloadSoon() {
         try {
-            thread.execute(() -> {
-                watcher.markAsSeen();
-                reload();
-            });
+            return CompletableFuture.supplyAsync(
+                    () -> {
+                        watcher.markAsSeen();
+                        return reload();
+                    },
+                    thread);
         } catch (RejectedExecutionException _) {
-            LOG.log(Level.DEBUG, "configuration not reloaded: the gateway is shutting down");
+            return CompletableFuture.completedFuture(
+                    new ReloadResult(Outcome.REFUSED, List.of("the gateway is shutting down")));
         }
     }
 
@@ -82,28 +88,31 @@ final class ConfigurationReloader implements AutoCloseable {
         return status;
     }
 
-    private void reload() {
+    private ReloadResult reload() {
         try {
-            applyIfReloadable(GatewayConfiguration.load(watcher.file()));
+            return applyIfReloadable(GatewayConfiguration.load(watcher.file()));
         } catch (ConfigException mistakes) {
-            reject(mistakes.mistakes().stream().map(ConfigMistake::toString).toList());
+            return reject(
+                    Outcome.REFUSED,
+                    mistakes.mistakes().stream().map(ConfigMistake::toString).toList());
         } catch (IOException problem) {
-            reject(List.of(String.valueOf(problem.getMessage())));
+            return reject(Outcome.REFUSED, List.of(String.valueOf(problem.getMessage())));
         } catch (RuntimeException problem) {
             LOG.log(Level.ERROR, "configuration not reloaded: internal error", problem);
-            reject(List.of("internal error (the gateway's log has the details)"));
+            return reject(Outcome.REFUSED, List.of("internal error (the gateway's log has the details)"));
         }
     }
 
-    private void applyIfReloadable(LoadedConfig<GatewayConfiguration> loaded) throws IOException {
+    private ReloadResult applyIfReloadable(LoadedConfig<GatewayConfiguration> loaded) throws IOException {
         loaded.warnings().forEach(warning -> LOG.log(Level.WARNING, "{0}", warning));
         var next = loaded.value();
         var difference = ConfigurationDifference.between(current, next);
         if (!difference.restartRequired().isEmpty()) {
-            reject(difference.restartRequired().stream()
-                    .map(path -> watcher.file() + ": " + path + " (needs a restart)")
-                    .toList());
-            return;
+            return reject(
+                    Outcome.NEEDS_NEW_PROCESS,
+                    difference.restartRequired().stream()
+                            .map(path -> watcher.file() + ": " + path + " (needs a restart)")
+                            .toList());
         }
         if (!difference.reloadable().isEmpty()) {
             applier.apply(next);
@@ -114,13 +123,15 @@ final class ConfigurationReloader implements AutoCloseable {
                 difference.reloadable().isEmpty() ? "nothing changed" : String.join(", ", difference.reloadable());
         LOG.log(Level.INFO, "configuration reloaded: {0}", changes);
         meters.configReloaded(true);
+        return new ReloadResult(Outcome.APPLIED, List.of(changes));
     }
 
-    private void reject(List<String> problems) {
+    private ReloadResult reject(Outcome outcome, List<String> problems) {
         status = new ConfigurationLoadStatus(status.loadedEpochMillis(), String.join("\n", problems));
         LOG.log(Level.WARNING, "configuration not reloaded, the old one stays in use; problems: {0}", problems.size());
         problems.forEach(problem -> LOG.log(Level.WARNING, "{0}", problem));
         meters.configReloaded(false);
+        return new ReloadResult(outcome, problems);
     }
 
     /// Stops; a reload that is running may still be applied.

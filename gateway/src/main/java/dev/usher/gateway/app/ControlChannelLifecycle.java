@@ -46,6 +46,7 @@ final class ControlChannelLifecycle implements AutoCloseable {
 
     private final GatewayConfiguration configuration;
     private final @Nullable StoreComponents storeComponents;
+    private final GatewayInheritance inheritance;
     private final Ticker ticker;
     private final @Nullable ReloadableCertificates certificates;
     private volatile @Nullable CertificateAuthority authority;
@@ -57,10 +58,12 @@ final class ControlChannelLifecycle implements AutoCloseable {
     private ControlChannelLifecycle(
             GatewayConfiguration configuration,
             @Nullable StoreComponents storeComponents,
+            GatewayInheritance inheritance,
             Ticker ticker,
             @Nullable ReloadableCertificates certificates) {
         this.configuration = configuration;
         this.storeComponents = storeComponents;
+        this.inheritance = inheritance;
         this.ticker = ticker;
         this.certificates = certificates;
         this.servedClusters = ServedClusters.declared(configuration.clusters(), Set.of());
@@ -71,15 +74,18 @@ final class ControlChannelLifecycle implements AutoCloseable {
     /// @param storeComponents null without a store; then there is no control channel either
     /// @throws CertificateLoadException when the certificate cannot be used
     static ControlChannelLifecycle of(
-            GatewayConfiguration configuration, @Nullable StoreComponents storeComponents, Ticker ticker)
+            GatewayConfiguration configuration,
+            @Nullable StoreComponents storeComponents,
+            GatewayInheritance inheritance,
+            Ticker ticker)
             throws CertificateLoadException {
         var settings = configuration.control();
         if (settings == null) {
-            return new ControlChannelLifecycle(configuration, storeComponents, ticker, null);
+            return new ControlChannelLifecycle(configuration, storeComponents, inheritance, ticker, null);
         }
         var certificates = ReloadableCertificates.open(
                 new ListenerTlsSettings(List.of(settings.tls()), MinVersion.TLS_1_2), SystemInstantSource.INSTANCE);
-        var control = new ControlChannelLifecycle(configuration, storeComponents, ticker, certificates);
+        var control = new ControlChannelLifecycle(configuration, storeComponents, inheritance, ticker, certificates);
         control.loadAuthority();
         return control;
     }
@@ -106,7 +112,7 @@ final class ControlChannelLifecycle implements AutoCloseable {
         }
     }
 
-    /// The control channel; null when there is none, or not yet. Takes no lock, as event loops call it.
+    /// The control channel; null when there is none, not yet, or no longer. Takes no lock, as event loops call it.
     @Nullable
     ControlChannelServer channel() {
         return channel;
@@ -161,6 +167,7 @@ final class ControlChannelLifecycle implements AutoCloseable {
                             servedClusters,
                             this::isDrainStored,
                             () -> directorTraffic(snapshots, directorStatuses),
+                            options -> EventLoopFactory.forServers(options, inheritance.sockets()),
                             ticker));
             updateClusters(servedClusters);
             return true;
@@ -241,6 +248,7 @@ final class ControlChannelLifecycle implements AutoCloseable {
         synchronized (this) {
             closed = true;
             current = channel;
+            channel = null;
         }
         if (current != null) {
             current.stop();
@@ -254,9 +262,12 @@ final class ControlChannelLifecycle implements AutoCloseable {
         }
     }
 
-    private static Map<DirectorName, DirectorTrafficForSidecar> directorTraffic(
+    /// The exchanges of a replaced process are not known here. Until it has ended they count as one for each
+    /// Director, so that no sidecar takes its Director for drained.
+    private Map<DirectorName, DirectorTrafficForSidecar> directorTraffic(
             SnapshotHolder snapshots, DataPlaneDirectorStatuses directorStatuses) {
         var snapshot = snapshots.current();
+        int ofPredecessor = inheritance.isPredecessorRunning() ? 1 : 0;
         var traffic = new HashMap<DirectorName, DirectorTrafficForSidecar>();
         for (var status : directorStatuses.directorStatuses()) {
             var cluster = snapshot.cluster(status.cluster());
@@ -264,7 +275,7 @@ final class ControlChannelLifecycle implements AutoCloseable {
             boolean outOfRotation = director != null && director.eligibility() != Eligibility.ELIGIBLE;
             traffic.put(
                     status.director(),
-                    new DirectorTrafficForSidecar(status.inFlight(), outOfRotation, status.healthy()));
+                    new DirectorTrafficForSidecar(status.inFlight() + ofPredecessor, outOfRotation, status.healthy()));
         }
         return traffic;
     }

@@ -1,5 +1,6 @@
 package dev.usher.gateway.app;
 
+import dev.usher.gateway.data.ingress.ServerSockets;
 import dev.usher.gateway.data.pipeline.NettyResources;
 import io.netty.resolver.dns.DnsAddressResolverGroup;
 import io.netty.resolver.dns.DnsNameResolverBuilder;
@@ -20,31 +21,39 @@ final class EventLoopFactory {
 
     /// Creates one event loop for each processor.
     static Vertx forDataPlane() {
-        return vertx(Runtime.getRuntime().availableProcessors());
+        return Vertx.vertx(options(Runtime.getRuntime().availableProcessors()));
     }
 
-    static Vertx forManagementApi() {
-        return vertx(1);
+    static Vertx forManagementApi(ServerSockets sockets) {
+        return forServers(options(1), sockets);
+    }
+
+    /// An instance whose servers use inherited sockets, and can hand theirs over.
+    static Vertx forServers(VertxOptions options, ServerSockets sockets) {
+        var transport = new InheritingTransport(sockets);
+        return transport.available()
+                ? Vertx.builder().with(options).withTransport(transport).build()
+                : Vertx.vertx(options);
     }
 
     /// Uses the platform's native transport (epoll).
-    private static Vertx vertx(int eventLoops) {
-        var options = new VertxOptions()
+    private static VertxOptions options(int eventLoops) {
+        return new VertxOptions()
                 .setPreferNativeTransport(true)
                 .setEventLoopPoolSize(eventLoops)
                 .setWorkerPoolSize(WORKERS)
                 .setInternalBlockingPoolSize(WORKERS);
-        return Vertx.vertx(options);
     }
 
     /// The event loops, channel factories and DNS resolver of `vertx`, for the data plane.
-    static NettyResources dataPlaneLoops(Vertx vertx) {
+    static NettyResources dataPlaneLoops(Vertx vertx, ServerSockets sockets) {
         var internal = (VertxInternal) vertx;
         var transport = internal.transport();
         return new NettyResources(
                 internal.acceptorEventLoopGroup(),
                 internal.nettyEventLoopGroup(),
                 transport.serverChannelFactory(false),
+                sockets,
                 transport.channelFactory(false),
                 CONNECTIONS_PER_DIRECTOR,
                 PlatformDependent.maxDirectMemory(),

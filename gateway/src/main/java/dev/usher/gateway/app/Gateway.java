@@ -1,5 +1,6 @@
 package dev.usher.gateway.app;
 
+import dev.usher.gateway.app.takeover.ReloadResult;
 import dev.usher.gateway.control.api.AdminApiDependencies;
 import dev.usher.gateway.control.api.GatewayInfo;
 import dev.usher.gateway.control.api.ReadinessCondition;
@@ -42,6 +43,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BiConsumer;
@@ -54,6 +56,9 @@ final class Gateway {
 
     private static final System.Logger LOG = System.getLogger(Gateway.class.getName());
 
+    private static final Duration FIRST_CHECKS_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration LAST_API_REQUESTS_TIMEOUT = Duration.ofSeconds(3);
+
     /// The configuration in use.
     private volatile GatewayConfiguration configuration;
 
@@ -61,6 +66,11 @@ final class Gateway {
     private final AdminApiAuthenticationSetup operatorAccess;
     private final ConfigurationReconciler reconciler;
     private final ConfigurationReloader reloader;
+    private final @Nullable StoreComponents storeComponents;
+    private final AdminServerLifecycle adminServer;
+    private final ControlChannelLifecycle controlChannel;
+    private final EventBroadcaster events;
+    private final GracefulShutdown shutdown;
 
     /// What stops each component that was started, the last one first.
     private final Deque<Runnable> stops = new ArrayDeque<>();
@@ -72,13 +82,16 @@ final class Gateway {
     record StartOptions(
             ConfigurationFileWatcher fileWatcher,
             GatewayConfiguration configuration,
+            GatewayInheritance inheritance,
             BiConsumer<String, String> onFirstUserCreated) {}
 
-    /// Returns once the gateway listens.
+    /// Returns once the gateway listens; inherited sockets are read when it is ready, too.
     ///
     /// @throws CertificateLoadException when a certificate cannot be used
     Gateway(StartOptions options, Ticker ticker) throws CertificateLoadException {
         this.configuration = options.configuration();
+        var inheritance = options.inheritance();
+        var sockets = inheritance.sockets();
         var snapshots = new SnapshotHolder();
         var directorStates = new DirectorStateRegistry();
         var directorEvents = new DirectorEventBus();
@@ -89,16 +102,17 @@ final class Gateway {
         var certificateReloader = new CertificateReloader(meters);
 
         // What the others use, and what lasts until they have stopped.
-        var storeComponents = StoreComponents.open(configuration, ticker);
+        this.storeComponents = StoreComponents.open(configuration, inheritance.predecessor() != null, ticker);
         if (storeComponents != null) {
             stops.push(storeComponents::close);
         }
         var vertx = stoppedBy(
                 EventLoopFactory.forDataPlane(), loops -> loops.close().await());
-        var adminServer = stoppedBy(AdminServerLifecycle.of(configuration), AdminServerLifecycle::close);
+        this.adminServer = stoppedBy(AdminServerLifecycle.of(configuration, sockets), AdminServerLifecycle::close);
         var accessLog = stoppedBy(AccessLog.open(configuration.log().accessLog()), AccessLog::close);
-        var controlChannel = stoppedBy(
-                ControlChannelLifecycle.of(configuration, storeComponents, ticker), ControlChannelLifecycle::close);
+        this.controlChannel = stoppedBy(
+                ControlChannelLifecycle.of(configuration, storeComponents, inheritance, ticker),
+                ControlChannelLifecycle::close);
         var scheduler = stoppedBy(
                 Executors.newSingleThreadScheduledExecutor(
                         Thread.ofPlatform().daemon().name("control-plane").factory()),
@@ -114,10 +128,11 @@ final class Gateway {
         this.dataPlane = new DataPlane(
                 new DataPlaneDependencies(
                         snapshots, directorStates, meters, accessLog, ticker, healthMonitor, clientCertificate),
-                EventLoopFactory.dataPlaneLoops(vertx));
+                EventLoopFactory.dataPlaneLoops(vertx, sockets));
         var listeners = stoppedBy(
                 DataPlaneListeners.loadCertificates(configuration.listeners(), dataPlane), DataPlaneListeners::close);
         listeners.registerCertificates(certificateReloader);
+        this.shutdown = new GracefulShutdown(configuration.gateway(), dataPlane, listeners, sockets, timers);
         var drainer = new DirectorDrainer(
                 directorStates, dataPlane::cut, directorEvents, ticker, dataPlane::closeIdleUpstream);
         snapshots.onPublished(healthMonitor::apply);
@@ -150,7 +165,7 @@ final class Gateway {
                 ConfigurationReconciler::close);
         reconciler.start(timers);
         if (heartbeat != null) {
-            heartbeat.start(timers);
+            heartbeat.start(timers, shutdown::isReplaced);
         }
         publisher.start(timers);
         dataPlane.rebalancer().start(timers);
@@ -178,7 +193,7 @@ final class Gateway {
         meters.rosterRejections(rosterWatchers::rejectionCounts);
         controlChannel.registerCertificates(certificateReloader);
         adminServer.registerCertificates(certificateReloader);
-        var events = new EventBroadcaster(new EventStreamDependencies(
+        this.events = new EventBroadcaster(new EventStreamDependencies(
                 clusterStates,
                 this::declarations,
                 snapshots,
@@ -192,7 +207,6 @@ final class Gateway {
         directorEvents.subscribe(_ -> events.scheduleCheck());
         this.reloader = new ConfigurationReloader(
                 options.fileWatcher(), configuration, this::applyConfiguration, meters, ticker);
-        var shutdown = new GracefulShutdown(configuration.gateway(), dataPlane, listeners, timers);
         adminServer.open(new AdminApiDependencies(
                 new GatewayInfo(
                         configuration.gateway().name(),
@@ -213,7 +227,8 @@ final class Gateway {
                 List.of(
                         new ReadinessCondition(
                                 "snapshot_published", () -> snapshots.current().version() > 0),
-                        new ReadinessCondition("listeners_bound", listeners::isListening),
+                        new ReadinessCondition(
+                                "listeners_bound", () -> listeners.isListening() || shutdown.isReplaced()),
                         new ReadinessCondition("directors_checked", healthMonitor::allDirectorsChecked),
                         new ReadinessCondition("not_shutting_down", () -> !shutdown.hasBegun())),
                 ticker,
@@ -229,6 +244,15 @@ final class Gateway {
         stops.push(certificateReloader::close);
         reloader.start();
         stops.push(reloader::close);
+        if (sockets.hasInherited()) {
+            // Their clients are served elsewhere, or wait: none should be told that no Director is healthy.
+            new ConditionPoller(timers)
+                    .await(
+                            () -> CompletableFuture.completedFuture(
+                                    snapshots.current().version() > 0 && healthMonitor.allDirectorsChecked()),
+                            FIRST_CHECKS_TIMEOUT);
+        }
+        sockets.startAccepting();
         logStart(listeners, adminServer.port(), controlChannel.channel());
     }
 
@@ -329,8 +353,28 @@ final class Gateway {
     }
 
     /// Reloads the configuration soon.
-    void reload() {
-        reloader.reloadSoon();
+    CompletableFuture<ReloadResult> reload() {
+        return reloader.reloadSoon();
+    }
+
+    /// Null without a store.
+    @Nullable
+    StoreCopyWriter storeCopyWriter() {
+        return storeComponents == null ? null : storeComponents.copyWriter();
+    }
+
+    /// How long [#stop] may wait for clients.
+    Duration stopLimit() {
+        return shutdown.limit();
+    }
+
+    /// Sends clients, sidecars and operators to the process that has the same sockets; [#stop] must follow. Store,
+    /// rosters and health checks are followed to the end, so revocations and drains reach what is still in flight.
+    void giveWay() {
+        reloader.close();
+        shutdown.giveWay(controlChannel::stop);
+        events.close();
+        adminServer.finish(LAST_API_REQUESTS_TIMEOUT);
     }
 
     /// Stops as described in [GracefulShutdown], and returns once everything is closed.

@@ -3,14 +3,16 @@ package dev.usher.gateway.app;
 import dev.usher.gateway.app.cli.Terminal;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.data.tls.CertificateLoadException;
+import dev.usher.membership.systemd.SystemdNotifier;
 import dev.usher.membership.time.Ticker;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `usher gateway FILE`: runs a gateway until SIGTERM, and reloads its configuration on SIGHUP.
+/// `usher gateway FILE`: runs a gateway until SIGTERM or a takeover, and reloads its configuration on SIGHUP.
 @Command(
         name = "gateway",
         description = {
@@ -26,29 +28,38 @@ final class GatewayCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", description = "The configuration, as in config/gateway.yaml.")
     private Path file = Path.of("");
 
+    @Option(
+            names = "--takeover",
+            description = "Replaces the gateway that runs with the same name and data_dir, if there is one: gets its"
+                    + " listening sockets, and lets it finish its requests. If this start fails, that one goes on.")
+    private boolean takeover;
+
     GatewayCommand(Terminal terminal, Ticker ticker) {
         this.terminal = terminal;
         this.ticker = ticker;
     }
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() throws IOException {
         var sighup = SighupHandler.install();
+        var program = InstalledProgram.identify();
         var watcher = new ConfigurationFileWatcher(file);
         var loaded = GatewayConfiguration.load(file);
         loaded.warnings().forEach(warning -> terminal.err().println("warning: " + warning));
         terminal.err().flush();
         LoggingSetup.install(loaded.value().log().format());
+        var systemd = SystemdNotifier.fromEnvironment();
+        var inheritance = GatewayInheritance.obtain(loaded.value(), takeover, systemd);
+        var options = new Gateway.StartOptions(watcher, loaded.value(), inheritance, this::printFirstUser);
         try {
-            var gateway = new Gateway(new Gateway.StartOptions(watcher, loaded.value(), this::printFirstUser), ticker);
+            var gateway = new Gateway(options, ticker);
             sighup.onSignal(gateway::reload);
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> shutDown(gateway), "shutdown"));
+            new GatewayService(gateway, options, program, systemd).run();
+            return 0;
         } catch (CertificateLoadException problem) {
             terminal.err().println(problem.getMessage());
             return Usher.BAD_CONFIGURATION;
         }
-        new CountDownLatch(1).await();
-        return 0;
     }
 
     /// Prints the first user's password, which is shown nowhere else and never logged.
@@ -56,16 +67,5 @@ final class GatewayCommand implements Callable<Integer> {
         terminal.out().println("First user: " + email + ", valid until admin.users has a user");
         terminal.out().println("Password, shown this once: " + password);
         terminal.out().flush();
-    }
-
-    /// Stops the gateway and exits with code 0, as SIGTERM is no failure.
-    private static void shutDown(Gateway gateway) {
-        int code = Usher.FAILED;
-        try {
-            gateway.stop();
-            code = 0;
-        } finally {
-            Runtime.getRuntime().halt(code);
-        }
     }
 }

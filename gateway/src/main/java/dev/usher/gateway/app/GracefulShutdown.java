@@ -1,11 +1,12 @@
 package dev.usher.gateway.app;
 
 import dev.usher.gateway.core.config.GatewayProcessSettings;
+import dev.usher.gateway.data.ingress.ServerSockets;
 import dev.usher.gateway.data.pipeline.DataPlane;
 import dev.usher.membership.time.Timers;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /// Shuts a gateway down without losing requests: it is no longer ready, its responses close their
 /// connections, it stops listening, exchanges in flight finish, and only those that exceed the deadline are
@@ -13,20 +14,29 @@ import java.util.concurrent.TimeUnit;
 final class GracefulShutdown {
 
     private static final System.Logger LOG = System.getLogger(GracefulShutdown.class.getName());
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     private static final Duration DISCONNECT_TIMEOUT = Duration.ofSeconds(2);
+
+    /// A connection that was just accepted looks idle, and is not closed within this time.
+    private static final Duration FIRST_REQUEST_TIME = Duration.ofSeconds(1);
 
     private final GatewayProcessSettings settings;
     private final DataPlane dataPlane;
     private final DataPlaneListeners listeners;
+    private final ServerSockets sockets;
     private final Timers timers;
     private volatile boolean hasBegun;
+    private volatile boolean replaced;
 
     GracefulShutdown(
-            GatewayProcessSettings settings, DataPlane dataPlane, DataPlaneListeners listeners, Timers timers) {
+            GatewayProcessSettings settings,
+            DataPlane dataPlane,
+            DataPlaneListeners listeners,
+            ServerSockets sockets,
+            Timers timers) {
         this.settings = settings;
         this.dataPlane = dataPlane;
         this.listeners = listeners;
+        this.sockets = sockets;
         this.timers = timers;
     }
 
@@ -35,16 +45,48 @@ final class GracefulShutdown {
         return hasBegun;
     }
 
+    /// Whether another process has taken over. The gateway as a whole is then ready, whichever of them is asked.
+    boolean isReplaced() {
+        return replaced;
+    }
+
+    /// The longest time that [#run] takes.
+    Duration limit() {
+        return settings.notReadyPeriod()
+                .plus(settings.drainTimeout())
+                .plus(FIRST_REQUEST_TIME)
+                .plus(DISCONNECT_TIMEOUT);
+    }
+
+    /// Leaves new connections and datagrams to the process that has taken over. Returns when the connections that
+    /// were accepted last have had time to send a request; [#run] must follow.
+    ///
+    /// @param meanwhile runs as soon as nothing is accepted any more
+    void giveWay(Runnable meanwhile) {
+        replaced = true;
+        sockets.stopAccepting();
+        listeners.stopListening();
+        dataPlane.beginShutdown();
+        meanwhile.run();
+        pause(FIRST_REQUEST_TIME);
+    }
+
     /// Runs all steps; returns after the last one.
     void run() {
         hasBegun = true;
         dataPlane.beginShutdown();
         LOG.log(
                 System.Logger.Level.INFO,
-                "shutting down: not ready, waiting {0} for load balancers to notice",
+                replaced
+                        ? "shutting down: replaced, waiting {0} for open connections to send their last request"
+                        : "shutting down: not ready, waiting {0} for load balancers to notice",
                 settings.notReadyPeriod());
         pause(settings.notReadyPeriod());
         listeners.stopListening();
+        if (sockets.hasInherited() && !replaced) {
+            // With systemd's sockets a restart refuses nobody, so it must not lose the last ones that it accepted.
+            pause(FIRST_REQUEST_TIME);
+        }
         dataPlane.closeIdleDownstream();
         boolean finished = exchangesFinish(settings.drainTimeout());
         int cut = finished ? 0 : dataPlane.cutAll().join();
@@ -74,22 +116,7 @@ final class GracefulShutdown {
         return becomesZero(dataPlane::downstreamConnections, DISCONNECT_TIMEOUT);
     }
 
-    private boolean becomesZero(java.util.function.Supplier<CompletableFuture<Integer>> count, Duration limit) {
-        var zero = new CompletableFuture<Void>();
-        var timer = timers.every(
-                POLL_INTERVAL,
-                () -> count.get().thenAccept(number -> {
-                    if (number == 0) {
-                        zero.complete(null);
-                    }
-                }));
-        try {
-            zero.orTimeout(Math.max(1, limit.toMillis()), TimeUnit.MILLISECONDS).join();
-            return true;
-        } catch (java.util.concurrent.CompletionException _) {
-            return false;
-        } finally {
-            timer.cancel();
-        }
+    private boolean becomesZero(Supplier<CompletableFuture<Integer>> count, Duration limit) {
+        return new ConditionPoller(timers).await(() -> count.get().thenApply(number -> number == 0), limit);
     }
 }

@@ -12,6 +12,7 @@ import dev.usher.membership.time.Ticker;
 import dev.usher.membership.time.Timers;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 
 /// Reports through the store, for the other gateways, that this one is running, its address, and how its
 /// tokens are used. *Thread-safe* as its parts are.
@@ -56,12 +57,17 @@ record SharedStoreHeartbeat(
                 new TokenConnectionCounts(store, gateway, storeComponents.sharedStore(), tokenUsage));
     }
 
-    void start(Timers timers) {
+    /// @param replaced whether another process has taken over, and sends the heartbeats of this name
+    void start(Timers timers, BooleanSupplier replaced) {
         useRecorder.start(timers);
         connectionCounts.start(timers);
         if (sharedStore) {
             sendHeartbeat();
-            timers.every(HEARTBEAT_INTERVAL, this::sendHeartbeat);
+            timers.every(HEARTBEAT_INTERVAL, () -> {
+                if (!replaced.getAsBoolean()) {
+                    sendHeartbeat();
+                }
+            });
         }
     }
 

@@ -38,8 +38,9 @@ record StoreComponents(
 
     /// Opens the configured store; null if there is none.
     ///
+    /// @param takingOver whether the process that this one replaces still uses the store
     /// @throws UncheckedIOException when the encryption key cannot be read or created
-    static @Nullable StoreComponents open(GatewayConfiguration configuration, Ticker ticker) {
+    static @Nullable StoreComponents open(GatewayConfiguration configuration, boolean takingOver, Ticker ticker) {
         var settings = configuration.store();
         if (settings == null) {
             return null;
@@ -51,7 +52,7 @@ record StoreComponents(
                     gateway.dataDir().resolve(gateway.name() + ".store-copy.json"), settings.databaseLocation());
             var sharedStore = settings.databaseLocation() instanceof DatabaseLocation.Postgresql;
             return open(
-                    SqlStore.open(settings.databaseLocation(), copyFile.storeId(), ticker),
+                    SqlStore.open(settings.databaseLocation(), copyFile.storeId(), takingOver, ticker),
                     encryptor,
                     copyFile,
                     sharedStore,

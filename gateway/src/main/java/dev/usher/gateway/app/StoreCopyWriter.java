@@ -36,6 +36,7 @@ final class StoreCopyWriter implements AutoCloseable {
     private final AtomicBoolean writeScheduled = new AtomicBoolean();
     private volatile StoreCopyCache.@Nullable ConfirmedCopy lastWritten;
     private volatile long lastWriteNanos;
+    private boolean paused;
     private final ProblemMemory problems = new ProblemMemory();
 
     StoreCopyWriter(StoreCopyFile file, StoreCopyCache copyCache, Ticker ticker) {
@@ -89,10 +90,22 @@ final class StoreCopyWriter implements AutoCloseable {
         }
     }
 
+    /// Leaves the file to the process that takes over; returns when no write is running.
+    synchronized void pause() {
+        paused = true;
+    }
+
+    /// Writes the file again, whatever the other process has left there.
+    synchronized void resume() {
+        paused = false;
+        lastWritten = null;
+        scheduleWrite();
+    }
+
     /// Writes the current copy if it changed, or was last confirmed too long ago.
-    private void write() {
+    private synchronized void write() {
         var copy = copyCache.current();
-        if (copy == null || !needsWrite(copy)) {
+        if (paused || copy == null || !needsWrite(copy)) {
             return;
         }
         lastWriteNanos = ticker.nanos();

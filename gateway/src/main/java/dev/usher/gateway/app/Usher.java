@@ -87,6 +87,7 @@ public final class Usher implements Runnable, CommandEnvironment.Provider {
         var commandLine = new CommandLine(new Usher(context));
         var local = List.of(
                 new GatewayCommand(terminal, context.ticker()),
+                new ReloadCommand(context),
                 new SidecarCommand(),
                 new QuickstartCommand(),
                 new StartupCacheTrainingCommand(Usher::main),

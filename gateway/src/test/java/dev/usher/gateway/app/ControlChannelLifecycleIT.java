@@ -9,6 +9,7 @@ import dev.usher.gateway.control.store.StoreCopyFile;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation.Sqlite;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
+import dev.usher.gateway.data.ingress.ServerSockets;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.membership.time.FakeTicker;
@@ -16,6 +17,7 @@ import dev.usher.membership.time.Ticker;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +46,11 @@ class ControlChannelLifecycleIT {
                 store.store, SecretEncryptor.of(SecretEncryptor.newKey()), copy, false, Ticker.system());
         var configuration = declaring(8080);
         this.clusterStates = new ClusterStateTracker(configuration.clusters(), Ticker.system());
-        this.control = ControlChannelLifecycle.of(configuration, storeComponents, Ticker.system());
+        this.control = ControlChannelLifecycle.of(
+                configuration,
+                storeComponents,
+                new GatewayInheritance(new ServerSockets(Map.of()), null),
+                Ticker.system());
     }
 
     private GatewayConfiguration declaring(int port) {

@@ -132,6 +132,7 @@ record PackageRules(String root) {
             Map.entry("membership.configreader", List.of()),
             Map.entry("membership.probe", List.of("membership.time")),
             Map.entry("membership.files", List.of()),
+            Map.entry("membership.systemd", List.of()),
             Map.entry(
                     "membership.config",
                     List.of("membership.protocol", "membership.mesh", "membership.channel", "membership.configreader")),

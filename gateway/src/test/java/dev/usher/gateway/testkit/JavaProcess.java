@@ -51,7 +51,8 @@ public final class JavaProcess implements AutoCloseable {
         return start(log, Map.of(), command);
     }
 
-    private static List<String> command(List<String> flags, Class<?> main, String... arguments) {
+    /// The command line that [#start] runs.
+    public static List<String> command(List<String> flags, Class<?> main, String... arguments) {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("@" + Path.of("bin", "jvm.options").toAbsolutePath());

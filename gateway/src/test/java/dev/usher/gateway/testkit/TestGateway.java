@@ -17,6 +17,7 @@ import dev.usher.gateway.core.status.DirectorEvent;
 import dev.usher.gateway.core.status.DirectorEventBus;
 import dev.usher.gateway.data.drain.DirectorDrainer;
 import dev.usher.gateway.data.health.HealthMonitor;
+import dev.usher.gateway.data.ingress.ServerSockets;
 import dev.usher.gateway.data.observability.GatewayMeters;
 import dev.usher.gateway.data.pipeline.BoundListener;
 import dev.usher.gateway.data.pipeline.DataPlane;
@@ -100,6 +101,7 @@ public final class TestGateway implements AutoCloseable {
                         acceptors,
                         eventLoops,
                         this::newServerChannel,
+                        new ServerSockets(Map.of()),
                         this::newChannel,
                         options.connectionsPerDirector,
                         options.bufferBytes,

@@ -4,6 +4,7 @@ import dev.usher.membership.channel.GrpcControlChannelClient;
 import dev.usher.membership.config.SidecarSettings;
 import dev.usher.membership.configreader.ConfigException;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
+import dev.usher.membership.systemd.SystemdNotifier;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.System.Logger.Level;
@@ -85,8 +86,9 @@ public final class SidecarMain {
     private static int runSidecar(SidecarSettings settings, String director, PrintStream errorOutput) {
         try (var folder = SidecarDataFolder.open(settings.dataDir(), director)) {
             var sidecar = new SidecarRuntime(settings, director, GrpcControlChannelClient::open, folder);
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> shutDown(sidecar), "shutdown"));
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> shutDown(sidecar, settings), "shutdown"));
             sidecar.start();
+            SystemdNotifier.fromEnvironment().ready(ProcessHandle.current().pid());
             new CompletableFuture<>().join(); // Only a signal ends the process.
             return EXIT_FAILURE;
         } catch (IOException e) {
@@ -96,7 +98,8 @@ public final class SidecarMain {
     }
 
     /// Exits with 0 after an orderly shutdown; by default the JVM would report the signal in its exit code.
-    private static void shutDown(SidecarRuntime sidecar) {
+    private static void shutDown(SidecarRuntime sidecar, SidecarSettings settings) {
+        SystemdNotifier.fromEnvironment().stopping(settings.drainTimeout().plus(SHUTDOWN_TIMEOUT.multipliedBy(2)));
         sidecar.stop(SHUTDOWN_TIMEOUT);
         Runtime.getRuntime().halt(0);
     }

@@ -86,6 +86,15 @@ public final class AdminServer {
         }
     }
 
+    /// Stops listening, and closes each connection once it is idle, or after `limit`.
+    public Future<Void> finish(Duration limit) {
+        var closed = admin.shutdown(limit.toMillis(), TimeUnit.MILLISECONDS);
+        return metrics == null
+                ? closed
+                : Future.join(closed, metrics.shutdown(limit.toMillis(), TimeUnit.MILLISECONDS))
+                        .mapEmpty();
+    }
+
     /// Stops listening and closes every connection.
     public Future<Void> stop() {
         var closed = admin.close();

@@ -4,7 +4,10 @@ import dev.usher.gateway.control.certificate.CertificateAuthority;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.membership.time.Ticker;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -15,6 +18,7 @@ import java.util.function.Supplier;
 /// store is unavailable
 /// @param directorTraffic current traffic of each Director in the data plane; called a few times each
 /// second
+/// @param vertxFactory creates the channel's own instance of Vert.x
 public record ControlChannelDependencies(
         String gatewayName,
         CertificateAuthority authority,
@@ -22,4 +26,5 @@ public record ControlChannelDependencies(
         ServedClusters servedClusters,
         Predicate<DirectorName> isDrainStored,
         Supplier<Map<DirectorName, DirectorTrafficForSidecar>> directorTraffic,
+        Function<VertxOptions, Vertx> vertxFactory,
         Ticker ticker) {}

@@ -90,11 +90,13 @@ public final class ControlChannelServer {
         this.declaredClusters = new DeclaredClusterAssigner(authority);
         var configurations =
                 SidecarConfigurations.assignAndBuild(authority, declaredClusters, dependencies.servedClusters());
-        this.vertx = Vertx.vertx(new VertxOptions()
-                .setPreferNativeTransport(true)
-                .setEventLoopPoolSize(1)
-                .setWorkerPoolSize(WORKERS)
-                .setInternalBlockingPoolSize(1));
+        this.vertx = dependencies
+                .vertxFactory()
+                .apply(new VertxOptions()
+                        .setPreferNativeTransport(true)
+                        .setEventLoopPoolSize(1)
+                        .setWorkerPoolSize(WORKERS)
+                        .setInternalBlockingPoolSize(1));
         this.eventLoop = vertx.getOrCreateContext();
         this.streamHandler = new ControlStreamHandler(vertx, dependencies, configurations, streamsMax);
         var enrolmentHandler =

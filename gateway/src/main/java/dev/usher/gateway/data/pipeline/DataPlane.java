@@ -12,9 +12,11 @@ import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
 import dev.usher.membership.log.LogThrottle;
 import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
+import io.netty.channel.ServerChannel;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -94,9 +96,11 @@ public final class DataPlane {
         var handler = settings.protocol() instanceof TcpListenerSettings
                 ? new AcceptedTcpConnectionHandler(listener, certificates)
                 : new AcceptedHttpConnectionHandler(listener, certificates);
+        ChannelFactory<ServerChannel> channelFactory =
+                () -> netty.serverSockets().openTcp(settings.address(), netty.serverChannelFactory());
         return new ServerBootstrap()
                 .group(netty.acceptors(), netty.eventLoops())
-                .channelFactory(netty.serverChannelFactory())
+                .channelFactory(channelFactory)
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .childOption(ChannelOption.TCP_NODELAY, true)

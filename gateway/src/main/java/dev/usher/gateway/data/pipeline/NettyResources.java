@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.pipeline;
 
+import dev.usher.gateway.data.ingress.ServerSockets;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.EventLoopGroup;
@@ -12,6 +13,7 @@ import java.net.SocketAddress;
 ///
 /// @param acceptors event loops that accept connections
 /// @param eventLoops event loops that serve them
+/// @param serverSockets knows which addresses are bound already
 /// @param connectionsPerDirector limit of connections to one port of one Director
 /// @param bufferBytes limit of memory for buffers
 /// @param addressResolver resolves the host names of Directors without blocking an event loop
@@ -19,6 +21,7 @@ public record NettyResources(
         EventLoopGroup acceptors,
         EventLoopGroup eventLoops,
         ChannelFactory<? extends ServerChannel> serverChannelFactory,
+        ServerSockets serverSockets,
         ChannelFactory<? extends Channel> channelFactory,
         int connectionsPerDirector,
         long bufferBytes,

@@ -26,31 +26,46 @@ record UdpListenerBinder(
             throw new IOException("protocol: udp needs Linux, with the native epoll transport");
         }
         var limiter = new ConnectionLimiter(settings.limits(), _ -> false);
-        var sockets = openSockets(states.size());
-        int port = sockets.getFirst().localAddress().getPort();
+        int asked = ((UdpListenerSettings) settings.protocol()).receiveBufferBytes();
+        var inherited = netty.serverSockets().takeUdp(settings.address());
+        var sockets = inherited.isEmpty() ? openSockets(states.size(), asked) : inherit(inherited, asked);
+        report(sockets, asked, sockets.getFirst().grantedReceiveBufferBytes());
+        var loops = List.copyOf(states);
         var entrances = new ArrayList<UdpSocketPipeline>();
-        for (var state : states) {
-            var entrance = new UdpSocketPipeline(this, state, limiter, sockets.get(entrances.size()));
-            var started = state.eventLoop.submit(entrance::start).awaitUninterruptibly();
-            if (!started.isSuccess()) {
-                throw new IOException(started.cause().getMessage(), started.cause());
+        for (var socket : sockets) {
+            var state = loops.get(entrances.size() % loops.size());
+            var entrance = new UdpSocketPipeline(this, state, limiter, socket);
+            Runnable start = () -> state.eventLoop.submit(entrance::start).syncUninterruptibly();
+            if (inherited.isEmpty()) {
+                start.run();
+            } else {
+                netty.serverSockets().whenAccepting(start);
             }
+            netty.serverSockets().addUdp(socket);
             entrances.add(entrance);
         }
+        int port = sockets.getFirst().localAddress().getPort();
         return new BoundListener(port, () -> entrances.forEach(UdpSocketPipeline::stopListening));
     }
 
-    private List<UdpSocket> openSockets(int count) throws IOException {
-        int asked = ((UdpListenerSettings) settings.protocol()).receiveBufferBytes();
+    /// Uses all inherited sockets, however many event loops there are: the kernel goes on filling each of them.
+    private static List<UdpSocket> inherit(List<Integer> descriptors, int bufferBytes) throws IOException {
+        var sockets = new ArrayList<UdpSocket>();
+        for (int descriptor : descriptors) {
+            sockets.add(UdpSocket.inherit(descriptor, bufferBytes));
+        }
+        return sockets;
+    }
+
+    private List<UdpSocket> openSockets(int count, int bufferBytes) throws IOException {
         var host = InetAddress.getByName(settings.address().host());
         var sockets = new ArrayList<UdpSocket>();
         try {
             int port = settings.address().port();
             for (int i = 0; i < count; i++) {
-                sockets.add(UdpSocket.listen(new InetSocketAddress(host, port), i == 0, asked));
+                sockets.add(UdpSocket.listen(new InetSocketAddress(host, port), i == 0, bufferBytes));
                 port = sockets.getFirst().localAddress().getPort();
             }
-            report(sockets, asked, sockets.getFirst().grantedReceiveBufferBytes());
             return sockets;
         } catch (IOException failure) {
             sockets.forEach(UdpSocket::close);

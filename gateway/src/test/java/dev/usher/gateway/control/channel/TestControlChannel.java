@@ -15,6 +15,7 @@ import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.EnrolmentKeys;
 import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.membership.time.Ticker;
+import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -165,6 +166,7 @@ final class TestControlChannel implements AutoCloseable {
                 ServedClusters.declared(configuration.clusters(), Set.of()),
                 storedDrains::contains,
                 () -> Map.copyOf(traffic),
+                Vertx::vertx,
                 Ticker.system());
         try {
             server = new ControlChannelServer(settings, dependencies, streams);

@@ -1,15 +1,11 @@
 package dev.usher.gateway.control.store.sql;
 
+import dev.usher.gateway.control.store.sql.SqlDatabase.ConnectionUse;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -42,10 +38,17 @@ final class SqliteDatabase implements SqlDatabase {
             "busy_timeout", String.valueOf(BUSY_MILLIS));
 
     private final Path file;
-    private @Nullable FileChannel lockChannel;
+    private final boolean takingOver;
+    private @Nullable SqliteFileLock lock;
     private boolean prepared;
 
     SqliteDatabase(Path file) {
+        this(file, false);
+    }
+
+    /// @param takingOver whether the gateway process that this one replaces may have the file open
+    SqliteDatabase(Path file, boolean takingOver) {
+        this.takingOver = takingOver;
         this.file = file.toAbsolutePath().normalize();
     }
 
@@ -66,7 +69,9 @@ final class SqliteDatabase implements SqlDatabase {
         }
         var folder = file.resolveSibling(".");
         Files.createDirectories(folder);
-        lockFile();
+        if (lock == null) {
+            lock = SqliteFileLock.acquire(file, takingOver);
+        }
         SqliteLibraryLoader.load(folder.normalize());
         try {
             Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
@@ -96,37 +101,6 @@ final class SqliteDatabase implements SqlDatabase {
 
     private Path copiedMarker() {
         return file.resolveSibling(file.getFileName() + ".copied");
-    }
-
-    /// Locks a file beside the database, so that no second process opens it.
-    private void lockFile() throws IOException {
-        if (lockChannel != null) {
-            return;
-        }
-        var path = file.resolveSibling(file.getFileName() + ".lock");
-        var channel =
-                FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-        try {
-            if (channel.tryLock() == null) {
-                throw new IOException(lockedMessage(path));
-            }
-            channel.truncate(0);
-            channel.write(ByteBuffer.wrap(
-                    String.valueOf(ProcessHandle.current().pid()).getBytes(StandardCharsets.US_ASCII)));
-            lockChannel = channel;
-        } catch (OverlappingFileLockException _) {
-            channel.close();
-            throw new IOException(lockedMessage(path));
-        } catch (IOException problem) {
-            channel.close();
-            throw problem;
-        }
-    }
-
-    private String lockedMessage(Path path) throws IOException {
-        return file + ": process "
-                + Files.readString(path, StandardCharsets.US_ASCII).strip()
-                + " has it open (expected: one gateway for a SQLite file; several can share a PostgreSQL database)";
     }
 
     private SQLiteDataSource source() {
@@ -224,13 +198,9 @@ final class SqliteDatabase implements SqlDatabase {
     @Override
     public synchronized void close() {
         prepared = false;
-        if (lockChannel != null) {
-            try {
-                lockChannel.close();
-            } catch (IOException _) {
-                // The lock is released when the process ends.
-            }
-            lockChannel = null;
+        if (lock != null) {
+            lock.release();
+            lock = null;
         }
     }
 }

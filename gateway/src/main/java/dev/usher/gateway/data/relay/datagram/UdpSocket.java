@@ -33,6 +33,10 @@ public final class UdpSocket extends Socket implements EpollIoHandle {
         super(newSocketDgram0(family.getAddress() instanceof Inet6Address));
     }
 
+    private UdpSocket(int descriptor) {
+        super(descriptor);
+    }
+
     private interface Setup {
         void apply(UdpSocket socket) throws IOException;
     }
@@ -58,19 +62,30 @@ public final class UdpSocket extends Socket implements EpollIoHandle {
     public static UdpSocket listen(InetSocketAddress address, boolean first, int receiveBufferBytes)
             throws IOException {
         return open(address, socket -> {
-            if (socket.ipv6) {
-                socket.setIntOpt(LinuxConstants.SOL_IPV6, LinuxConstants.IPV6_RECVPKTINFO, 1);
-            } else {
-                socket.setIntOpt(LinuxConstants.SOL_IP, LinuxConstants.IP_PKTINFO, 1);
-            }
-            // With CAP_NET_ADMIN the limit of net.core.rmem_max does not apply.
-            if (!socket.trySet(LinuxConstants.SOL_SOCKET, LinuxConstants.SO_RCVBUFFORCE, receiveBufferBytes)) {
-                socket.setReceiveBufferSize(receiveBufferBytes);
-            }
+            socket.prepareToListen(receiveBufferBytes);
             socket.setReusePort(!first);
             socket.bind(address);
             socket.setReusePort(true);
         });
+    }
+
+    /// Uses a socket that systemd or another gateway process has bound.
+    public static UdpSocket inherit(int descriptor, int receiveBufferBytes) throws IOException {
+        var socket = new UdpSocket(descriptor);
+        socket.prepareToListen(receiveBufferBytes);
+        return socket;
+    }
+
+    private void prepareToListen(int receiveBufferBytes) throws IOException {
+        if (ipv6) {
+            setIntOpt(LinuxConstants.SOL_IPV6, LinuxConstants.IPV6_RECVPKTINFO, 1);
+        } else {
+            setIntOpt(LinuxConstants.SOL_IP, LinuxConstants.IP_PKTINFO, 1);
+        }
+        // With CAP_NET_ADMIN the limit of net.core.rmem_max does not apply.
+        if (!trySet(LinuxConstants.SOL_SOCKET, LinuxConstants.SO_RCVBUFFORCE, receiveBufferBytes)) {
+            setReceiveBufferSize(receiveBufferBytes);
+        }
     }
 
     /// Opens a socket that sends to `director`, and receives from nobody else.

@@ -1,0 +1,31 @@
+package dev.usher.gateway.app;
+
+import dev.usher.membership.time.Timers;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/// Blocks the thread that starts or stops the gateway until a condition holds. *Immutable.*
+record ConditionPoller(Timers timers) {
+
+    private static final Duration INTERVAL = Duration.ofMillis(20);
+
+    /// @return whether `condition` held within `limit`
+    boolean await(Supplier<CompletableFuture<Boolean>> condition, Duration limit) {
+        var result = new CompletableFuture<Boolean>();
+        var timer = timers.every(
+                INTERVAL,
+                () -> condition.get().thenAccept(holds -> {
+                    if (holds) {
+                        result.complete(true);
+                    }
+                }));
+        try {
+            return result.completeOnTimeout(false, Math.max(1, limit.toMillis()), TimeUnit.MILLISECONDS)
+                    .join();
+        } finally {
+            timer.cancel();
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package dev.usher.gateway.app;
+
+import dev.usher.gateway.app.takeover.CommandSocket;
+import dev.usher.gateway.app.takeover.InheritedSockets;
+import dev.usher.gateway.app.takeover.InheritedSockets.Origin;
+import dev.usher.gateway.app.takeover.Predecessor;
+import dev.usher.gateway.app.takeover.RunningGateway;
+import dev.usher.gateway.app.takeover.SocketActivation;
+import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.data.ingress.ServerSockets;
+import dev.usher.membership.systemd.SystemdNotifier;
+import java.io.IOException;
+import java.nio.file.Files;
+import org.jspecify.annotations.Nullable;
+
+/// The sockets that a gateway starts with, and the process that it replaces.
+///
+/// @param predecessor null unless it takes over
+record GatewayInheritance(ServerSockets sockets, @Nullable Predecessor predecessor) {
+
+    /// Gets the sockets of the running gateway if `takeover` is asked for and there is one; otherwise those of systemd.
+    ///
+    /// @throws IOException also when this gateway runs already and is not to be replaced
+    static GatewayInheritance obtain(GatewayConfiguration configuration, boolean takeover, SystemdNotifier systemd)
+            throws IOException {
+        var socket = CommandSocket.pathOf(configuration.gateway());
+        var predecessor = takeover ? Predecessor.askForSockets(socket, systemd) : null;
+        if (predecessor != null) {
+            return new GatewayInheritance(
+                    InheritedSockets.assign(predecessor.descriptors(), Origin.PREDECESSOR, configuration), predecessor);
+        }
+        if (Files.exists(socket) && new RunningGateway(socket).exists()) {
+            throw new IOException("gateway " + configuration.gateway().name() + " runs already, and listens on "
+                    + socket + " (expected: --takeover to replace it, or another gateway.name)");
+        }
+        return new GatewayInheritance(
+                InheritedSockets.assign(SocketActivation.descriptors(System.getenv()), Origin.SYSTEMD, configuration),
+                null);
+    }
+
+    /// Whether the process that this one replaces may still have exchanges with Directors.
+    boolean isPredecessorRunning() {
+        return predecessor != null && predecessor.isRunning();
+    }
+}

@@ -1,0 +1,130 @@
+package dev.usher.gateway.app;
+
+import dev.usher.gateway.app.cli.CommandEnvironment;
+import dev.usher.gateway.app.takeover.CommandSocket;
+import dev.usher.gateway.app.takeover.ReloadResult;
+import dev.usher.gateway.app.takeover.RunningGateway;
+import dev.usher.gateway.app.takeover.SocketHandover;
+import dev.usher.gateway.core.config.GatewayConfiguration;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `usher reload FILE`: has the gateway on this machine read its file again, and waits for the result.
+@Command(
+        name = "reload",
+        description = {
+            "Has the gateway on this machine read FILE again, and tells whether it was applied.",
+            "Run it as the gateway's user."
+        },
+        mixinStandardHelpOptions = true)
+final class ReloadCommand implements Callable<Integer> {
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+    /// The shell ends at once, so the gateway becomes a child of the service manager, which must see it end.
+    private static final String START_IN_BACKGROUND = "\"$0\" gateway --takeover \"$1\" & echo $! >\"$2\"";
+
+    private final CommandEnvironment context;
+
+    @Parameters(paramLabel = "FILE", description = "The configuration that the gateway was started with.")
+    private Path file = Path.of("");
+
+    @Option(
+            names = "--or-replace",
+            description = "If a change needs a restart, or the gateway runs another program than this one, starts"
+                    + " usher gateway --takeover FILE in the background, with this command's output and environment."
+                    + " systemctl reload does this.")
+    private boolean orReplace;
+
+    ReloadCommand(CommandEnvironment context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        var gateway = new RunningGateway(
+                CommandSocket.pathOf(GatewayConfiguration.load(file).value().gateway()));
+        var status = gateway.status();
+        if (orReplace && !status.program().equals(InstalledProgram.identify())) {
+            return replace(gateway, List.of("another program is installed"));
+        }
+        if (!Files.isSameFile(file, Path.of(status.file()))) {
+            throw new IOException("FILE: " + file + " (expected: " + status.file() + ", which the gateway reads)");
+        }
+        var result = gateway.reload();
+        return switch (result.outcome()) {
+            case APPLIED -> report("Reloaded: " + String.join(", ", result.lines()) + ".");
+            case REFUSED -> refuse(result, "");
+            case NEEDS_NEW_PROCESS ->
+                orReplace
+                        ? replace(gateway, result.lines())
+                        : refuse(result, " With --or-replace a new process applies it, and no client is refused.");
+        };
+    }
+
+    private int replace(RunningGateway gateway, List<String> reasons) throws IOException, InterruptedException {
+        reasons.forEach(reason -> report("Starting a new process: " + reason));
+        var successor = startSuccessor();
+        long deadline = context.ticker().nanos() + SocketHandover.START_TIMEOUT.toNanos();
+        while (successor.filter(ProcessHandle::isAlive).isPresent()) {
+            if (isServing(gateway, successor.get())) {
+                return report("Process " + successor.get().pid() + " has taken over.");
+            }
+            if (context.ticker().nanos() - deadline > 0) {
+                successor.get().destroyForcibly();
+                throw new IOException("The new process was not ready within " + SocketHandover.START_TIMEOUT.toSeconds()
+                        + " s, and was ended. The old one goes on.");
+            }
+            context.sleeper().sleep(POLL_INTERVAL);
+        }
+        throw new IOException("The new process has ended; its messages above say why. The old one goes on.");
+    }
+
+    /// Empty if it has ended already.
+    private Optional<ProcessHandle> startSuccessor() throws IOException, InterruptedException {
+        var pidFile = Files.createTempFile("usher", ".pid");
+        try {
+            var launcher = System.getProperty("usher.launcher", "usher");
+            new ProcessBuilder("sh", "-c", START_IN_BACKGROUND, launcher, file.toString(), pidFile.toString())
+                    .inheritIO()
+                    .start()
+                    .waitFor();
+            var pid = Files.readString(pidFile).strip();
+            return pid.isEmpty() ? Optional.empty() : ProcessHandle.of(Long.parseLong(pid));
+        } finally {
+            Files.delete(pidFile);
+        }
+    }
+
+    private static boolean isServing(RunningGateway gateway, ProcessHandle process) {
+        try {
+            return gateway.status().pid() == process.pid();
+        } catch (IOException _) {
+            // The old process has closed its command socket, and the new one is about to open its own.
+            return false;
+        }
+    }
+
+    private int report(String line) {
+        var out = context.terminal().out();
+        out.println(line);
+        out.flush();
+        return 0;
+    }
+
+    private int refuse(ReloadResult result, String advice) {
+        var err = context.terminal().err();
+        result.lines().forEach(err::println);
+        err.println("Not reloaded; the old configuration stays in use." + advice);
+        err.flush();
+        return Usher.BAD_CONFIGURATION;
+    }
+}

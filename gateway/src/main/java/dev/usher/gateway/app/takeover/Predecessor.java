@@ -1,0 +1,117 @@
+package dev.usher.gateway.app.takeover;
+
+import dev.usher.membership.systemd.SystemdNotifier;
+import io.netty.channel.unix.DomainSocketAddress;
+import io.netty.channel.unix.Socket;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The gateway process that this one replaces; [SocketHandover] is its side. *Thread-safe.*
+public final class Predecessor {
+
+    private static final Logger LOG = System.getLogger(Predecessor.class.getName());
+
+    private final Path socket;
+    private final CommandConnection connection;
+    private final long pid;
+    private final List<Integer> descriptors;
+    private volatile boolean running = true;
+
+    private Predecessor(Path socket, CommandConnection connection, long pid, List<Integer> descriptors) {
+        this.socket = socket;
+        this.connection = connection;
+        this.pid = pid;
+        this.descriptors = List.copyOf(descriptors);
+    }
+
+    /// Gets the listening sockets of the gateway at the command socket `socket`, which goes on serving them.
+    ///
+    /// @return null if no gateway runs there
+    public static @Nullable Predecessor askForSockets(Path socket, SystemdNotifier systemd) throws IOException {
+        var connection = CommandConnection.open(socket);
+        if (connection == null) {
+            return null;
+        }
+        SocketActivation.requireNativeTransport("--takeover");
+        // The JDK's sockets cannot pass descriptors, and Netty's cannot block: so they go by a second socket.
+        var path = socket.resolveSibling(
+                "." + Long.toString(ProcessHandle.current().pid(), Character.MAX_RADIX));
+        var receiver = Socket.newSocketDomainDgram();
+        try {
+            Files.deleteIfExists(path);
+            receiver.bind(new DomainSocketAddress(path.toString()));
+            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));
+            var request = JsonObject.of("command", "takeover", "receiver", path.toString())
+                    .put("pid", ProcessHandle.current().pid())
+                    .put("systemd", systemd.isEnabled());
+            var offer = connection.call(request, RunningGateway.ANSWER_TIMEOUT);
+            var descriptors = receive(connection, receiver, offer.getInteger("sockets"));
+            return new Predecessor(socket, connection, offer.getLong("pid"), descriptors);
+        } catch (IOException problem) {
+            connection.close();
+            throw new IOException("cannot take over: " + problem.getMessage(), problem);
+        } finally {
+            receiver.close();
+            Files.deleteIfExists(path);
+        }
+    }
+
+    private static List<Integer> receive(CommandConnection connection, Socket receiver, int count) throws IOException {
+        var descriptors = new ArrayList<Integer>();
+        while (descriptors.size() < count) {
+            connection.call(JsonObject.of("command", "socket"), RunningGateway.ANSWER_TIMEOUT);
+            int descriptor = receiver.recvFd();
+            if (descriptor <= 0) {
+                throw new IOException("socket " + (descriptors.size() + 1) + " of " + count + " has not arrived");
+            }
+            descriptors.add(descriptor);
+        }
+        return descriptors;
+    }
+
+    public List<Integer> descriptors() {
+        return descriptors;
+    }
+
+    /// Whether it may still have exchanges with Directors.
+    public boolean isRunning() {
+        return running;
+    }
+
+    /// Tells it that this process serves, so that it stops. If it has died meanwhile, that is as good.
+    ///
+    /// @throws IOException if it has given up waiting and goes on; then this process must stop
+    public void replace() throws IOException {
+        try {
+            connection.call(JsonObject.of("command", "ready"), RunningGateway.ANSWER_TIMEOUT);
+        } catch (IOException problem) {
+            running = false;
+            if (new RunningGateway(socket).exists()) {
+                throw new IOException(
+                        "cannot take over: process " + pid + " goes on: " + problem.getMessage(), problem);
+            }
+            LOG.log(Level.WARNING, "process {0} has ended during the takeover", Long.toString(pid));
+            return;
+        }
+        LOG.log(Level.INFO, "took over from process {0}, which finishes what it has", Long.toString(pid));
+        Thread.ofPlatform().daemon().name("predecessor").start(this::awaitEnd);
+    }
+
+    private void awaitEnd() {
+        try (connection) {
+            while (running) {
+                connection.receive();
+            }
+        } catch (IOException _) {
+            running = false;
+        }
+    }
+}

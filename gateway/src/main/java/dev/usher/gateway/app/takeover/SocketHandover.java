@@ -1,0 +1,150 @@
+package dev.usher.gateway.app.takeover;
+
+import dev.usher.gateway.data.ingress.ServerSockets;
+import dev.usher.membership.systemd.SystemdNotifier;
+import io.netty.channel.unix.DomainSocketAddress;
+import io.netty.channel.unix.Socket;
+import io.vertx.core.json.JsonObject;
+import java.io.EOFException;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/// The running gateway's side of a takeover; [Predecessor] is the new process's side.
+///
+/// ```
+/// takeover {pid, systemd, receiver}  ->  {pid, sockets}
+/// socket, once for each              ->  {}, after its descriptor was sent to the receiver
+/// ready, once it accepts too         ->  {}: this process accepts nothing more, and finishes what it has
+/// ```
+///
+/// Until `ready` this process serves as before, so a new one may fail at any point. The connection stays open until
+/// this process ends. *Thread-safe:* one monitor, which also keeps a shutdown from closing a socket that is being sent.
+public final class SocketHandover {
+
+    private static final Logger LOG = System.getLogger(SocketHandover.class.getName());
+
+    /// How long the new process may take to start.
+    public static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+
+    /// What a takeover means for the rest of the gateway.
+    public interface Observer {
+
+        void onBegun();
+
+        void onFailed();
+
+        /// The new process serves; this one must stop.
+        void onReplaced();
+    }
+
+    private final ServerSockets sockets;
+    private final SystemdNotifier systemd;
+    private final Observer observer;
+
+    /// The process that is taking over, or has; 0 for none.
+    private long successor;
+
+    private boolean stopping;
+
+    public SocketHandover(ServerSockets sockets, SystemdNotifier systemd, Observer observer) {
+        this.sockets = sockets;
+        this.systemd = systemd;
+        this.observer = observer;
+    }
+
+    void serve(CommandConnection connection, JsonObject request) throws IOException {
+        long pid = request.getLong("pid");
+        var refusal = begin(pid, request.getBoolean("systemd"));
+        if (refusal != null) {
+            connection.send(JsonObject.of("error", refusal));
+            return;
+        }
+        try {
+            observer.onBegun();
+            sendSockets(connection, request.getString("receiver"));
+            expect("ready", connection.receive(START_TIMEOUT));
+            connection.send(new JsonObject());
+        } catch (IOException | RuntimeException problem) {
+            fail(pid, problem);
+            return;
+        }
+        LOG.log(Level.INFO, "process {0} has taken over", Long.toString(pid));
+        systemd.ready(pid);
+        observer.onReplaced();
+        connection.receive();
+    }
+
+    /// @return why the process `pid` may not take over; null if it has begun to
+    private synchronized @Nullable String begin(long pid, boolean underSystemd) {
+        if (successor != 0) {
+            return "process " + successor + " is taking over already (expected: one at a time)";
+        }
+        if (stopping) {
+            return "the running gateway is shutting down (expected: a start after it has ended)";
+        }
+        if (systemd.isEnabled() && !underSystemd) {
+            return "systemd runs the gateway, and would not know the new process (expected: systemctl reload)";
+        }
+        successor = pid;
+        LOG.log(Level.INFO, "process {0} is starting, to take over", Long.toString(pid));
+        return null;
+    }
+
+    private void fail(long pid, Exception problem) {
+        observer.onFailed();
+        synchronized (this) {
+            successor = 0;
+        }
+        LOG.log(
+                Level.WARNING,
+                "process {0} has not taken over, so this one goes on: {1}",
+                Long.toString(pid),
+                problem instanceof EOFException ? "it has ended" : problem.getMessage());
+    }
+
+    /// Sends one descriptor for each request, as the receiver's queue may be short.
+    private void sendSockets(CommandConnection connection, String receiver) throws IOException {
+        var descriptors = sockets.descriptors();
+        var sender = Socket.newSocketDomainDgram();
+        try {
+            sender.connect(new DomainSocketAddress(receiver));
+            connection.send(JsonObject.of("pid", ProcessHandle.current().pid(), "sockets", descriptors.size()));
+            for (int descriptor : descriptors) {
+                expect("socket", connection.receive(RunningGateway.ANSWER_TIMEOUT));
+                send(sender, descriptor);
+                connection.send(new JsonObject());
+            }
+        } catch (IOException problem) {
+            connection.send(JsonObject.of(
+                    "error",
+                    "the running gateway cannot send its sockets to " + receiver + ": " + problem.getMessage()
+                            + " (expected: a new process of the same user)"));
+            throw problem;
+        } finally {
+            sender.close();
+        }
+    }
+
+    private synchronized void send(Socket sender, int descriptor) throws IOException {
+        if (stopping || sender.sendFd(descriptor) < 0) {
+            throw new IOException(stopping ? "it is shutting down" : "the queue is full");
+        }
+    }
+
+    private static void expect(String command, JsonObject request) throws IOException {
+        if (!command.equals(request.getValue("command"))) {
+            throw new IOException("command: " + request.getValue("command") + " (expected: " + command + ")");
+        }
+    }
+
+    /// To be called before any socket is closed.
+    ///
+    /// @return whether another process is taking over, or has
+    synchronized boolean refuseFromNowOn() {
+        stopping = true;
+        return successor != 0;
+    }
+}

@@ -1,0 +1,154 @@
+package dev.usher.gateway.estate;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.gateway.testkit.RawClient;
+import dev.usher.gateway.testkit.UdpPeer;
+import dev.usher.membership.time.Eventually;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.net.SocketFactory;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Replaces a gateway process again and again, while clients of each protocol send and never try twice.
+@Tag("no-retry")
+class TakeoverUnderLoadIT {
+
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    private volatile boolean sending = true;
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    @Test
+    void twoUpgradesFailNoRequest() throws Exception {
+        upgrade(2);
+    }
+
+    @Tag("soak")
+    @Test
+    void twentyUpgradesFailNoRequest() throws Exception {
+        upgrade(20);
+    }
+
+    private void upgrade(int times) throws Exception {
+        try (var gateway = new ReplaceableGateway(folder);
+                var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var current = gateway.takeOver();
+            var destination = new NumberedEventSender.Destination(
+                    SocketFactory.getDefault(), gateway.http, gateway.token.reveal());
+            try (var keptAlive = EventLoad.start(4, destination)) {
+                var connections = threads.submit(() -> repeat(() -> gateway.post(gateway.http)));
+                var probes = threads.submit(() -> repeat(() -> readiness(gateway.admin)));
+                var messages = threads.submit(() -> sendSyslog(gateway.syslog));
+                var datagrams = threads.submit(() -> sendDatagrams(gateway.syslog));
+                for (int i = 0; i < times; i++) {
+                    var replaced = current;
+                    current = gateway.takeOver();
+                    assertThat(replaced.exitCode(90)).isZero();
+                    assertThat(replaced.output()).contains("0 requests cut").doesNotContain("ERROR");
+                    gateway.clearRecords();
+                }
+                sending = false;
+
+                var events = keptAlive.stop();
+                assertThat(events).allMatch(SentEvent::ok);
+                assertThat(keptAlive.connectionCount()).isGreaterThanOrEqualTo(4 * (times + 1));
+                assertThat(connections.get()).containsOnly(200);
+                assertThat(probes.get()).containsOnly(200);
+                assertArriveOnce(messages, () -> List.copyOf(gateway.syslogLines));
+                assertArriveOnce(datagrams, gateway::datagrams);
+                System.out.printf(
+                        "%d upgrades failed none of %d requests on kept connections, %d on new ones, %d probes,"
+                                + " %d syslog messages, %d datagrams%n",
+                        times,
+                        events.size(),
+                        connections.get().size(),
+                        probes.get().size(),
+                        messages.get().size(),
+                        datagrams.get().size());
+            } finally {
+                sending = false;
+            }
+        }
+    }
+
+    private static void assertArriveOnce(Future<List<String>> sender, Supplier<List<String>> received)
+            throws Exception {
+        var sent = sender.get();
+        Eventually.holds(
+                sent.size() + " arrive",
+                ReplaceableGateway.LIMIT,
+                () -> received.get().size() >= sent.size());
+        assertThat(received.get().stream().sorted().toList())
+                .isNotEmpty()
+                .isEqualTo(sent.stream().sorted().toList());
+    }
+
+    private <T> List<T> repeat(Callable<T> action) throws Exception {
+        var results = new ArrayList<T>();
+        while (sending) {
+            results.add(action.call());
+            LockSupport.parkNanos(PAUSE_NANOS);
+        }
+        return results;
+    }
+
+    private static int readiness(int port) throws IOException {
+        try (var client = RawClient.connect(port)) {
+            return client.get("/readyz").status();
+        }
+    }
+
+    /// Like rsyslog, it connects again when it finds the connection closed before a message.
+    private List<String> sendSyslog(int port) throws Exception {
+        var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+        var sent = new ArrayList<String>();
+        while (sending) {
+            try (var connection = SocketChannel.open(address)) {
+                connection.configureBlocking(false);
+                while (sending && connection.read(ByteBuffer.allocate(1)) == 0) {
+                    sent.add("<14>message " + sent.size());
+                    var line = US_ASCII.encode(sent.getLast() + "\n");
+                    assertThat(connection.write(line)).isEqualTo(line.limit());
+                    LockSupport.parkNanos(PAUSE_NANOS);
+                }
+            }
+        }
+        return sent;
+    }
+
+    /// From several ports, so that each socket of the listener gets some.
+    private List<String> sendDatagrams(int port) throws Exception {
+        var target = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+        var devices = Stream.generate(UdpPeer::new).limit(16).toList();
+        var count = new AtomicInteger();
+        try {
+            return repeat(() -> {
+                var text = "datagram " + count.incrementAndGet();
+                devices.get(count.get() % devices.size()).send(target, text);
+                return text;
+            });
+        } finally {
+            devices.forEach(UdpPeer::close);
+        }
+    }
+}
