@@ -7,6 +7,7 @@
 # A gateway reads its file again on SIGHUP, and when the file or one that it names by ${file:...} has changed. If it finds
 # a mistake, it applies nothing. Clusters, users, API tokens, and a listener's target, routes, token, trusted_proxies and
 # accept_from can change while it runs. A file with any other change is rejected, as that needs a restart.
+# usher reload --or-replace, and systemctl reload, apply it by a new process that takes over the sockets.
 
 # The version of this format. Required: 1.
 version: 1
@@ -15,8 +16,8 @@ version: 1
 gateway:
   # Its name in logs and for other gateways. Default: usher.
   name: edge-1
-  # Folder for the gateway's own files. With a store: a copy of it, used when the gateway starts while the store is away.
-  # Default: data.
+  # Folder for the gateway's own files: the socket for usher reload and --takeover; with a store, a copy of it, used when the
+  # gateway starts while the store is away. Default: data.
   data_dir: data
   # Of how many source addresses each TCP and UDP listener keeps an account (usher get devices). Traffic of further ones is
   # relayed all the same. 1..100000. Default: 10000.

@@ -1,5 +1,7 @@
 package dev.usher.gateway.testkit;
 
+import java.util.ArrayList;
+
 import dev.usher.gateway.app.Usher;
 import dev.usher.gateway.core.model.Permission;
 import dev.usher.gateway.core.model.TokenValue;
@@ -24,16 +26,13 @@ public final class GatewayProcess implements AutoCloseable {
     private final TokenValue token;
     private final JavaProcess process;
 
-    private GatewayProcess(Path folder, AdminApi adminApi, TokenValue token) {
+    private GatewayProcess(Path folder, AdminApi adminApi, TokenValue token, String... options) {
         this.folder = folder;
         this.adminApi = adminApi;
         this.token = token;
-        this.process = JavaProcess.start(
-                folder.resolve("gateway.log"),
-                JVM_FLAGS,
-                Usher.class,
-                "gateway",
-                folder.resolve("gateway.yaml").toString());
+        var arguments = new ArrayList<>(List.of("gateway", folder.resolve("gateway.yaml").toString()));
+        arguments.addAll(List.of(options));
+        this.process = JavaProcess.start(folder.resolve("gateway.log"), JVM_FLAGS, Usher.class, arguments.toArray(String[]::new));
     }
 
     /// Starts a gateway without waiting until it is ready.
@@ -80,6 +79,14 @@ public final class GatewayProcess implements AutoCloseable {
                     timeout.getMessage() + "\n" + adminApi.readiness() + "\n" + process.output(), timeout);
         }
         return this;
+    }
+
+    /// Starts a process with the same file and the same [#adminApi], and waits until it has taken over.
+    public GatewayProcess takeOver() {
+        var successor = new GatewayProcess(folder, adminApi, token, "--takeover");
+        var message = "took over from process " + process.pid();
+        Eventually.holds(message, START_TIMEOUT, () -> process.output().contains(message));
+        return successor;
     }
 
     public AdminApi adminApi() {

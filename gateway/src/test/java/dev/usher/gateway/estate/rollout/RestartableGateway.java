@@ -1,5 +1,7 @@
 package dev.usher.gateway.estate.rollout;
 
+import dev.usher.gateway.testkit.JavaProcess;
+
 import dev.usher.gateway.testkit.AdminApi;
 import dev.usher.gateway.testkit.GatewayProcess;
 import dev.usher.gateway.testkit.LocalPorts;
@@ -40,7 +42,7 @@ final class RestartableGateway implements AutoCloseable {
                 .map(cluster -> "{name: %s, address: '127.0.0.1:%d', target: {cluster: %s, service: http}}"
                         .formatted(cluster, port(cluster), cluster));
         var entries = Stream.concat(http, otherListeners.stream()).toList();
-        return GatewayProcess.startNamed(name(), folder, ports, "{ready_delay: 0s}", """
+        return GatewayProcess.startNamed(name(), folder, ports, "{ready_delay: 0s, drain_timeout: 10m}", """
                 store: {url: "%s", secret_key: "%s"}
                 control:
                   address: 127.0.0.1:%d
@@ -90,6 +92,13 @@ final class RestartableGateway implements AutoCloseable {
     void kill() {
         up = false;
         process.close();
+    }
+
+    /// Has a new process take over, and returns the old one, which the caller must close.
+    JavaProcess upgrade() {
+        var old = process.process();
+        process = process.takeOver();
+        return old;
     }
 
     void freeze() {

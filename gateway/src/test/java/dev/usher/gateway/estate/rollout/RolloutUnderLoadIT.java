@@ -119,6 +119,27 @@ class RolloutUnderLoadIT {
     }
 
     @Test
+    void aDrainWaitsForTheRequestsOfAGatewayProcessThatWasReplaced() {
+        try (var rollout = new RolloutScenario(estate, CLUSTER)) {
+            var gateway = estate.gateways().getFirst();
+            rollout.machines().forEach(machine -> rollout.held().hold(machine, gateway));
+            rollout.start();
+            rollout.awaitDraining();
+
+            try (var old = gateway.upgrade()) {
+                RolloutEstate.await(
+                        "all sidecars are connected to the new process",
+                        () -> gateway.directors(CLUSTER),
+                        directors -> old.output().contains("shutting down: replaced")
+                                && directors.stream().allMatch(RolloutEstate::isConnected));
+                rollout.assertNoRestartFor(Duration.ofSeconds(3));
+                rollout.complete();
+                assertThat(old.exitCode(60)).isZero();
+            }
+        }
+    }
+
+    @Test
     void aTargetThatIsCutOffFinishesAloneAndAKilledSidecarContinues() {
         try (var rollout = new RolloutScenario(estate, CLUSTER)) {
             rollout.holdAll().start();
