@@ -28,6 +28,7 @@ import dev.usher.gateway.data.observability.AccessLog;
 import dev.usher.gateway.data.observability.GatewayMeters;
 import dev.usher.gateway.data.pipeline.DataPlane;
 import dev.usher.gateway.data.pipeline.DataPlaneDependencies;
+import dev.usher.gateway.data.pipeline.EventLoopWatchdog;
 import dev.usher.gateway.data.state.DeviceAccounts;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.DirectorStateRegistry;
@@ -125,10 +126,13 @@ final class Gateway {
                 new HealthMonitor(
                         directorStates, directorEvents, ticker, timers, this::cutExchanges, clientCertificate),
                 HealthMonitor::close);
+        var eventLoops = EventLoopFactory.dataPlaneLoops(vertx, sockets);
+        var watchdog = EventLoopWatchdog.of(eventLoops);
+        watchdog.start(timers);
         this.dataPlane = new DataPlane(
                 new DataPlaneDependencies(
                         snapshots, directorStates, meters, accessLog, ticker, healthMonitor, clientCertificate),
-                EventLoopFactory.dataPlaneLoops(vertx, sockets));
+                eventLoops);
         var listeners = stoppedBy(
                 DataPlaneListeners.loadCertificates(configuration.listeners(), dataPlane), DataPlaneListeners::close);
         listeners.registerCertificates(certificateReloader);
@@ -229,6 +233,7 @@ final class Gateway {
                                 "snapshot_published", () -> snapshots.current().version() > 0),
                         new ReadinessCondition(
                                 "listeners_bound", () -> listeners.isListening() || shutdown.isReplaced()),
+                        new ReadinessCondition("event_loops_running", watchdog::allRunning, true),
                         new ReadinessCondition("directors_checked", healthMonitor::allDirectorsChecked),
                         new ReadinessCondition("not_shutting_down", () -> !shutdown.hasBegun())),
                 ticker,

@@ -81,7 +81,7 @@ final class AdminRouter {
     }
 
     private void addHealthAndMetrics() {
-        get("/livez", context -> ApiResponseWriter.sendText(context.request(), 200, "ok\n"));
+        get("/livez", this::livez);
         get("/readyz", this::readyz);
         get("/metrics", this::metrics);
     }
@@ -118,6 +118,11 @@ final class AdminRouter {
                 send(context, methodNotAllowed(context, "GET, HEAD"));
             }
         };
+    }
+
+    private void livez(RoutingContext context) {
+        boolean alive = new ReadinessReport(dependencies.readinessChecks()).alive();
+        ApiResponseWriter.sendText(context.request(), alive ? 200 : 503, alive ? "ok\n" : "not alive\n");
     }
 
     private void readyz(RoutingContext context) {

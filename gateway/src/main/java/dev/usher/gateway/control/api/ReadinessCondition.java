@@ -6,4 +6,10 @@ import java.util.function.BooleanSupplier;
 ///
 /// @param name as `/readyz?verbose` shows it, such as `snapshot_published`
 /// @param condition called on an event loop, so it must not block
-public record ReadinessCondition(String name, BooleanSupplier condition) {}
+/// @param liveness whether `/livez` needs it too, as a restart is the remedy
+public record ReadinessCondition(String name, BooleanSupplier condition, boolean liveness) {
+
+    public ReadinessCondition(String name, BooleanSupplier condition) {
+        this(name, condition, false);
+    }
+}

@@ -2,11 +2,17 @@ package dev.usher.gateway.control.api;
 
 import java.util.List;
 
-/// Evaluates all readiness checks, for `/readyz` and the status of the gateway.
+/// Evaluates all readiness checks, for `/readyz`, `/livez` and the status of the gateway.
 record ReadinessReport(List<ReadinessCondition> checks) {
 
     boolean ready() {
         return checks.stream().allMatch(check -> check.condition().getAsBoolean());
+    }
+
+    boolean alive() {
+        return checks.stream()
+                .filter(ReadinessCondition::liveness)
+                .allMatch(check -> check.condition().getAsBoolean());
     }
 
     /// One line for each check.

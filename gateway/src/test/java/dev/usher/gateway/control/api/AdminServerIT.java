@@ -56,6 +56,7 @@ class AdminServerIT {
     private final ClusterStateTracker clusterStates =
             new ClusterStateTracker(List.of(ClusterFixtures.cluster(3)), time);
     private final StubDataPlane dataPlane = new StubDataPlane();
+    private final AtomicBoolean eventLoopsRunning = new AtomicBoolean(true);
     private final AtomicBoolean notShuttingDown = new AtomicBoolean(true);
     private final HttpClient client = HttpClient.newHttpClient();
     private int port;
@@ -316,8 +317,18 @@ class AdminServerIT {
 
         var response = call("GET", "/readyz?verbose", null, null);
         assertThat(response.statusCode()).isEqualTo(503);
-        assertThat(response.body()).isEqualTo("[+] listeners_bound ok\n[-] not_shutting_down not yet\nnot ready\n");
+        assertThat(response.body())
+                .isEqualTo(
+                        "[+] listeners_bound ok\n[+] event_loops_running ok\n[-] not_shutting_down not yet\nnot ready\n");
         assertThat(call("GET", "/livez", null, null).statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void isNeitherAliveNorReadyWhileAnEventLoopHangs() throws Exception {
+        eventLoopsRunning.set(false);
+
+        assertThat(call("GET", "/livez", null, null).statusCode()).isEqualTo(503);
+        assertThat(call("GET", "/readyz", null, null).statusCode()).isEqualTo(503);
     }
 
     @Test
@@ -474,6 +485,7 @@ class AdminServerIT {
                 () -> "usher_build_info 1\n",
                 List.of(
                         new ReadinessCondition("listeners_bound", () -> true),
+                        new ReadinessCondition("event_loops_running", eventLoopsRunning::get, true),
                         new ReadinessCondition("not_shutting_down", notShuttingDown::get)),
                 time);
     }
