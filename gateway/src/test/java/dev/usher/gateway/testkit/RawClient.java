@@ -34,6 +34,11 @@ public final class RawClient implements AutoCloseable {
         return new RawClient(new Socket(InetAddress.getLoopbackAddress(), port));
     }
 
+    /// Uses a connection that is open already.
+    public static RawClient connect(Socket connected) throws IOException {
+        return new RawClient(connected);
+    }
+
     /// Connects from `source`, an address in 127.0.0.0/8.
     public static RawClient connectFrom(String source, int port) throws IOException {
         return new RawClient(new Socket(InetAddress.getLoopbackAddress(), port, InetAddress.getByName(source), 0));

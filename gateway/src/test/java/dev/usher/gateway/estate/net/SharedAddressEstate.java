@@ -1,0 +1,173 @@
+package dev.usher.gateway.estate.net;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.gateway.app.Usher;
+import dev.usher.gateway.testkit.ExternalProgram;
+import dev.usher.gateway.testkit.JavaProcess;
+import dev.usher.gateway.testkit.RawClient;
+import dev.usher.membership.time.Eventually;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Two machines with a gateway and keepalived each, one for clients and one for Directors. keepalived runs the files of
+/// `docker/keepalived` unchanged. *Confined to one thread.*
+final class SharedAddressEstate implements AutoCloseable {
+    /// As in keepalived.conf.
+    static final String ADDRESS = "192.0.2.10";
+
+    static final Duration LIMIT = Duration.ofMinutes(3);
+    static final String CLIENT = "client";
+
+    private static final String DIRECTOR = "director";
+    private static final List<String> MACHINES = List.of("one", "two");
+    private static final Path SHIPPED = Path.of("..", "docker", "keepalived").toAbsolutePath();
+
+    final NamespaceNetwork network = NamespaceNetwork.open(List.of(CLIENT, DIRECTOR, "one", "two"));
+    final SharedAddressLedger ledger = new SharedAddressLedger();
+    final SharedAddressDirector director;
+
+    private final Path folder;
+    private final Map<String, JavaProcess> gateways = new HashMap<>();
+    private final Map<String, ExternalProgram> keepaliveds = new HashMap<>();
+
+    SharedAddressEstate(Path folder) throws Exception {
+        this.folder = folder;
+        this.director = callIn(DIRECTOR, () -> new SharedAddressDirector(ledger));
+        run(CLIENT, "ip route add " + ADDRESS + " dev eth0");
+        for (var machine : MACHINES) {
+            Files.writeString(folder.resolve(machine + ".yaml"), configuration(machine));
+            keepaliveds.put(machine, startKeepalived(machine));
+        }
+    }
+
+    /// `ip netns exec` gives the command mounts of its own, so the machine's folders stay as they are.
+    private ExternalProgram startKeepalived(String machine) {
+        var command = new ArrayList<>(network.commandPrefix(machine));
+        command.addAll(List.of("sh", "-ec", """
+                mount -t tmpfs -o mode=755 none /etc/keepalived
+                mount -t tmpfs -o mode=755 none /run
+                install -m 644 "$0/keepalived.conf" /etc/keepalived
+                install "$0/usher-ready" "$0/usher-reset-connections" /etc/keepalived
+                sysctl -p "$0/60-usher-keepalived.conf"
+                exec keepalived --dont-fork --log-console --no-syslog --vrrp
+                """, SHIPPED.toString()));
+        return ExternalProgram.start(folder, command);
+    }
+
+    /// The allow-list shows that the gateway sees the client's own address.
+    private String configuration(String machine) {
+        var directors = Stream.of(8081, 8083, 8085)
+                .map(port -> "{name: d%1$d, address: %2$s, port: %1$d, services: {http: 8080, syslog: 5514, udp: 5162}}"
+                        .formatted(port, address(DIRECTOR)))
+                .toList();
+        return """
+                version: 1
+                gateway: {name: %s, shutdown: {ready_delay: 1m}}
+                log: {access: {format: "off"}}
+                listeners:
+                  - {name: agents, address: "0.0.0.0:8080", target: {cluster: west, service: http}}
+                  - {name: syslog, protocol: tcp, address: "0.0.0.0:5514", framing: lf, target: {cluster: west, service: syslog}}
+                  - {name: udp, protocol: udp, address: "0.0.0.0:5162", session: request_reply, target: {cluster: west, service: udp}}
+                clusters:
+                  - name: west
+                    plaintext: accepted
+                    directors: %s
+                    access: {restriction: {enabled: true, sources: [%s]}}
+                    health: {timeout: 10s, healthy_after: 1, unhealthy_after: 100}
+                """.formatted(machine, directors, address(CLIENT));
+    }
+
+    /// Starts the gateways that do not run, and waits until one machine has the address and the other could take it.
+    ///
+    /// @return the machine with the address
+    String awaitPair() {
+        for (var machine : MACHINES) {
+            if (!gateways.containsKey(machine) || !gateway(machine).alive()) {
+                gateways.put(machine, startGateway(machine));
+            }
+        }
+        Eventually.holds("one machine is master and one is backup", LIMIT, () -> {
+            keepaliveds.values().forEach(ExternalProgram::assertRunning);
+            gateways.values()
+                    .forEach(gateway ->
+                            assertThat(gateway.alive()).as(gateway::output).isTrue());
+            return MACHINES.stream().map(this::state).sorted().toList().equals(List.of("BACKUP", "MASTER"));
+        });
+        // keepalived logs mistakes in its file with their line, and runs all the same.
+        keepaliveds
+                .values()
+                .forEach(keepalived -> assertThat(keepalived.output()).doesNotContain("Line ", "SECURITY"));
+        return state("one").equals("MASTER") ? "one" : "two";
+    }
+
+    private JavaProcess startGateway(String machine) {
+        return JavaProcess.startWithPrefix(
+                network.commandPrefix(machine),
+                folder.resolve(machine + ".log"),
+                List.of("-Xmx128m"),
+                Usher.class,
+                "gateway",
+                folder.resolve(machine + ".yaml").toString());
+    }
+
+    static String other(String machine) {
+        return MACHINES.get(1 - MACHINES.indexOf(machine));
+    }
+
+    JavaProcess gateway(String machine) {
+        return Objects.requireNonNull(gateways.get(machine));
+    }
+
+    /// All states that keepalived has entered on a machine.
+    List<String> states(String machine) {
+        return Pattern.compile("Entering (\\w+) STATE")
+                .matcher(Objects.requireNonNull(keepaliveds.get(machine)).output())
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+    }
+
+    private String state(String machine) {
+        var states = states(machine);
+        return states.isEmpty() ? "" : states.getLast();
+    }
+
+    String address(String node) {
+        return network.node(node).address();
+    }
+
+    String run(String node, String script) {
+        return SystemCommand.run("ip", "netns", "exec", network.node(node).namespace(), "sh", "-c", script);
+    }
+
+    /// Opens a connection from the client's machine to the shared address.
+    RawClient connectHttp() throws Exception {
+        return callIn(CLIENT, () -> RawClient.connect(new Socket(ADDRESS, SharedAddressDirector.HTTP_PORT)));
+    }
+
+    private <T> T callIn(String node, Callable<T> work) throws Exception {
+        var task = new FutureTask<>(work);
+        network.startThread(node, "open-sockets", task);
+        return task.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+    }
+
+    /// Closing the network ends the processes.
+    @Override
+    public void close() {
+        network.close();
+        director.close();
+    }
+}
