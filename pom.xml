@@ -54,6 +54,7 @@
     <assertj.version>3.27.7</assertj.version>
     <jazzer.version>0.30.0</jazzer.version>
     <junit.version>5.13.4</junit.version>
+    <kubernetes-model.version>6.13.5</kubernetes-model.version>
     <jmh.version>1.37</jmh.version>
 
     <errorprone.version>2.52.0</errorprone.version>

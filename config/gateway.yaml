@@ -13,7 +13,7 @@ version: 1
 
 # The gateway process.
 gateway:
-  # Its name in logs and for other gateways. Default: usher.
+  # Its name in logs and for other gateways; or ${env:NAME} or ${file:path} with it. Default: usher.
   name: edge-1
   # Folder for the gateway's own files. With a store: a copy of it, used when the gateway starts while the store is away.
   # Default: data.
@@ -85,7 +85,7 @@ control:
   address: 0.0.0.0:8482
   # Where sidecars reach this gateway: a host, or host:port. The certificate below must contain this host. It is written
   # into the configuration file that can be downloaded for a cluster's sidecars. If left out, it is address; for 0.0.0.0
-  # or [::] the machine's first address that is not loopback, or else 127.0.0.1.
+  # or [::] the machine's first address that is not loopback, or else 127.0.0.1. May be ${env:NAME} or ${file:path}.
   advertise: gateway-1.example.com
   # The gateway's certificate. Sidecars verify it with `ca_file` in their `gateways`; a new Director's setup
   # commands take that from the end of cert_file, where `usher certificate server` puts the authority. Required.

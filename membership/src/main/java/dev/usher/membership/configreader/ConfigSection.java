@@ -35,6 +35,9 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 /// reading the last key and before the first [ValueOrReportedMistake#get]. A key without a value counts as absent.
 public final class ConfigSection {
 
+    /// A longer value, or one of several lines, is not shown: the reference may lead to a key by mistake.
+    private static final int REFERENCED_LENGTH_MAX = 255;
+
     private static final String SECRET_EXPECTED = "${file:path} or ${env:NAME}";
 
     private final Map<String, NodeTuple> entries = new LinkedHashMap<>();
@@ -185,6 +188,20 @@ public final class ConfigSection {
 
     public @Nullable SecretText optionalSecret(String key) {
         return optional(key, SECRET_EXPECTED, secrets::resolve);
+    }
+
+    /// Like [#optional], but it may also be written as `${file:path}` or `${env:NAME}`: for values that differ between
+    /// processes that share a file. It is no secret, so a mistake shows it.
+    public <T> @Nullable T optionalOrReference(String key, String expected, Function<String, T> parser) {
+        return optional(key, expected, text -> {
+            if (!text.startsWith("${") || !text.endsWith("}")) {
+                return parser.apply(text);
+            }
+            var value = secrets.resolve(text).reveal();
+            var shown = value.length() > REFERENCED_LENGTH_MAX || value.contains("\n") ? "" : " is \"" + value + "\"";
+            return ScalarParser.reporting(parser, _ -> text + shown + " (expected: " + expected + ")")
+                    .apply(value);
+        });
     }
 
     /// Certificates or a private key in PEM, written like a [#secret].

@@ -18,7 +18,8 @@ public record ControlChannelSettings(
         var address = section.value("address", HostAndPort.EXPECTED, HostAndPort::parse);
         var boundAddress = address.orNull();
         int port = boundAddress == null ? 0 : boundAddress.port();
-        var advertisedAddress = section.optional("advertise", ADVERTISED_EXPECTED, text -> parseAdvertised(text, port));
+        var advertisedAddress =
+                section.optionalOrReference("advertise", ADVERTISED_EXPECTED, text -> parseAdvertised(text, port));
         var tls = section.section("tls", CertificateFileSettings::read);
         registry.checkAddressFree(section, "address", boundAddress);
         section.rejectUnknownKeys();

@@ -35,14 +35,14 @@ public record GatewayProcessSettings(
     }
 
     static GatewayProcessSettings read(ConfigSection section) {
-        var name = section.value("name", NameSyntax.EXPECTED, GatewayProcessSettings::parseName, "usher");
+        var name = section.optionalOrReference("name", NameSyntax.EXPECTED, GatewayProcessSettings::parseName);
         var dataDir = section.value("data_dir", "a path", section::resolvePath, section.resolvePath("data"));
         var shutdown = section.section("shutdown", Shutdown::read);
         var clientCertificate = section.optionalSection("client_certificate", CertificateFileSettings::read);
         var deviceAccounts = section.integer("device_accounts", DEVICE_ACCOUNTS_DEFAULT, 1, 100_000);
         section.rejectUnknownKeys();
         return new GatewayProcessSettings(
-                name,
+                name == null ? "usher" : name,
                 dataDir,
                 shutdown.get().readyDelay,
                 shutdown.get().drainTimeout,

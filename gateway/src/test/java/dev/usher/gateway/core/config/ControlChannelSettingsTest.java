@@ -8,6 +8,7 @@ import dev.usher.membership.configreader.ConfigException;
 import dev.usher.membership.configreader.ConfigReader;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -17,6 +18,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ControlChannelSettingsTest {
+
+    private static final Map<String, String> ENVIRONMENT =
+            Map.of("HOST", "gateway-0.usher", "WRONG", "gateway 0", "LINES", "first\nsecond");
 
     @TempDir
     private Path folder = Path.of("");
@@ -30,6 +34,7 @@ class ControlChannelSettingsTest {
     @CsvSource({
         "gateway-1, gateway-1:8482",
         "gateway-1:443, gateway-1:443",
+        "${env:HOST}, gateway-0.usher:8482",
         "10.0.0.1, 10.0.0.1:8482",
         "2001:db8::1, [2001:db8::1]:8482",
         "[2001:db8::1]:443, [2001:db8::1]:443"
@@ -53,10 +58,22 @@ class ControlChannelSettingsTest {
                         + " to, or host:port, IPv6 as [address]:port)");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "${env:WRONG}, ' is \"gateway 0\" (expected: a host that'",
+        "${env:LINES}, ' (expected: a host that'",
+        "${env:UNSET}, ' (expected: an environment variable that is set'"
+    })
+    void aMistakeInAVariableNamesTheVariable(String reference, String rest) {
+        var thrown = catchThrowableOfType(ConfigException.class, () -> advertised("advertise: '" + reference + "', "));
+
+        assertThat(thrown).hasMessageContaining("control.advertise: " + reference + rest);
+    }
+
     private @Nullable HostAndPort advertised(String advertise) {
         var yaml = "control: {address: '0.0.0.0:8482', " + advertise
                 + "tls: {cert_file: certs/gateway.crt, key_file: certs/gateway.key}}";
-        return ConfigReader.parseYaml("gateway.yaml", yaml, folder, _ -> null, root -> {
+        return ConfigReader.parseYaml("gateway.yaml", yaml, folder, ENVIRONMENT::get, root -> {
                     var control = root.section(
                             "control", section -> ControlChannelSettings.read(section, new ConfigUniquenessChecker()));
                     root.rejectUnknownKeys();

@@ -1,0 +1,18 @@
+# The Director: an OpenTelemetry Collector that only logs what it gets. Put your own exporters here.
+extensions:
+  health_check: {endpoint: "0.0.0.0:13133"}
+receivers:
+  otlp:
+    protocols:
+      grpc: {endpoint: "0.0.0.0:4317"}
+      http: {endpoint: "0.0.0.0:4318"}
+  tcplog: {listen_address: "0.0.0.0:5514"}
+  udplog: {listen_address: "0.0.0.0:5514"}
+exporters:
+  debug: {}
+service:
+  extensions: [health_check]
+  pipelines:
+    logs: {receivers: [otlp, tcplog, udplog], exporters: [debug]}
+    metrics: {receivers: [otlp], exporters: [debug]}
+    traces: {receivers: [otlp], exporters: [debug]}
