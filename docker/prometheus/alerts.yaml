@@ -1,0 +1,350 @@
+# Alerts for Usher's gateways, scraped as the job `usher`. Needs Prometheus 2.42. README.md explains the metrics, and
+# alerts.test.yaml fires each alert. `critical`: data is being lost, or the next failure cannot be handled.
+# `warning`: for the next working day. `info`: may be intended.
+#
+# A fact of a cluster gives one alert, however many gateways see it. `keep_firing_for` bridges the restart of a gateway.
+groups:
+  - name: usher-1-is-anything-lost
+    rules:
+      # increase() misses what a gateway counted before its first scrape, so a young gateway's counter is taken whole.
+      - alert: UsherMessagesLost
+        expr: |
+          sum by (listener, outcome) (
+            usher_frames_total{outcome=~"dropped|possibly_lost"} and on (job, instance) process_uptime_seconds < 600
+            or increase(usher_frames_total{outcome=~"dropped|possibly_lost"}[10m])
+          ) > 0
+        keep_firing_for: 3m
+        labels: {severity: critical}
+        annotations:
+          summary: >-
+            About {{ $value | printf "%.0f" }} messages of the listener {{ $labels.listener }} were counted as
+            {{ $labels.outcome }} in 10 minutes.
+          runbook_url: gateway/GUIDE.md#ushermessageslost
+
+      - alert: UsherDatagramsDropped
+        expr: |
+          sum by (instance, listener) (
+            usher_udp_drops_total and on (job, instance) process_uptime_seconds < 600
+            or increase(usher_udp_drops_total[10m])
+          ) > 0
+        keep_firing_for: 3m
+        labels: {severity: critical}
+        annotations:
+          summary: >-
+            The kernel of {{ $labels.instance }} dropped about {{ $value | printf "%.0f" }} datagrams of the listener
+            {{ $labels.listener }} in 10 minutes.
+          runbook_url: gateway/GUIDE.md#usherdatagramsdropped
+
+      - alert: UsherMessagesTruncated
+        expr: |
+          sum by (listener) (
+            usher_frames_total{outcome="truncated"} and on (job, instance) process_uptime_seconds < 600
+            or increase(usher_frames_total{outcome="truncated"}[10m])
+          ) > 0
+        keep_firing_for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            About {{ $value | printf "%.0f" }} messages of the listener {{ $labels.listener }} lost their end in 10 minutes.
+          runbook_url: gateway/GUIDE.md#ushermessagestruncated
+
+      # Most gRPC calls that fail have the HTTP status 200. Streams that the gateway ends on purpose are no failures.
+      - alert: UsherRequestsFailing
+        expr: |
+          (
+            sum by (listener, cluster) (
+              rate(usher_requests_total{code_class="5xx"}[2m])
+              or rate(usher_grpc_calls_total{grpc_status=~"UNAVAILABLE|INTERNAL|UNKNOWN|DEADLINE_EXCEEDED|RESOURCE_EXHAUSTED|DATA_LOSS"}[2m])
+            )
+            - on (listener) group_left ()
+            sum by (listener) (rate(usher_refused_total{reason=~"director_drained|rebalanced|shutting_down|route_changed"}[2m]))
+          )
+          / sum by (listener, cluster) (rate(usher_requests_total[2m])) > 0.05
+          unless on (cluster) usher_cluster_condition{condition="disabled"}
+        for: 5m
+        keep_firing_for: 3m
+        labels: {severity: critical}
+        annotations:
+          summary: >-
+            {{ $value | humanizePercentage }} of the requests for {{ $labels.cluster }} at the listener
+            {{ $labels.listener }} fail.
+          runbook_url: gateway/GUIDE.md#usherrequestsfailing
+
+      # Without the reasons that any port scanner causes, such as acl_denied and token_unknown; the board shows those.
+      - alert: UsherSendersRefused
+        expr: |
+          sum by (listener, reason) (
+            rate(usher_refused_total{reason=~"token_expired|token_scope|body_too_large|connection_limit|source_limit|overloaded|not_ready"}[5m])
+          ) > 0
+        for: 10m
+        keep_firing_for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            The listener {{ $labels.listener }} keeps refusing senders with {{ $labels.reason }}.
+          runbook_url: gateway/GUIDE.md#ushersendersrefused
+
+      - alert: UsherRouteBroken
+        expr: |
+          count by (cluster) (
+            usher_route_unknown_cluster == 1 or usher_cluster_condition{condition="service_missing"}
+          )
+        for: 5m
+        keep_firing_for: 3m
+        labels: {severity: critical}
+        annotations:
+          summary: >-
+            A route leads to the cluster {{ $labels.cluster }}, which does not exist or lacks the service.
+          runbook_url: gateway/GUIDE.md#usherroutebroken
+
+      - alert: UsherAccessLogIncomplete
+        expr: |
+          sum by (instance) (
+            usher_access_log_dropped_total and on (job, instance) process_uptime_seconds < 600
+            or increase(usher_access_log_dropped_total[10m])
+          ) > 0
+        keep_firing_for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            {{ $labels.instance }} dropped about {{ $value | printf "%.0f" }} lines of its access log in 10 minutes.
+          runbook_url: gateway/GUIDE.md#usheraccesslogincomplete
+
+  - name: usher-2-who-is-out
+    rules:
+      - alert: UsherNoGateway
+        expr: absent(usher_ready == 1)
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: >-
+            No gateway is ready, or Prometheus reaches none.
+          runbook_url: gateway/GUIDE.md#ushernogateway
+
+      - alert: UsherGatewayDown
+        expr: |
+          count by (instance) (up{job="usher"} == 0 or usher_ready == 0)
+          and on () usher_ready == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            The gateway {{ $labels.instance }} does not answer or is not ready; another one serves.
+          runbook_url: gateway/GUIDE.md#ushergatewaydown
+
+      - alert: UsherClusterDown
+        expr: |
+          count by (cluster) (usher_cluster_condition{condition="down"})
+          unless on (cluster) usher_director_state{state="healthy"} == 1
+        for: 1m
+        keep_firing_for: 3m
+        labels: {severity: critical}
+        annotations:
+          summary: >-
+            No Director of {{ $labels.cluster }} takes traffic from any gateway.
+          runbook_url: gateway/GUIDE.md#usherclusterdown
+
+      # A Director that is drained, disabled or being updated never has the condition `down`. The cause is no label, so
+      # that the alert stays the same one when the cause changes.
+      - alert: UsherDirectorDown
+        expr: |
+          count by (cluster, director) (usher_director_condition{condition="down"})
+          unless on (cluster, director) usher_director_condition{condition=~"healthy|updating|draining|drained"}
+          unless on (cluster) usher_cluster_condition{condition="disabled"}
+        for: 2m
+        keep_firing_for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            {{ $labels.director }} of {{ $labels.cluster }} is down
+            {{- with printf "usher_director_condition{director=%q,condition='down'}" $labels.director | query }}:
+            {{ . | first | label "cause" }}{{ end }}.
+          runbook_url: gateway/GUIDE.md#usherdirectordown
+
+      - alert: UsherDirectorUnreachable
+        expr: |
+          count by (instance, cluster) (
+            usher_director_condition{condition="down"}
+            and on (cluster, director) usher_director_condition{condition="healthy"}
+          )
+          unless on (cluster) usher_cluster_condition{condition="disabled"}
+        for: 5m
+        keep_firing_for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            {{ $labels.instance }} cannot use {{ $value }} of the Directors of {{ $labels.cluster }} that another gateway
+            finds healthy.
+          runbook_url: gateway/GUIDE.md#usherdirectorunreachable
+
+      - alert: UsherDirectorLeftDrained
+        expr: count by (cluster, director) (usher_director_condition{condition=~"draining|drained"})
+        for: 1d
+        keep_firing_for: 3m
+        labels: {severity: info}
+        annotations:
+          summary: >-
+            {{ $labels.director }} of {{ $labels.cluster }} has been drained for more than a day.
+          runbook_url: gateway/GUIDE.md#usherdirectorleftdrained
+
+      # A rollout that waits is a warning once no step has changed for 10 minutes. A pause is intended.
+      - alert: UsherRolloutStopped
+        expr: |
+          count by (cluster, condition) (
+            usher_cluster_condition{condition=~"update_failed|update_waiting", severity="warning"}
+          )
+        for: 2m
+        keep_firing_for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            The rollout of {{ $labels.cluster }} needs you: {{ $labels.condition }}.
+          runbook_url: gateway/GUIDE.md#usherrolloutstopped
+
+      - alert: UsherConfigurationRefused
+        expr: min by (instance) (usher_config_last_reload_successful) == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            {{ $labels.instance }} has refused its changed file, and runs with the old configuration.
+          runbook_url: gateway/GUIDE.md#usherconfigurationrefused
+
+  - name: usher-3-is-there-quorum
+    rules:
+      # Not usher_cluster_quorum, which is also 0 for a cluster that is new or has no sidecars.
+      - alert: UsherQuorumLost
+        expr: |
+          count by (cluster) (usher_cluster_quorum_state{state="lost"})
+          unless on (cluster) usher_cluster_quorum_state{state="reached"}
+          unless on (cluster) usher_cluster_condition{condition="disabled"}
+        for: 3m
+        keep_firing_for: 3m
+        labels: {severity: critical}
+        annotations:
+          summary: >-
+            No gateway sees a majority of the sidecars of {{ $labels.cluster }}.
+          runbook_url: gateway/GUIDE.md#usherquorumlost
+
+      - alert: UsherSidecarDisconnected
+        expr: |
+          count by (cluster, director) (usher_director_condition{condition="not_connected"})
+          unless on (cluster) (
+            usher_cluster_quorum_state{state="lost"} unless on (cluster) usher_cluster_quorum_state{state="reached"}
+          )
+          unless on (cluster) usher_cluster_condition{condition="disabled"}
+        for: 5m
+        keep_firing_for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            The sidecar of {{ $labels.director }} in {{ $labels.cluster }} is not connected to {{ $value }} of the gateways.
+          runbook_url: gateway/GUIDE.md#ushersidecardisconnected
+
+      - alert: UsherStoreUnreachable
+        expr: count(usher_store_reachable == 0)
+        for: 3m
+        keep_firing_for: 3m
+        labels: {severity: critical}
+        annotations:
+          summary: >-
+            {{ $value }} of the gateways cannot reach the store, and serve what they last read.
+          runbook_url: gateway/GUIDE.md#usherstoreunreachable
+
+  - name: usher-4-what-expires
+    rules:
+      # Three weeks, as ACME clients renew with 30 days left.
+      - alert: UsherCertificateExpiring
+        expr: (min by (certificate) (usher_tls_certificate_not_after_seconds) - time()) / 86400 < 21 >= 3
+        for: 5m
+        keep_firing_for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            The certificate {{ $labels.certificate }} expires in {{ $value | printf "%.0f" }} days.
+          runbook_url: gateway/GUIDE.md#ushercertificateexpiring
+
+      - alert: UsherCertificateAboutToExpire
+        expr: (min by (certificate) (usher_tls_certificate_not_after_seconds) - time()) / 86400 < 3
+        for: 1m
+        keep_firing_for: 3m
+        labels: {severity: critical}
+        annotations:
+          summary: >-
+            The certificate {{ $labels.certificate }} has {{ $value | printf "%.1f" }} days left.
+          runbook_url: gateway/GUIDE.md#ushercertificateabouttoexpire
+
+      # Sidecars renew with 121 days left, at one gateway; the others know only the old date.
+      - alert: UsherSidecarCertificateExpiring
+        expr: (max by (director) (usher_sidecar_certificate_not_after_seconds) - time()) / 86400 < 60
+        for: 1h
+        keep_firing_for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            The sidecar of {{ $labels.director }} has not renewed its certificate, which has
+            {{ $value | printf "%.0f" }} days left.
+          runbook_url: gateway/GUIDE.md#ushersidecarcertificateexpiring
+
+      - alert: UsherTokenExpiring
+        expr: |
+          max by (cluster) (usher_tokens{state="expiring"}) > 0
+          unless on (cluster) usher_cluster_condition{condition="disabled"}
+        for: 5m
+        keep_firing_for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            {{ $value }} of the tokens of {{ $labels.cluster }} will expire within 7 days.
+          runbook_url: gateway/GUIDE.md#ushertokenexpiring
+
+      # Leaves time to create the first token of a new cluster.
+      - alert: UsherNoValidToken
+        expr: count by (cluster) (usher_cluster_condition{condition="no_valid_token"})
+        for: 15m
+        keep_firing_for: 3m
+        labels: {severity: critical}
+        annotations:
+          summary: >-
+            {{ $labels.cluster }} requires a token, and none is valid.
+          runbook_url: gateway/GUIDE.md#ushernovalidtoken
+
+  - name: usher-5-who-is-silent
+    rules:
+      # A restart forgets the uses of the tokens in a gateway's file; Prometheus remembers them for a day.
+      - alert: UsherTokenSilent
+        expr: |
+          count by (cluster) (
+            time() - (max by (cluster, token) (max_over_time(usher_token_last_used_seconds[1d])) > 0) > 3600
+            and on (cluster, token) usher_token_last_used_seconds
+          )
+          unless on (cluster) usher_cluster_condition{condition="disabled"}
+        for: 10m
+        keep_firing_for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            At least {{ $value }} of the tokens of {{ $labels.cluster }} had no use at any gateway for an hour.
+          runbook_url: gateway/GUIDE.md#ushertokensilent
+
+      - alert: UsherDeviceSilent
+        expr: min by (device) (usher_device_silent) == 1
+        for: 15m
+        keep_firing_for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            The Device {{ $labels.device }} is silent at every gateway that knows it.
+          runbook_url: gateway/GUIDE.md#usherdevicesilent
+
+      # A source that has moved to another gateway is silent at the old one. So this compares the sources that one
+      # gateway has seen with those that are active at any.
+      - alert: UsherSourcesSilent
+        expr: max by (listener) (usher_devices_seen) - sum by (listener) (usher_devices_seen - usher_devices_silent) > 0
+        for: 15m
+        keep_firing_for: 3m
+        labels: {severity: info}
+        annotations:
+          summary: >-
+            At least {{ $value }} of the sources of the listener {{ $labels.listener }} sent nothing for much longer than usual.
+          runbook_url: gateway/GUIDE.md#ushersourcessilent
