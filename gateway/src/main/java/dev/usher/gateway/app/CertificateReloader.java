@@ -98,6 +98,9 @@ final class CertificateReloader implements AutoCloseable {
         watched.keySet().stream()
                 .flatMap(entry -> entry.certificates.served().stream())
                 .forEach(served -> expiry.put(served.file().toString(), served.notAfter()));
+        for (var entry : watched.keySet()) {
+            entry.certificates.authorityExpiry().forEach((file, end) -> expiry.putIfAbsent(file.toString(), end));
+        }
         meters.certificates(expiry);
     }
 }

@@ -106,6 +106,12 @@ final class ControlChannelLifecycle implements AutoCloseable {
         }
     }
 
+    /// The estate's authority; null without a control channel, or until the store has answered.
+    @Nullable
+    CertificateAuthority authority() {
+        return authority;
+    }
+
     /// The control channel; null when there is none, or not yet. Takes no lock, as event loops call it.
     @Nullable
     ControlChannelServer channel() {

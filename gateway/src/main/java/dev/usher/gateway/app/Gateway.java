@@ -16,6 +16,7 @@ import dev.usher.gateway.control.rollout.ClusterObserver;
 import dev.usher.gateway.control.rollout.RolloutDependencies;
 import dev.usher.gateway.control.rollout.RolloutPoller;
 import dev.usher.gateway.control.rollout.RolloutRepository;
+import dev.usher.gateway.control.token.TokenUseRecorder;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ClusterName;
@@ -193,7 +194,7 @@ final class Gateway {
         this.reloader = new ConfigurationReloader(
                 options.fileWatcher(), configuration, this::applyConfiguration, meters, ticker);
         var shutdown = new GracefulShutdown(configuration.gateway(), dataPlane, listeners, timers);
-        adminServer.open(new AdminApiDependencies(
+        var api = new AdminApiDependencies(
                 new GatewayInfo(
                         configuration.gateway().name(),
                         VersionCommand.currentVersion(),
@@ -217,7 +218,10 @@ final class Gateway {
                         new ReadinessCondition("directors_checked", healthMonitor::allDirectorsChecked),
                         new ReadinessCondition("not_shutting_down", () -> !shutdown.hasBegun())),
                 ticker,
-                events));
+                events);
+        meters.controlPlaneGauges(
+                new ControlPlaneMetrics(api, controlChannel::authority, tokenUses(heartbeat, ticker, timers))::write);
+        adminServer.open(api);
         stops.push(adminServer::stop);
         // Ends the event streams before their connections close.
         stops.push(events::close);
@@ -269,6 +273,16 @@ final class Gateway {
                 controlChannel::channel,
                 dataPlane::takeTrafficLedger,
                 ticker);
+    }
+
+    /// Without a store the uses are collected too, for the metrics.
+    private TokenUseRecorder tokenUses(@Nullable SharedStoreHeartbeat heartbeat, Ticker ticker, Timers timers) {
+        if (heartbeat != null) {
+            return heartbeat.useRecorder();
+        }
+        var inMemory = new TokenUseRecorder(null, null, dataPlane.tokenUsage(), ticker);
+        inMemory.start(timers);
+        return inMemory;
     }
 
     /// Null if none is configured.

@@ -104,6 +104,8 @@ class ConfigurationReloaderIT {
             awaitRejectedReloads(gateway, 1);
             assertThat(gateway.process().output()).contains("names: unknown key", "clusters[0].directors[0]");
             assertThat(configuration(gateway).getString("reload_problem")).contains("unknown key");
+            assertThat(gateway.adminApi().metric("usher_config_last_reload_successful"))
+                    .isZero();
             assertThat(status("/one")).isEqualTo(200);
 
             Files.writeString(file(), original);
@@ -115,6 +117,8 @@ class ConfigurationReloaderIT {
 
             Files.writeString(file(), original);
             awaitAppliedReloads(gateway, 1);
+            assertThat(gateway.adminApi().metric("usher_config_last_reload_successful"))
+                    .isOne();
             assertThat(configuration(gateway).getString("reload_problem")).isNull();
             assertThat(status("/one")).isEqualTo(200);
         }

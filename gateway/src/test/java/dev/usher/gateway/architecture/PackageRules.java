@@ -97,6 +97,16 @@ record PackageRules(String root) {
                     "gateway.control.condition",
                     List.of("gateway.core", "gateway.control.cluster", "gateway.control.store")),
             Map.entry(
+                    "gateway.control.monitoring",
+                    List.of(
+                            "gateway.core",
+                            "gateway.control.certificate",
+                            "gateway.control.cluster",
+                            "gateway.control.condition",
+                            "gateway.control.store",
+                            "membership.probe",
+                            "membership.time")),
+            Map.entry(
                     "gateway.control.rollout",
                     List.of(
                             "gateway.core",

@@ -76,12 +76,15 @@ class ManagedClusterIT {
         }
         try (var gateway = gateway("data", 1, 2, 3)) {
             awaitCluster(gateway, "a changed service name is applied without a restart", 3, 2);
+            awaitMetric(gateway, "usher_sidecar_certificate_not_after_seconds{director=\"director-2\"}");
+            awaitMetric(gateway, "usher_cluster_quorum_state{cluster=\"eu-west\",state=\"reached\"}");
             Objects.requireNonNull(sidecars.remove(2)).kill();
             Objects.requireNonNull(sidecars.remove(3)).kill();
             Eventually.holds(
                     "quorum is lost",
                     LIMIT,
                     () -> !cluster(gateway).getJsonObject("quorum").getBoolean("ok"));
+            awaitMetric(gateway, "usher_cluster_quorum_state{cluster=\"eu-west\",state=\"lost\"}");
         }
         try (var gateway = gateway("data", 1, 4, 5)) {
             enrol(gateway, 4, 5);
@@ -122,6 +125,10 @@ class ManagedClusterIT {
                 // The gateway closes the connection, as expected.
             }
         }
+    }
+
+    private static void awaitMetric(GatewayProcess gateway, String series) {
+        Eventually.holds(series, LIMIT, () -> gateway.adminApi().metric(series) != null);
     }
 
     private static JsonObject roster(GatewayProcess gateway) {

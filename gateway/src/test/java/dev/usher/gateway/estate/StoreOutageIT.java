@@ -75,6 +75,9 @@ class StoreOutageIT {
             assertThat(store.getString("problem")).contains("the gateway's log has the details");
             assertThat(gateway.process().output()).contains("has it open");
             assertThat(store.getLong("copy_age_seconds")).isNotNegative();
+            assertThat(gateway.adminApi().metrics())
+                    .containsEntry("usher_store_reachable", 0.0)
+                    .containsKey("usher_store_copy_age_seconds");
 
             lockHolder.revokeToken("local", token.token().id());
             assertThat(status(value)).isEqualTo(200);

@@ -28,6 +28,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -60,6 +61,9 @@ public final class CertificateAuthority {
 
     /// SHA-256 of the public key certified last for each Director, as last read from the store.
     private final Map<DirectorName, String> publicKeyDigests = new ConcurrentHashMap<>();
+
+    /// When the certificate expires that each Director's sidecar last showed or was issued here.
+    private final Map<DirectorName, Instant> sidecarExpiries = new ConcurrentHashMap<>();
 
     private CertificateAuthority(
             CertificateAuthorityStore store,
@@ -161,7 +165,23 @@ public final class CertificateAuthority {
         var identity = new MeshIdentity(estateName, MeshIdentity.Role.DIRECTOR, director.value());
         var leaf = estateSigner.issue(
                 identity, subject, now(ticker), CLIENT_CERTIFICATE_LIFETIME, KeyPurposeId.id_kp_clientAuth);
+        recordSidecarCertificate(director, leaf);
         return new Allowed<>(List.of(leaf, estateSigner.certificate()));
+    }
+
+    /// Records the certificate that the sidecar of `director` uses from now on.
+    public void recordSidecarCertificate(DirectorName director, X509Certificate certificate) {
+        sidecarExpiries.put(director, certificate.getNotAfter().toInstant());
+    }
+
+    /// Empty if that sidecar has not connected since the gateway started. Does not block.
+    public Optional<Instant> sidecarCertificateExpiry(DirectorName director) {
+        return Optional.ofNullable(sidecarExpiries.get(director));
+    }
+
+    /// The authority of a managed cluster's mesh, if this gateway has used it. Does not block.
+    public Optional<X509Certificate> loadedAuthorityCertificate(ClusterName cluster) {
+        return Optional.ofNullable(clusterSigners.get(cluster)).map(CertificateSigner::certificate);
     }
 
     /// Decides whether the holder of a certificate of this estate may open the stream of `director`, and at

@@ -31,6 +31,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -173,6 +174,10 @@ final class ControlStreamHandler {
             previous.endWithGoodbye("replaced by a newer stream");
         }
         stream.onAuthorised(director, hello);
+        dependencies
+                .authority()
+                .recordSidecarCertificate(
+                        director, Objects.requireNonNull(stream.peer().certificate()));
         if (previous == null) {
             LOG.log(Level.INFO, "sidecar of {0} connected", stream);
         }

@@ -7,6 +7,7 @@ import dev.usher.gateway.core.status.RolloutProgress;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param directors their conditions, in the cluster's order
 /// @param serving how many of them get new requests
 /// @param rollout one that runs, or a failed one that still matters
-record ClusterConditionRules(
+public record ClusterConditionRules(
         boolean enabled,
         Map<DirectorName, Condition> directors,
         int serving,
@@ -30,14 +31,18 @@ record ClusterConditionRules(
     private static final long TOKEN_WARNING_MILLIS = 7 * DAY_MILLIS;
     private static final long ROLLOUT_STALLED_MILLIS = Duration.ofMinutes(10).toMillis();
 
-    enum Quorum {
+    public enum Quorum {
         REACHED,
         FORMING,
         /// A new self-managed cluster, whose sidecars get their configuration by hand.
         AWAITING_CONFIGURATION,
         LOST,
         /// The cluster runs without sidecars.
-        UNUSED
+        UNUSED;
+
+        public String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 
     /// The most severe finding; among equals the first.

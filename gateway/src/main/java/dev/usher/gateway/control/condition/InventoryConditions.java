@@ -152,7 +152,8 @@ public final class InventoryConditions {
                         .condition(now));
     }
 
-    private Quorum quorum(InventoryCluster cluster) {
+    /// Whether a cluster of the inventory has a quorum, and whether it should.
+    public Quorum quorum(InventoryCluster cluster) {
         var view = cluster.view();
         if (view.hasQuorum()) {
             return Quorum.REACHED;

@@ -43,6 +43,11 @@ public interface ReadTransaction {
 
     Optional<TokenRow> token(String id);
 
+    /// For each stored cluster, of its tokens that are valid at `now`. Times are milliseconds since the epoch.
+    ///
+    /// @param listedMax how many tokens of each cluster are named
+    Map<ClusterName, TokenSilence> tokenSilence(long now, long silentBefore, int listedMax);
+
     /// Sorted by name.
     List<DeviceRow> devices();
 

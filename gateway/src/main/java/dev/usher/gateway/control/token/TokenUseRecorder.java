@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Writes to the store when each token was last used, at most once a minute for each.
+/// Writes to the store when each token was last used, at most once a minute for each. An open exchange is a use.
 ///
 /// Every 15 s it collects the uses and writes those of tokens whose last write is a minute old. While the
 /// store is unavailable they stay in memory. After an outage or a restore all are written again, as the store may
@@ -34,8 +34,8 @@ public final class TokenUseRecorder {
 
     private static final long WRITE_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    private final Store store;
-    private final StoreCopyCache copies;
+    private final @Nullable Store store;
+    private final @Nullable StoreCopyCache copies;
     private final TokenUsageProvider tokenUsage;
     private final Ticker ticker;
     private final AtomicBoolean writing = new AtomicBoolean();
@@ -65,7 +65,9 @@ public final class TokenUseRecorder {
 
     private record DueWrite(String id, TokenDigest digest, long epochMillis) {}
 
-    public TokenUseRecorder(Store store, StoreCopyCache copies, TokenUsageProvider tokenUsage, Ticker ticker) {
+    /// @param store null, like `copies`, to keep the uses only in memory
+    public TokenUseRecorder(
+            @Nullable Store store, @Nullable StoreCopyCache copies, TokenUsageProvider tokenUsage, Ticker ticker) {
         this.store = store;
         this.copies = copies;
         this.tokenUsage = tokenUsage;
@@ -77,11 +79,13 @@ public final class TokenUseRecorder {
     }
 
     void update() {
-        tokenUsage.takeUsedTokens().thenAccept(digests -> {
+        // A WebSocket or stream shows its token once, and may then send for days.
+        tokenUsage.takeUsedTokens().thenAcceptBoth(tokenUsage.inFlightExchanges(), (digests, inFlight) -> {
             recordUses(digests);
-            if (writing.compareAndSet(false, true)) {
-                forgetWritesOfEarlierGeneration();
-                write(dueWrites());
+            recordUses(inFlight.keySet());
+            if (store != null && copies != null && writing.compareAndSet(false, true)) {
+                forgetWritesOfEarlierGeneration(store);
+                write(store, dueWrites(copies));
             }
         });
     }
@@ -94,7 +98,7 @@ public final class TokenUseRecorder {
         }
     }
 
-    private synchronized void forgetWritesOfEarlierGeneration() {
+    private synchronized void forgetWritesOfEarlierGeneration(Store store) {
         var current = new StoreGeneration(store.availability().sinceNanos(), store.restoredEpochMillis());
         if (!current.equals(generation)) {
             generation = current;
@@ -104,7 +108,7 @@ public final class TokenUseRecorder {
 
     /// Uses to write now. Tokens without a row are those of the configuration file: their uses stay in
     /// memory.
-    private synchronized List<DueWrite> dueWrites() {
+    private synchronized List<DueWrite> dueWrites(StoreCopyCache copies) {
         var current = copies.current();
         var due = new ArrayList<DueWrite>();
         if (current != null && !lastUses.isEmpty()) {
@@ -120,7 +124,7 @@ public final class TokenUseRecorder {
     }
 
     /// Writes batches one after the other.
-    private void write(List<DueWrite> due) {
+    private void write(Store store, List<DueWrite> due) {
         if (due.isEmpty()) {
             writing.set(false);
             return;
@@ -134,7 +138,7 @@ public final class TokenUseRecorder {
                 .whenComplete((_, problem) -> {
                     if (problem == null) {
                         markStored(batch);
-                        write(due.subList(batch.size(), due.size()));
+                        write(store, due.subList(batch.size(), due.size()));
                     } else {
                         writing.set(false);
                     }

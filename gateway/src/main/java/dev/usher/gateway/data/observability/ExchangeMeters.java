@@ -17,7 +17,7 @@ public final class ExchangeMeters {
     static final String[] STATUS_CLASSES = {"none", "1xx", "2xx", "3xx", "4xx", "5xx"};
 
     /// Names of the statuses of gRPC, by their numbers.
-    static final List<String> GRPC_STATUSES = List.of(
+    public static final List<String> GRPC_STATUSES = List.of(
             "OK",
             "CANCELLED",
             "UNKNOWN",

@@ -6,6 +6,7 @@ import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.ClusterUpdateStatus;
+import dev.usher.gateway.core.status.GaugeWriter;
 import dev.usher.gateway.data.state.DeviceAccounts;
 import dev.usher.gateway.data.state.DirectorStateRegistry;
 import dev.usher.membership.time.Ticker;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +54,7 @@ public final class GatewayMeters {
     volatile Supplier<Map<ClusterName, ClusterUpdateStatus>> updateStatuses = Map::of;
     volatile List<StreamImbalance> streamImbalances = List.of();
     volatile LongSupplier accessLogDropped = () -> 0;
+    volatile Consumer<GaugeWriter> controlPlaneGauges = _ -> {};
     private @Nullable PrometheusMeterRegistry registry;
 
     /// With the default limit of Device accounts, on the system's clock.
@@ -124,6 +127,11 @@ public final class GatewayMeters {
     /// Sets the source of how many lines the access log dropped.
     public void accessLogDropped(LongSupplier supplier) {
         accessLogDropped = supplier;
+    }
+
+    /// Sets what adds the control plane's gauges to each scrape.
+    public void controlPlaneGauges(Consumer<GaugeWriter> source) {
+        controlPlaneGauges = source;
     }
 
     /// All metrics in Prometheus' text format. Must not run on an event loop of the data plane: the first

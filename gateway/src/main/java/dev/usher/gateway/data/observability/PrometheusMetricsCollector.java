@@ -5,6 +5,7 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import dev.usher.gateway.core.status.DeviceStatus;
+import dev.usher.gateway.core.status.GaugeWriter;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.MessageCounters;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.DoubleStream;
 import java.util.stream.LongStream;
@@ -45,6 +47,7 @@ final class PrometheusMetricsCollector {
 
     private final GatewayMeters meters;
     private final List<MetricSnapshot.Builder<?>> metrics = new ArrayList<>();
+    private final Map<String, Metric> gauges = new HashMap<>();
 
     PrometheusMetricsCollector(GatewayMeters meters) {
         this.meters = meters;
@@ -65,8 +68,7 @@ final class PrometheusMetricsCollector {
                 .name("usher_build")
                 .help("Version of the gateway and of its Java runtime.")
                 .dataPoint(InfoDataPointSnapshot.builder().labels(build).build()));
-        var certificates = gauge(
-                "usher_tls_certificate_not_after_seconds", "When a certificate expires, in seconds since the epoch.");
+        var certificates = gauge(GaugeWriter.CERTIFICATES, GaugeWriter.CERTIFICATES_HELP);
         meters.certificates.forEach(
                 (name, notAfter) -> certificates.add(notAfter.getEpochSecond(), Labels.of("certificate", name)));
         var reloads = counter("usher_config_reloads", "Configuration reloads, by result.");
@@ -75,6 +77,8 @@ final class PrometheusMetricsCollector {
         var dropped = counter(
                 "usher_access_log_dropped", "Access log lines dropped because the queue was full or writing failed.");
         dropped.add(meters.accessLogDropped.getAsLong(), Labels.EMPTY);
+        meters.controlPlaneGauges.accept(
+                (name, help) -> (value, labels) -> gauge(name, help).add(value, Labels.of(labels)));
         return new MetricSnapshots(
                 metrics.stream().map(MetricSnapshot.Builder::build).toList());
     }
@@ -291,6 +295,10 @@ final class PrometheusMetricsCollector {
     }
 
     private Metric gauge(String name, String help) {
+        return gauges.computeIfAbsent(name, _ -> newGauge(name, help));
+    }
+
+    private Metric newGauge(String name, String help) {
         var gauge = GaugeSnapshot.builder().name(name).help(help);
         metrics.add(gauge);
         return (value, labels) -> gauge.dataPoint(GaugeDataPointSnapshot.builder()

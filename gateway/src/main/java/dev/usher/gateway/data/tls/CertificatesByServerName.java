@@ -3,11 +3,14 @@ package dev.usher.gateway.data.tls;
 import dev.usher.gateway.core.config.ListenerTlsSettings;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.ReferenceCountUtil;
+import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// All certificates of a listener as loaded at one time, by server name.
@@ -18,6 +21,7 @@ final class CertificatesByServerName {
     private final List<SslContext> contexts = new ArrayList<>();
     private final Map<String, SslContext> byName = new HashMap<>();
     private final List<ServedCertificate> served = new ArrayList<>();
+    private final Map<Path, Instant> authorityExpiry = new HashMap<>();
 
     private CertificatesByServerName() {}
 
@@ -32,6 +36,10 @@ final class CertificatesByServerName {
                     authoritiesFile == null ? clientAuthorities : PemFileReader.readCertificates(authoritiesFile);
         } catch (CertificateLoadException e) {
             problems.addAll(e.problems());
+        }
+        for (var authority : clientAuthorities) {
+            loaded.authorityExpiry.merge(
+                    authoritiesFile, authority.getNotAfter().toInstant(), BinaryOperator.maxBy(Instant::compareTo));
         }
         for (var files : options.certificates()) {
             try {
@@ -61,6 +69,10 @@ final class CertificatesByServerName {
 
     List<ServedCertificate> served() {
         return List.copyOf(served);
+    }
+
+    Map<Path, Instant> authorityExpiry() {
+        return Map.copyOf(authorityExpiry);
     }
 
     /// The context for `host`: that of the first certificate with exactly this name, else with a wildcard

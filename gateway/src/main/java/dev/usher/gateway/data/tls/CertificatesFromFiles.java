@@ -1,7 +1,9 @@
 package dev.usher.gateway.data.tls;
 
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 
 /// Certificates that can be loaded again from their files while they are in use.
 public interface CertificatesFromFiles {
@@ -11,6 +13,11 @@ public interface CertificatesFromFiles {
 
     /// The certificates in use.
     List<ServedCertificate> served();
+
+    /// For the file of authorities that clients are verified with, if there is one: when the last of them expires.
+    default Map<Path, Instant> authorityExpiry() {
+        return Map.of();
+    }
 
     /// Loads all files again and uses their certificates for new connections.
     ///

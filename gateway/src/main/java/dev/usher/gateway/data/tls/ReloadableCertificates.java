@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -79,6 +80,11 @@ public final class ReloadableCertificates implements CertificatesFromFiles, Auto
     @Override
     public List<ServedCertificate> served() {
         return loaded().served();
+    }
+
+    @Override
+    public Map<Path, Instant> authorityExpiry() {
+        return loaded().authorityExpiry();
     }
 
     /// Creates the first handler in the pipeline of a new connection. Add it before the channel is active

@@ -170,6 +170,21 @@ class CertificateAuthorityTest {
     }
 
     @Test
+    void aRenewalMovesTheExpiryOfASidecarsCertificate() throws Exception {
+        var authority = open("edge-1");
+        var key = keys().getPublic();
+        assertThat(authority.sidecarCertificateExpiry(DIRECTOR)).isEmpty();
+        authority.enrol(DIRECTOR, EnrolmentKeys.create(store, DIRECTOR), key);
+        var first = authority.sidecarCertificateExpiry(DIRECTOR).orElseThrow();
+
+        clockOffsetMillis = Duration.ofDays(250).toMillis();
+        authority.renewCertificate(DIRECTOR, key);
+
+        assertThat(authority.sidecarCertificateExpiry(DIRECTOR).orElseThrow())
+                .isAfterOrEqualTo(first.plus(Duration.ofDays(250)));
+    }
+
+    @Test
     void theEpochIsStoredAndSharedByAllGateways() throws Exception {
         var authority = open("edge-1");
         var other = open("edge-2");

@@ -20,6 +20,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -38,6 +39,7 @@ class TokenUseRecorderIT {
 
     private final FakeTicker time = new FakeTicker();
     private final Queue<Set<TokenDigest>> usedTokens = new ArrayDeque<>();
+    private final Map<TokenDigest, Integer> inFlight = new HashMap<>();
     private final Path file;
     private final Store store;
     private final TokenUseRecorder recorder;
@@ -59,7 +61,7 @@ class TokenUseRecorderIT {
                 new TokenUsageProvider() {
                     @Override
                     public CompletableFuture<Map<TokenDigest, Integer>> inFlightExchanges() {
-                        return CompletableFuture.completedFuture(Map.of());
+                        return CompletableFuture.completedFuture(Map.copyOf(inFlight));
                     }
 
                     @Override
@@ -135,6 +137,17 @@ class TokenUseRecorderIT {
     @Test
     void theUseOfADeclaredTokenIsKeptInMemory() {
         use(TOKENS + 1);
+
+        assertThat(recorder.lastUsedEpochMillis(digest(TOKENS + 1))).isEqualTo(time.epochMillis());
+    }
+
+    @Test
+    void aStreamThatStaysOpenKeepsUsingItsToken() {
+        use(TOKENS + 1);
+        inFlight.put(digest(TOKENS + 1), 1);
+
+        time.advance(Duration.ofHours(2));
+        recorder.update();
 
         assertThat(recorder.lastUsedEpochMillis(digest(TOKENS + 1))).isEqualTo(time.epochMillis());
     }

@@ -9,14 +9,17 @@ import dev.usher.gateway.control.store.DirectorRow;
 import dev.usher.gateway.control.store.DrainRow;
 import dev.usher.gateway.control.store.LoginSessionRow;
 import dev.usher.gateway.control.store.ReadTransaction;
+import dev.usher.gateway.control.store.ReadTransaction.GatewayClosedConnections;
 import dev.usher.gateway.control.store.RolloutRowReader;
 import dev.usher.gateway.control.store.RowFormat;
 import dev.usher.gateway.control.store.SidecarAssignmentRow;
 import dev.usher.gateway.control.store.StoreChangeCounters;
 import dev.usher.gateway.control.store.TokenRow;
+import dev.usher.gateway.control.store.TokenSilence;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.gateway.core.model.TokenName;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -128,6 +131,31 @@ class SqlReadTransaction implements ReadTransaction {
     @Override
     public final Optional<TokenRow> token(String id) {
         return sql.find(RowFormat.TOKEN, "id", id);
+    }
+
+    @Override
+    public final Map<ClusterName, TokenSilence> tokenSilence(long now, long silentBefore, int listedMax) {
+        var used =
+                "from token where cluster = ? and revoked is null and (expires is null or expires > ?) and last_used";
+        var clusters = new HashMap<ClusterName, TokenSilence>();
+        for (var cluster : sql.list("select name from cluster", row -> new ClusterName(row.text("name")))) {
+            var oldest = sql.list(
+                    "select name, last_used " + used + " is not null order by last_used, name limit ?",
+                    row -> Map.entry(new TokenName(row.text("name")), row.number("last_used")),
+                    cluster,
+                    now,
+                    listedMax);
+            long silent = sql.list(
+                            "select count(*) as silent " + used + " < ?",
+                            row -> row.number("silent"),
+                            cluster,
+                            now,
+                            silentBefore)
+                    .getFirst();
+            var uses = oldest.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+            clusters.put(cluster, new TokenSilence(silent, uses));
+        }
+        return clusters;
     }
 
     @Override

@@ -19,13 +19,16 @@ import dev.usher.gateway.control.store.SidecarAssignmentRow;
 import dev.usher.gateway.control.store.StoreChangeCounters;
 import dev.usher.gateway.control.store.StoreConstraintViolationException;
 import dev.usher.gateway.control.store.StoreUnavailableException;
+import dev.usher.gateway.control.store.TokenSilence;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.EncryptedSecret;
+import dev.usher.gateway.core.model.TokenName;
 import dev.usher.membership.time.Eventually;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -147,6 +150,22 @@ abstract class AnyStoreIT extends AnyStoreActivityLogIT {
 
         assertThat(row(records -> records.token("t1")).orElseThrow().lastUsedEpochMillis())
                 .isEqualTo(900);
+    }
+
+    @Test
+    void silentTokensAreValidAndWereUsed() throws Exception {
+        change(changes -> {
+            changes.put(cluster("west"));
+            List.of(1, 2, 3, 4).forEach(number -> changes.put(token("t" + number, "west", "n" + number, number)));
+            changes.put(revoked(token("t5", "west", "n5", 5), 50));
+        });
+        writeInternalState(state -> state.recordTokenUses(Map.of("t1", 900L, "t2", 200L, "t3", 300L, "t5", 10L)));
+        var west = new ClusterName("west");
+
+        assertThat(row(records -> Optional.of(records.tokenSilence(1_999, 500, 1))))
+                .contains(Map.of(west, new TokenSilence(2, Map.of(new TokenName("n2"), 200L))));
+        assertThat(row(records -> Optional.of(records.tokenSilence(2_000, 500, 1))))
+                .contains(Map.of(west, new TokenSilence(0, Map.of())));
     }
 
     @Test

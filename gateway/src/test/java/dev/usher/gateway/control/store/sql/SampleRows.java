@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Set;
 
 /// Sample rows for tests.
-final class SampleRows {
+public final class SampleRows {
 
     static final Set<String> TYPES = Set.of("Cluster", "Director", "Device");
 
@@ -60,7 +60,7 @@ final class SampleRows {
                 director.createdEpochMillis());
     }
 
-    static ClusterRow cluster(String name, String... directors) {
+    public static ClusterRow cluster(String name, String... directors) {
         var settings = new ClusterSettings(
                 new ClusterName(name),
                 ManagementMode.MANAGED,

@@ -1,0 +1,494 @@
+# Unit tests of alerts.yaml: promtool test rules alerts.test.yaml
+# One value a minute; `1x9` is ten times 1. The gateways are a and b.
+rule_files: [alerts.yaml]
+evaluation_interval: 1m
+tests:
+  - name: a loss at two gateways is one alert, which ends
+    interval: 1m
+    input_series:
+      - {series: 'usher_frames_total{instance="a", listener="syslog", outcome="dropped"}', values: 0x14 9x30}
+      - {series: 'usher_frames_total{instance="b", listener="syslog", outcome="dropped"}', values: 0x14 9x30}
+      - {series: 'process_uptime_seconds{instance="a"}', values: 1000+60x45}
+      - {series: 'process_uptime_seconds{instance="b"}', values: 1000+60x45}
+    alert_rule_test:
+      - {eval_time: 14m, alertname: UsherMessagesLost, exp_alerts: []}
+      - eval_time: 16m
+        alertname: UsherMessagesLost
+        exp_alerts:
+          - exp_labels: {severity: critical, listener: syslog, outcome: dropped}
+            exp_annotations:
+              summary: "About 18 messages of the listener syslog were counted as dropped in 10 minutes."
+              runbook_url: gateway/GUIDE.md#ushermessageslost
+      - {eval_time: 30m, alertname: UsherMessagesLost, exp_alerts: []}
+
+  - name: a loss before the first scrape of a gateway counts
+    interval: 1m
+    input_series:
+      - {series: 'usher_frames_total{instance="a", listener="syslog", outcome="possibly_lost"}', values: '_x15 7x30'}
+      - {series: 'usher_udp_drops_total{instance="a", listener="syslog"}', values: '_x15 5x30'}
+      - {series: 'usher_frames_total{instance="a", listener="syslog", outcome="truncated"}', values: '_x15 3x30'}
+      - {series: 'usher_access_log_dropped_total{instance="a"}', values: '_x15 2x30'}
+      - {series: 'process_uptime_seconds{instance="a"}', values: '_x15 10+60x30'}
+    alert_rule_test:
+      - eval_time: 16m
+        alertname: UsherMessagesLost
+        exp_alerts:
+          - exp_labels: {severity: critical, listener: syslog, outcome: possibly_lost}
+            exp_annotations:
+              summary: "About 7 messages of the listener syslog were counted as possibly_lost in 10 minutes."
+              runbook_url: gateway/GUIDE.md#ushermessageslost
+      - eval_time: 16m
+        alertname: UsherDatagramsDropped
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a, listener: syslog}
+            exp_annotations:
+              summary: "The kernel of a dropped about 5 datagrams of the listener syslog in 10 minutes."
+              runbook_url: gateway/GUIDE.md#usherdatagramsdropped
+      - eval_time: 16m
+        alertname: UsherMessagesTruncated
+        exp_alerts:
+          - exp_labels: {severity: warning, listener: syslog}
+            exp_annotations:
+              summary: "About 3 messages of the listener syslog lost their end in 10 minutes."
+              runbook_url: gateway/GUIDE.md#ushermessagestruncated
+      - eval_time: 16m
+        alertname: UsherAccessLogIncomplete
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "a dropped about 2 lines of its access log in 10 minutes."
+              runbook_url: gateway/GUIDE.md#usheraccesslogincomplete
+      - {eval_time: 30m, alertname: UsherMessagesLost, exp_alerts: []}
+      - {eval_time: 30m, alertname: UsherDatagramsDropped, exp_alerts: []}
+      - {eval_time: 30m, alertname: UsherMessagesTruncated, exp_alerts: []}
+      - {eval_time: 30m, alertname: UsherAccessLogIncomplete, exp_alerts: []}
+
+  - name: old losses and the reset of their counters are quiet
+    interval: 1m
+    input_series:
+      - {series: 'usher_frames_total{instance="a", listener="syslog", outcome="dropped"}', values: 40x14 0x20}
+      - {series: 'usher_udp_drops_total{instance="a", listener="syslog"}', values: 40x14 0x20}
+      - {series: 'process_uptime_seconds{instance="a"}', values: 9000+60x14 10+60x20}
+      - {series: 'usher_ready{instance="a"}', values: 1x35}
+    promql_expr_test:
+      - {eval_time: 35m, expr: 'count_over_time(ALERTS{alertstate="firing"}[35m])', exp_samples: []}
+
+  - name: failed requests and failed gRPC calls add up
+    interval: 1m
+    input_series:
+      - {series: 'usher_requests_total{instance="a", listener="agents", cluster="west", code_class="2xx"}', values: 0+570x40}
+      - {series: 'usher_requests_total{instance="b", listener="agents", cluster="west", code_class="2xx"}', values: 0+570x40}
+      - {series: 'usher_requests_total{instance="a", listener="agents", cluster="west", code_class="5xx"}', values: 0+30x15 450x25}
+      - {series: 'usher_requests_total{instance="b", listener="agents", cluster="west", code_class="5xx"}', values: 0+30x15 450x25}
+      - {series: 'usher_grpc_calls_total{instance="a", listener="agents", cluster="west", grpc_status="UNAVAILABLE"}', values: 0+30x15 450x25}
+      - {series: 'usher_grpc_calls_total{instance="b", listener="agents", cluster="west", grpc_status="UNAVAILABLE"}', values: 0+30x15 450x25}
+      - {series: 'usher_refused_total{instance="a", listener="agents", reason="director_drained"}', values: 0x40}
+      - {series: 'usher_refused_total{instance="b", listener="agents", reason="director_drained"}', values: 0x40}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: UsherRequestsFailing, exp_alerts: []}
+      - eval_time: 10m
+        alertname: UsherRequestsFailing
+        exp_alerts:
+          - exp_labels: {severity: critical, listener: agents, cluster: west}
+            exp_annotations:
+              summary: "10% of the requests for west at the listener agents fail."
+              runbook_url: gateway/GUIDE.md#usherrequestsfailing
+      - {eval_time: 25m, alertname: UsherRequestsFailing, exp_alerts: []}
+
+  - name: expired tokens are refused for long, port scanners do not count
+    interval: 1m
+    input_series:
+      - {series: 'usher_refused_total{instance="a", listener="agents", reason="token_expired"}', values: 0+5x30}
+      - {series: 'usher_refused_total{instance="b", listener="agents", reason="token_expired"}', values: 0+5x30}
+      - {series: 'usher_refused_total{instance="a", listener="agents", reason="token_unknown"}', values: 0+500x30}
+      - {series: 'usher_refused_total{instance="a", listener="agents", reason="overloaded"}', values: 0x5 80x25}
+    alert_rule_test:
+      - {eval_time: 9m, alertname: UsherSendersRefused, exp_alerts: []}
+      - eval_time: 12m
+        alertname: UsherSendersRefused
+        exp_alerts:
+          - exp_labels: {severity: warning, listener: agents, reason: token_expired}
+            exp_annotations:
+              summary: "The listener agents keeps refusing senders with token_expired."
+              runbook_url: gateway/GUIDE.md#ushersendersrefused
+
+  - name: a route leads nowhere
+    interval: 1m
+    input_series:
+      - {series: 'usher_route_unknown_cluster{instance="a", listener="agents", cluster="wets"}', values: 1x9 stale}
+      - {series: 'usher_route_unknown_cluster{instance="b", listener="agents", cluster="wets"}', values: 1x9 stale}
+      - {series: 'usher_cluster_condition{instance="a", cluster="west", condition="service_missing", severity="error"}', values: '_x20 1x10'}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: UsherRouteBroken, exp_alerts: []}
+      - eval_time: 6m
+        alertname: UsherRouteBroken
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: wets}
+            exp_annotations:
+              summary: "A route leads to the cluster wets, which does not exist or lacks the service."
+              runbook_url: gateway/GUIDE.md#usherroutebroken
+      - {eval_time: 15m, alertname: UsherRouteBroken, exp_alerts: []}
+      - eval_time: 26m
+        alertname: UsherRouteBroken
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: west}
+            exp_annotations:
+              summary: "A route leads to the cluster west, which does not exist or lacks the service."
+              runbook_url: gateway/GUIDE.md#usherroutebroken
+
+  - name: one gateway is gone, then the other is not ready
+    interval: 1m
+    input_series:
+      - {series: 'up{instance="a", job="usher"}', values: 1x4 0x30}
+      - {series: 'usher_ready{instance="a", job="usher"}', values: 1x4 stale}
+      - {series: 'up{instance="b", job="usher"}', values: 1x35}
+      - {series: 'usher_ready{instance="b", job="usher"}', values: 1x19 0x15}
+    alert_rule_test:
+      - {eval_time: 9m, alertname: UsherGatewayDown, exp_alerts: []}
+      - eval_time: 10m
+        alertname: UsherGatewayDown
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "The gateway a does not answer or is not ready; another one serves."
+              runbook_url: gateway/GUIDE.md#ushergatewaydown
+      - {eval_time: 21m, alertname: UsherNoGateway, exp_alerts: []}
+      - eval_time: 22m
+        alertname: UsherNoGateway
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: "No gateway is ready, or Prometheus reaches none."
+              runbook_url: gateway/GUIDE.md#ushernogateway
+      - {eval_time: 30m, alertname: UsherGatewayDown, exp_alerts: []}
+
+  - name: a gateway answers and is not ready
+    interval: 1m
+    input_series:
+      - {series: 'usher_ready{instance="a"}', values: 0x10}
+      - {series: 'usher_ready{instance="b"}', values: 1x10}
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: UsherGatewayDown
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "The gateway a does not answer or is not ready; another one serves."
+              runbook_url: gateway/GUIDE.md#ushergatewaydown
+
+  - name: a cluster is down at one gateway, then at both
+    interval: 1m
+    input_series:
+      - {series: 'usher_cluster_condition{instance="a", cluster="west", condition="down", severity="error"}', values: 1x20}
+      - {series: 'usher_cluster_condition{instance="b", cluster="west", condition="down", severity="error"}', values: '_x10 1x10'}
+      - {series: 'usher_director_state{instance="a", cluster="west", director="d1", state="healthy"}', values: 0x20}
+      - {series: 'usher_director_state{instance="b", cluster="west", director="d1", state="healthy"}', values: 1x9 0x10}
+    alert_rule_test:
+      - {eval_time: 9m, alertname: UsherClusterDown, exp_alerts: []}
+      - eval_time: 12m
+        alertname: UsherClusterDown
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: west}
+            exp_annotations:
+              summary: "No Director of west takes traffic from any gateway."
+              runbook_url: gateway/GUIDE.md#usherclusterdown
+
+  - name: a Director that is down is one alert, with its cause
+    interval: 1m
+    input_series:
+      - {series: 'usher_director_condition{instance="a", cluster="west", director="d1", condition="down", cause="refused"}', values: 1x10}
+      - {series: 'usher_director_condition{instance="b", cluster="west", director="d1", condition="down", cause="refused"}', values: 1x10}
+    alert_rule_test:
+      - {eval_time: 1m, alertname: UsherDirectorDown, exp_alerts: []}
+      - eval_time: 3m
+        alertname: UsherDirectorDown
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: west, director: d1}
+            exp_annotations:
+              summary: "d1 of west is down: refused."
+              runbook_url: gateway/GUIDE.md#usherdirectordown
+      - {eval_time: 9m, alertname: UsherDirectorUnreachable, exp_alerts: []}
+
+  - name: the alert outlasts a restart of the only gateway
+    interval: 1m
+    input_series:
+      - {series: 'usher_director_condition{instance="a", cluster="west", director="d1", condition="down", cause="timeout"}', values: 1x5 stale _ 1x4 stale}
+      - {series: 'usher_director_condition{instance="a", cluster="west", director="d1", condition="starting"}', values: '_x7 1 stale'}
+      - {series: 'usher_director_condition{instance="a", cluster="west", director="d1", condition="healthy"}', values: '_x13 1x10'}
+    alert_rule_test:
+      - eval_time: 7m
+        alertname: UsherDirectorDown
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: west, director: d1}
+            exp_annotations:
+              summary: "d1 of west is down: timeout."
+              runbook_url: gateway/GUIDE.md#usherdirectordown
+      - eval_time: 8m
+        alertname: UsherDirectorDown
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: west, director: d1}
+            exp_annotations:
+              summary: "d1 of west is down: timeout."
+              runbook_url: gateway/GUIDE.md#usherdirectordown
+      - {eval_time: 18m, alertname: UsherDirectorDown, exp_alerts: []}
+
+  - name: only one gateway cannot reach a Director
+    interval: 1m
+    input_series:
+      - {series: 'usher_director_condition{instance="a", cluster="west", director="d1", condition="down", cause="timeout"}', values: 1x10}
+      - {series: 'usher_director_condition{instance="b", cluster="west", director="d1", condition="healthy"}', values: 1x10}
+    alert_rule_test:
+      - {eval_time: 9m, alertname: UsherDirectorDown, exp_alerts: []}
+      - eval_time: 9m
+        alertname: UsherDirectorUnreachable
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, cluster: west}
+            exp_annotations:
+              summary: "a cannot use 1 of the Directors of west that another gateway finds healthy."
+              runbook_url: gateway/GUIDE.md#usherdirectorunreachable
+
+  - name: a drain is forgotten
+    interval: 1m
+    input_series:
+      - {series: 'usher_director_condition{instance="a", cluster="west", director="d1", condition="drained"}', values: 1x1445}
+    alert_rule_test:
+      - {eval_time: 23h, alertname: UsherDirectorLeftDrained, exp_alerts: []}
+      - eval_time: 24h1m
+        alertname: UsherDirectorLeftDrained
+        exp_alerts:
+          - exp_labels: {severity: info, cluster: west, director: d1}
+            exp_annotations:
+              summary: "d1 of west has been drained for more than a day."
+              runbook_url: gateway/GUIDE.md#usherdirectorleftdrained
+
+  - name: a rollout fails, and another waits for too long
+    interval: 1m
+    input_series:
+      - {series: 'usher_cluster_condition{instance="a", cluster="west", condition="update_failed", severity="warning"}', values: 1x5 stale}
+      - {series: 'usher_cluster_condition{instance="b", cluster="west", condition="update_failed", severity="warning"}', values: 1x5 stale}
+      - {series: 'usher_cluster_condition{instance="a", cluster="east", condition="update_waiting", severity="active"}', values: 1x14 stale}
+      - {series: 'usher_cluster_condition{instance="a", cluster="east", condition="update_waiting", severity="warning"}', values: '_x15 1x10'}
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: UsherRolloutStopped
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: west, condition: update_failed}
+            exp_annotations:
+              summary: "The rollout of west needs you: update_failed."
+              runbook_url: gateway/GUIDE.md#usherrolloutstopped
+      - {eval_time: 14m, alertname: UsherRolloutStopped, exp_alerts: []}
+      - eval_time: 18m
+        alertname: UsherRolloutStopped
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: east, condition: update_waiting}
+            exp_annotations:
+              summary: "The rollout of east needs you: update_waiting."
+              runbook_url: gateway/GUIDE.md#usherrolloutstopped
+
+  - name: a file is refused, then corrected
+    interval: 1m
+    input_series:
+      - {series: 'usher_config_last_reload_successful{instance="a"}', values: 1 0x9 1x5}
+      - {series: 'usher_config_last_reload_successful{instance="b"}', values: 1x15}
+    alert_rule_test:
+      - eval_time: 7m
+        alertname: UsherConfigurationRefused
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "a has refused its changed file, and runs with the old configuration."
+              runbook_url: gateway/GUIDE.md#usherconfigurationrefused
+      - {eval_time: 12m, alertname: UsherConfigurationRefused, exp_alerts: []}
+
+  - name: a sidecar leaves, then the quorum is lost
+    interval: 1m
+    input_series:
+      - {series: 'usher_cluster_quorum_state{instance="a", cluster="west", state="lost"}', values: 1x30}
+      - {series: 'usher_cluster_quorum_state{instance="b", cluster="west", state="reached"}', values: 1x9 stale}
+      - {series: 'usher_cluster_quorum_state{instance="b", cluster="west", state="lost"}', values: '_x10 1x20'}
+      - {series: 'usher_director_condition{instance="a", cluster="west", director="d1", condition="not_connected"}', values: 1x30}
+      - {series: 'usher_director_condition{instance="b", cluster="west", director="d1", condition="not_connected"}', values: 1x30}
+    alert_rule_test:
+      - {eval_time: 9m, alertname: UsherQuorumLost, exp_alerts: []}
+      - eval_time: 9m
+        alertname: UsherSidecarDisconnected
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: west, director: d1}
+            exp_annotations:
+              summary: "The sidecar of d1 in west is not connected to 2 of the gateways."
+              runbook_url: gateway/GUIDE.md#ushersidecardisconnected
+      - eval_time: 14m
+        alertname: UsherQuorumLost
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: west}
+            exp_annotations:
+              summary: "No gateway sees a majority of the sidecars of west."
+              runbook_url: gateway/GUIDE.md#usherquorumlost
+      - {eval_time: 14m, alertname: UsherSidecarDisconnected, exp_alerts: []}
+
+  - name: the store restarts, and later stays away
+    interval: 1m
+    input_series:
+      - {series: 'usher_store_reachable{instance="a"}', values: 1 0 0 1x6 0x10}
+      - {series: 'usher_store_reachable{instance="b"}', values: 1 0 0 1x6 0x10}
+    alert_rule_test:
+      - {eval_time: 3m, alertname: UsherStoreUnreachable, exp_alerts: []}
+      - eval_time: 14m
+        alertname: UsherStoreUnreachable
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: "2 of the gateways cannot reach the store, and serve what they last read."
+              runbook_url: gateway/GUIDE.md#usherstoreunreachable
+
+  - name: a certificate nears its end at one of two gateways
+    interval: 1m
+    input_series:
+      - {series: 'usher_tls_certificate_not_after_seconds{instance="a", certificate="/etc/usher/a.crt"}', values: 2592000x9 1728000x9 86400x9 31536000x9}
+      - {series: 'usher_tls_certificate_not_after_seconds{instance="b", certificate="/etc/usher/a.crt"}', values: 31536000x39}
+    alert_rule_test:
+      - {eval_time: 9m, alertname: UsherCertificateExpiring, exp_alerts: []}
+      - eval_time: 19m
+        alertname: UsherCertificateExpiring
+        exp_alerts:
+          - exp_labels: {severity: warning, certificate: /etc/usher/a.crt}
+            exp_annotations:
+              summary: "The certificate /etc/usher/a.crt expires in 20 days."
+              runbook_url: gateway/GUIDE.md#ushercertificateexpiring
+      - {eval_time: 19m, alertname: UsherCertificateAboutToExpire, exp_alerts: []}
+      - eval_time: 29m
+        alertname: UsherCertificateAboutToExpire
+        exp_alerts:
+          - exp_labels: {severity: critical, certificate: /etc/usher/a.crt}
+            exp_annotations:
+              summary: "The certificate /etc/usher/a.crt has 1.0 days left."
+              runbook_url: gateway/GUIDE.md#ushercertificateabouttoexpire
+      - {eval_time: 29m, alertname: UsherCertificateExpiring, exp_alerts: []}
+      - {eval_time: 39m, alertname: UsherCertificateAboutToExpire, exp_alerts: []}
+
+  - name: a sidecar renews late, at one gateway
+    interval: 1m
+    input_series:
+      - {series: 'usher_sidecar_certificate_not_after_seconds{instance="a", director="d1"}', values: 4320000x80}
+      - {series: 'usher_sidecar_certificate_not_after_seconds{instance="b", director="d1"}', values: 4320000x69 31536000x10}
+    alert_rule_test:
+      - eval_time: 65m
+        alertname: UsherSidecarCertificateExpiring
+        exp_alerts:
+          - exp_labels: {severity: warning, director: d1}
+            exp_annotations:
+              summary: "The sidecar of d1 has not renewed its certificate, which has 50 days left."
+              runbook_url: gateway/GUIDE.md#ushersidecarcertificateexpiring
+      - {eval_time: 80m, alertname: UsherSidecarCertificateExpiring, exp_alerts: []}
+
+  - name: tokens near their end, until none is valid
+    interval: 1m
+    input_series:
+      - {series: 'usher_tokens{instance="a", cluster="west", state="expiring"}', values: 0x4 2x9 0x30}
+      - {series: 'usher_tokens{instance="b", cluster="west", state="expiring"}', values: 0x4 2x9 0x30}
+      - {series: 'usher_cluster_condition{instance="a", cluster="west", condition="no_valid_token", severity="error"}', values: '_x15 1x30'}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: UsherTokenExpiring, exp_alerts: []}
+      - eval_time: 12m
+        alertname: UsherTokenExpiring
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: west}
+            exp_annotations:
+              summary: "2 of the tokens of west will expire within 7 days."
+              runbook_url: gateway/GUIDE.md#ushertokenexpiring
+      - {eval_time: 20m, alertname: UsherTokenExpiring, exp_alerts: []}
+      - {eval_time: 25m, alertname: UsherNoValidToken, exp_alerts: []}
+      - eval_time: 31m
+        alertname: UsherNoValidToken
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: west}
+            exp_annotations:
+              summary: "west requires a token, and none is valid."
+              runbook_url: gateway/GUIDE.md#ushernovalidtoken
+
+  - name: a token is silent across a restart until it is revoked; one that moved or was never used is not
+    interval: 1m
+    input_series:
+      - {series: 'usher_token_last_used_seconds{instance="a", cluster="west", token="silent"}', values: 1x79 0x19 stale}
+      - {series: 'usher_token_last_used_seconds{instance="a", cluster="west", token="moved"}', values: 1x110}
+      - {series: 'usher_token_last_used_seconds{instance="b", cluster="west", token="moved"}', values: 1+60x110}
+      - {series: 'usher_token_last_used_seconds{instance="a", cluster="west", token="new"}', values: 0x110}
+    alert_rule_test:
+      - {eval_time: 60m, alertname: UsherTokenSilent, exp_alerts: []}
+      - eval_time: 75m
+        alertname: UsherTokenSilent
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: west}
+            exp_annotations:
+              summary: "At least 1 of the tokens of west had no use at any gateway for an hour."
+              runbook_url: gateway/GUIDE.md#ushertokensilent
+      - eval_time: 95m
+        alertname: UsherTokenSilent
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: west}
+            exp_annotations:
+              summary: "At least 1 of the tokens of west had no use at any gateway for an hour."
+              runbook_url: gateway/GUIDE.md#ushertokensilent
+      - {eval_time: 110m, alertname: UsherTokenSilent, exp_alerts: []}
+
+  - name: a Device moves to another gateway, and later stops
+    interval: 1m
+    input_series:
+      - {series: 'usher_device_silent{instance="a", device="fw-1"}', values: 0 1x60}
+      - {series: 'usher_device_silent{instance="b", device="fw-1"}', values: '_ 0x28 1x30'}
+      - {series: 'usher_devices_seen{instance="a", listener="syslog"}', values: 4x60}
+      - {series: 'usher_devices_silent{instance="a", listener="syslog"}', values: 0 4x60}
+      - {series: 'usher_devices_seen{instance="b", listener="syslog"}', values: 0 4x60}
+      - {series: 'usher_devices_silent{instance="b", listener="syslog"}', values: 0x29 1x30}
+    alert_rule_test:
+      - {eval_time: 29m, alertname: UsherDeviceSilent, exp_alerts: []}
+      - {eval_time: 29m, alertname: UsherSourcesSilent, exp_alerts: []}
+      - eval_time: 50m
+        alertname: UsherDeviceSilent
+        exp_alerts:
+          - exp_labels: {severity: warning, device: fw-1}
+            exp_annotations:
+              summary: "The Device fw-1 is silent at every gateway that knows it."
+              runbook_url: gateway/GUIDE.md#usherdevicesilent
+      - eval_time: 50m
+        alertname: UsherSourcesSilent
+        exp_alerts:
+          - exp_labels: {severity: info, listener: syslog}
+            exp_annotations:
+              summary: "At least 1 of the sources of the listener syslog sent nothing for much longer than usual."
+              runbook_url: gateway/GUIDE.md#ushersourcessilent
+
+  - name: a rollout with a canary, a drain and the restart of a gateway fire nothing
+    interval: 1m
+    input_series:
+      - {series: 'up{instance="a", job="usher"}', values: 1x19 0 0 1x40}
+      - {series: 'usher_ready{instance="a"}', values: 1x18 0 stale _ 0 1x40}
+      - {series: 'usher_ready{instance="b"}', values: 1x60}
+      - {series: 'usher_cluster_condition{instance="b", cluster="west", condition="updating", severity="active"}', values: 1x14 stale}
+      - {series: 'usher_cluster_condition{instance="b", cluster="west", condition="update_paused", severity="warning"}', values: '_x15 1x45'}
+      - {series: 'usher_director_condition{instance="b", cluster="west", director="d1", condition="updating"}', values: 1x14 stale}
+      - {series: 'usher_director_condition{instance="a", cluster="west", director="d1", condition="down", cause="refused"}', values: '_x5 1x5 stale'}
+      - {series: 'usher_director_condition{instance="b", cluster="west", director="d1", condition="drained"}', values: '_x15 1x45'}
+      - {series: 'usher_cluster_quorum_state{instance="a", cluster="west", state="forming"}', values: '_x22 1 stale'}
+      - {series: 'usher_cluster_quorum_state{instance="b", cluster="west", state="reached"}', values: 1x60}
+      - {series: 'usher_requests_total{instance="b", listener="agents", cluster="west", code_class="2xx"}', values: 0+20x60}
+      - {series: 'usher_grpc_calls_total{instance="b", listener="agents", cluster="west", grpc_status="UNAVAILABLE"}', values: 0+20x60}
+      - {series: 'usher_refused_total{instance="b", listener="agents", reason="director_drained"}', values: 0+15x60}
+      - {series: 'usher_refused_total{instance="b", listener="agents", reason="rebalanced"}', values: 0+5x60}
+      - {series: 'usher_frames_total{instance="b", listener="syslog", outcome="possibly_duplicated"}', values: 0+9x60}
+    promql_expr_test:
+      - {eval_time: 60m, expr: 'count_over_time(ALERTS{alertstate="firing"}[60m])', exp_samples: []}
+
+  - name: a cluster that is disabled or has no sidecars fires nothing
+    interval: 1m
+    input_series:
+      - {series: 'usher_ready{instance="a"}', values: 1x30}
+      - {series: 'usher_cluster_condition{instance="a", cluster="west", condition="disabled", severity="inactive"}', values: 1x30}
+      - {series: 'usher_director_condition{instance="a", cluster="west", director="d1", condition="down", cause="refused"}', values: 1x30}
+      - {series: 'usher_cluster_quorum_state{instance="a", cluster="west", state="lost"}', values: 1x30}
+      - {series: 'usher_requests_total{instance="a", listener="agents", cluster="west", code_class="5xx"}', values: 0+60x30}
+      - {series: 'usher_refused_total{instance="a", listener="agents", reason="director_drained"}', values: 0x30}
+      - {series: 'usher_tokens{instance="a", cluster="west", state="expiring"}', values: 1x30}
+      - {series: 'usher_cluster_quorum_state{instance="a", cluster="east", state="unused"}', values: 1x30}
+    promql_expr_test:
+      - {eval_time: 30m, expr: 'count_over_time(ALERTS{alertstate="firing"}[30m])', exp_samples: []}

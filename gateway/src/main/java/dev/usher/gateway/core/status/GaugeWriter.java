@@ -1,0 +1,18 @@
+package dev.usher.gateway.core.status;
+
+/// Takes the gauges of the control plane during one scrape of the metrics. *Confined to one thread.*
+public interface GaugeWriter {
+    /// Has one series for each certificate, with the label `certificate`. Both planes add to it.
+    String CERTIFICATES = "usher_tls_certificate_not_after_seconds";
+
+    String CERTIFICATES_HELP = "When a certificate expires, in seconds since the epoch.";
+
+    /// The gauge of that name; the first call adds it to the scrape.
+    Series gauge(String name, String help);
+
+    /// The series of one gauge.
+    interface Series {
+        /// @param labels names and values in turn; no two calls may have the same
+        void add(long value, String... labels);
+    }
+}
