@@ -17,6 +17,7 @@ import dev.usher.gateway.control.rollout.ClusterObserver;
 import dev.usher.gateway.control.rollout.RolloutDependencies;
 import dev.usher.gateway.control.rollout.RolloutPoller;
 import dev.usher.gateway.control.rollout.RolloutRepository;
+import dev.usher.gateway.control.token.TokenUseRecorder;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ClusterName;
@@ -211,7 +212,7 @@ final class Gateway {
         directorEvents.subscribe(_ -> events.scheduleCheck());
         this.reloader = new ConfigurationReloader(
                 options.fileWatcher(), configuration, this::applyConfiguration, meters, ticker);
-        adminServer.open(new AdminApiDependencies(
+        var api = new AdminApiDependencies(
                 new GatewayInfo(
                         configuration.gateway().name(),
                         VersionCommand.currentVersion(),
@@ -237,7 +238,10 @@ final class Gateway {
                         new ReadinessCondition("directors_checked", healthMonitor::allDirectorsChecked),
                         new ReadinessCondition("not_shutting_down", () -> !shutdown.hasBegun())),
                 ticker,
-                events));
+                events);
+        meters.controlPlaneGauges(
+                new ControlPlaneMetrics(api, controlChannel::authority, tokenUses(heartbeat, ticker, timers))::write);
+        adminServer.open(api);
         stops.push(adminServer::stop);
         // Ends the event streams before their connections close.
         stops.push(events::close);
@@ -298,6 +302,16 @@ final class Gateway {
                 controlChannel::channel,
                 dataPlane::takeTrafficLedger,
                 ticker);
+    }
+
+    /// Without a store the uses are collected too, for the metrics.
+    private TokenUseRecorder tokenUses(@Nullable SharedStoreHeartbeat heartbeat, Ticker ticker, Timers timers) {
+        if (heartbeat != null) {
+            return heartbeat.useRecorder();
+        }
+        var inMemory = new TokenUseRecorder(null, null, dataPlane.tokenUsage(), ticker);
+        inMemory.start(timers);
+        return inMemory;
     }
 
     /// Null if none is configured.
