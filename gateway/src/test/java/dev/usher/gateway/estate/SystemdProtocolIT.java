@@ -1,5 +1,7 @@
 package dev.usher.gateway.estate;
 
+import java.util.stream.IntStream;
+
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -65,12 +67,15 @@ class SystemdProtocolIT {
             Eventually.holds(
                     "the sockets are bound", LIMIT, () -> first.output().contains("listening"));
             device.send(udp, "early");
+            // More than the default receive buffer holds.
+            IntStream.range(0, 1000).forEach(_ -> device.send(udp, "x".repeat(60_000)));
             try (var early = RawClient.connect(gateway.http)) {
                 early.socket().setSoTimeout((int) LIMIT.toMillis());
                 assertThat(gateway.send(early, "/").reply().status()).isEqualTo(200);
             }
             awaitNotification(systemd, "MAINPID=" + first.pid() + "\nREADY=1");
-            assertThat(first.output()).containsOnlyOnce("but nothing answers there");
+            assertThat(first.output()).containsOnlyOnce("but nothing answers there").containsPattern("had dropped \\d+ datagrams");
+            assertThat(gateway.api.metric("usher_udp_drops_total{listener=\"udp\"}")).isZero();
 
             var outsider = gateway.start("gateway", "--takeover");
             assertThat(outsider.exitCode(90)).isEqualTo(1);

@@ -75,7 +75,20 @@ record UdpListenerBinder(
 
     private void report(List<UdpSocket> sockets, int askedBytes, int grantedBytes) {
         var counters = shared.meters().listener(settings.name()).datagrams();
-        sockets.forEach(socket -> counters.kernelDrops.add(socket::kernelDrops));
+        long earlierDrops = 0;
+        for (var socket : sockets) {
+            // An inherited socket has counted since it was bound, and the metric begins with the process.
+            long earlier = socket.kernelDrops();
+            counters.kernelDrops.add(() -> socket.kernelDrops() - earlier);
+            earlierDrops += earlier;
+        }
+        if (earlierDrops > 0) {
+            LOG.log(
+                    Level.WARNING,
+                    "listener {0}: the kernel had dropped {1} datagrams at its sockets before this process started",
+                    settings.name(),
+                    Long.toString(earlierDrops));
+        }
         counters.receiveBufferAskedBytes.set(askedBytes);
         counters.receiveBufferGrantedBytes.set(grantedBytes);
         if (grantedBytes < askedBytes) {
