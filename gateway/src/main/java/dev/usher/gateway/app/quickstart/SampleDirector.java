@@ -26,6 +26,7 @@ import java.util.concurrent.Semaphore;
 /// *Thread-safe: connections share only the counters, which have one lock.*
 public final class SampleDirector implements AutoCloseable {
 
+    private static final String LOOPBACK = "127.0.0.1";
     private static final int CONNECTIONS_MAX = 2000;
     private static final int BACKLOG = 1024;
     private static final int IDLE_MILLIS = 10 * 60 * 1000;
@@ -40,14 +41,18 @@ public final class SampleDirector implements AutoCloseable {
     private long syslogBytes;
 
     SampleDirector(String name, int port) throws IOException {
-        this.name = name;
-        this.server = new ServerSocket(port, BACKLOG, InetAddress.ofLiteral("127.0.0.1"));
+        this(name, LOOPBACK, port);
     }
 
-    /// `director NAME PORT [FOLDER [SYSLOG_PORT]]`, with a folder of [SampleDirectorReleases].
+    private SampleDirector(String name, String address, int port) throws IOException {
+        this.name = name;
+        this.server = new ServerSocket(port, BACKLOG, InetAddress.ofLiteral(address));
+    }
+
+    /// `director NAME [ADDRESS:]PORT [FOLDER [SYSLOG_PORT]]`, with a folder of [SampleDirectorReleases].
     public static void main(String[] args) throws IOException, InterruptedException {
         if (args.length < 2 || args.length > 4) {
-            System.err.println("usage: usher director NAME PORT [FOLDER [SYSLOG_PORT]]");
+            System.err.println("usage: usher director NAME [ADDRESS:]PORT [FOLDER [SYSLOG_PORT]]");
             System.exit(2);
         }
         ExitWhenQuickstartEnds.exitWhenReleased();
@@ -57,9 +62,11 @@ public final class SampleDirector implements AutoCloseable {
             System.out.println(args[0] + ": this release hangs at its start on purpose, to show a rollback");
             new CountDownLatch(1).await();
         }
-        try (var director = new SampleDirector(args[0], Integer.parseInt(args[1]));
+        int colon = args[1].lastIndexOf(':');
+        var address = colon < 0 ? LOOPBACK : args[1].substring(0, colon);
+        try (var director = new SampleDirector(args[0], address, Integer.parseInt(args[1].substring(colon + 1)));
                 var _ = args.length == 4 ? SampleSyslogReceiver.start(director, Integer.parseInt(args[3])) : null) {
-            System.out.println(args[0] + ": listening on 127.0.0.1:" + director.port());
+            System.out.println(args[0] + ": listening on " + address + ":" + director.port());
             if (folder != null) {
                 Files.writeString(folder.resolve("pid"), ProcessHandle.current().pid() + "\n");
             }
@@ -69,6 +76,10 @@ public final class SampleDirector implements AutoCloseable {
 
     String name() {
         return name;
+    }
+
+    InetAddress address() {
+        return server.getInetAddress();
     }
 
     int port() {

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -42,10 +41,10 @@ final class SampleSyslogReceiver implements AutoCloseable {
 
     /// Binds both sockets and receives until it is closed. With port 0 they get different numbers.
     static SampleSyslogReceiver start(SampleDirector director, int port) throws IOException {
-        var loopback = InetAddress.ofLiteral("127.0.0.1");
-        var server = new ServerSocket(port, BACKLOG, loopback);
+        var address = director.address();
+        var server = new ServerSocket(port, BACKLOG, address);
         try {
-            var receiver = new SampleSyslogReceiver(director, server, new DatagramSocket(port, loopback));
+            var receiver = new SampleSyslogReceiver(director, server, new DatagramSocket(port, address));
             Thread.ofVirtual().start(receiver::acceptConnections);
             Thread.ofVirtual().start(receiver::receiveDatagrams);
             return receiver;
