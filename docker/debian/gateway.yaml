@@ -1,0 +1,34 @@
+# The gateway of this machine. /usr/share/doc/usher/examples/gateway.yaml explains every setting.
+#
+#   systemctl enable --now usher-gateway    starts it; `journalctl -u usher-gateway` has the first user's password
+#   systemctl reload usher-gateway          applies changes of this file
+#
+# As it is, only this machine can reach it.
+version: 1
+
+gateway:
+  data_dir: /var/lib/usher/gateway
+
+store:
+  url: sqlite:/var/lib/usher/gateway/usher.db
+
+admin:
+  address: 127.0.0.1:8480
+
+# For sidecars. In /etc/usher, make the certificate and let the service read its key:
+#   usher certificate authority && usher certificate server gateway --host NAME
+#   chgrp usher gateway.key && chmod g+r gateway.key
+# control:
+#   address: 0.0.0.0:8482
+#   advertise: NAME
+#   tls: {cert_file: gateway.crt, key_file: gateway.key}
+
+listeners:
+  - name: agents
+    address: 127.0.0.1:8080
+    target: {cluster: main, service: http}
+  # For Agents on other machines. The optional usher-gateway.socket holds this port, and needs this listener.
+  # - name: agents-tls
+  #   address: 0.0.0.0:8443
+  #   tls: {certificates: [{cert_file: gateway.crt, key_file: gateway.key}]}
+  #   target: {cluster: main, service: http}
