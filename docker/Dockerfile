@@ -26,7 +26,7 @@ RUN set -eu; mkdir /image; cd /image; \
 
 FROM scratch
 COPY --from=debian /image /
-# What changes least comes first. The cache of short commands is left out: 70 MB, to save each of them about a second.
+# What changes least comes first. The cache of short commands is left out: it would add 70 MB.
 COPY runtime /usr/lib/usher/runtime
 COPY native /usr/lib/usher/native
 COPY bin /usr/lib/usher/bin
