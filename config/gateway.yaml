@@ -7,16 +7,17 @@
 # A gateway reads its file again on SIGHUP, and when the file or one that it names by ${file:...} has changed. If it finds
 # a mistake, it applies nothing. Clusters, users, API tokens, and a listener's target, routes, token, trusted_proxies and
 # accept_from can change while it runs. A file with any other change is rejected, as that needs a restart.
+# usher reload --or-replace, and systemctl reload, apply it by a new process that takes over the sockets.
 
 # The version of this format. Required: 1.
 version: 1
 
 # The gateway process.
 gateway:
-  # Its name in logs and for other gateways. Default: usher.
+  # Its name in logs and for other gateways; or ${env:NAME} or ${file:path} with it. Default: usher.
   name: edge-1
-  # Folder for the gateway's own files. With a store: a copy of it, used when the gateway starts while the store is away.
-  # Default: data.
+  # Folder for the gateway's own files: the socket for usher reload and --takeover; with a store, a copy of it, used when the
+  # gateway starts while the store is away. Default: data.
   data_dir: data
   # Of how many source addresses each TCP and UDP listener keeps an account (usher get devices). Traffic of further ones is
   # relayed all the same. 1..100000. Default: 10000.
@@ -85,7 +86,7 @@ control:
   address: 0.0.0.0:8482
   # Where sidecars reach this gateway: a host, or host:port. The certificate below must contain this host. It is written
   # into the configuration file that can be downloaded for a cluster's sidecars. If left out, it is address; for 0.0.0.0
-  # or [::] the machine's first address that is not loopback, or else 127.0.0.1.
+  # or [::] the machine's first address that is not loopback, or else 127.0.0.1. May be ${env:NAME} or ${file:path}.
   advertise: gateway-1.example.com
   # The gateway's certificate. Sidecars verify it with `ca_file` in their `gateways`; a new Director's setup
   # commands take that from the end of cert_file, where `usher certificate server` puts the authority. Required.
