@@ -1,7 +1,5 @@
 package dev.usher.gateway.estate;
 
-import java.util.stream.IntStream;
-
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,8 +73,11 @@ class SystemdProtocolIT {
                 assertThat(gateway.send(early, "/").reply().status()).isEqualTo(200);
             }
             awaitNotification(systemd, "MAINPID=" + first.pid() + "\nREADY=1");
-            assertThat(first.output()).containsOnlyOnce("but nothing answers there").containsPattern("had dropped \\d+ datagrams");
-            assertThat(gateway.api.metric("usher_udp_drops_total{listener=\"udp\"}")).isZero();
+            assertThat(first.output())
+                    .containsOnlyOnce("but nothing answers there")
+                    .containsPattern("had dropped \\d+ datagrams");
+            assertThat(gateway.api.metric("usher_udp_drops_total{listener=\"udp\"}"))
+                    .isZero();
 
             var outsider = gateway.start("gateway", "--takeover");
             assertThat(outsider.exitCode(90)).isEqualTo(1);

@@ -1,7 +1,5 @@
 package dev.usher.gateway.testkit;
 
-import java.util.ArrayList;
-
 import dev.usher.gateway.app.Usher;
 import dev.usher.gateway.core.model.Permission;
 import dev.usher.gateway.core.model.TokenValue;
@@ -9,6 +7,7 @@ import dev.usher.membership.time.Eventually;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -30,9 +29,11 @@ public final class GatewayProcess implements AutoCloseable {
         this.folder = folder;
         this.adminApi = adminApi;
         this.token = token;
-        var arguments = new ArrayList<>(List.of("gateway", folder.resolve("gateway.yaml").toString()));
+        var arguments = new ArrayList<>(
+                List.of("gateway", folder.resolve("gateway.yaml").toString()));
         arguments.addAll(List.of(options));
-        this.process = JavaProcess.start(folder.resolve("gateway.log"), JVM_FLAGS, Usher.class, arguments.toArray(String[]::new));
+        this.process = JavaProcess.start(
+                folder.resolve("gateway.log"), JVM_FLAGS, Usher.class, arguments.toArray(String[]::new));
     }
 
     /// Starts a gateway without waiting until it is ready.

@@ -41,9 +41,6 @@ public final class SidecarMain {
     private SidecarMain() {}
 
     public static void main(String[] args) {
-        if (System.getProperty("java.util.logging.SimpleFormatter.format") == null) {
-            System.setProperty("java.util.logging.SimpleFormatter.format", "%1$tFT%1$tT.%1$tL %4$-7s %5$s%6$s%n");
-        }
         var directorGiven = args.length == 3 && args[1].equals("--director");
         if (args.length != 1 && !directorGiven) {
             System.err.println("usage: sidecar FILE [--director NAME]");
@@ -58,6 +55,9 @@ public final class SidecarMain {
     /// @param directorName from the command line, or null if it was not given
     /// @param errorOutput where mistakes in the file, and other reasons not to run, are printed
     public static int run(Path file, @Nullable String directorName, PrintStream errorOutput) {
+        if (System.getProperty("java.util.logging.SimpleFormatter.format") == null) {
+            System.setProperty("java.util.logging.SimpleFormatter.format", "%1$tFT%1$tT.%1$tL %4$-7s %5$s%6$s%n");
+        }
         try {
             var loaded = SidecarSettings.read(file);
             loaded.warnings().forEach(warning -> LOG.log(Level.WARNING, "{0}", warning));

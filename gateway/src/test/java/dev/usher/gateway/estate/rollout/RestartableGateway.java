@@ -1,9 +1,8 @@
 package dev.usher.gateway.estate.rollout;
 
-import dev.usher.gateway.testkit.JavaProcess;
-
 import dev.usher.gateway.testkit.AdminApi;
 import dev.usher.gateway.testkit.GatewayProcess;
+import dev.usher.gateway.testkit.JavaProcess;
 import dev.usher.gateway.testkit.LocalPorts;
 import dev.usher.membership.time.Ticker;
 import io.vertx.core.json.JsonObject;
