@@ -46,7 +46,7 @@ final class ControlChannelLifecycle implements AutoCloseable {
 
     private final GatewayConfiguration configuration;
     private final @Nullable StoreComponents storeComponents;
-    private final GatewayInheritance inheritance;
+    private final StartupSockets startupSockets;
     private final Ticker ticker;
     private final @Nullable ReloadableCertificates certificates;
     private volatile @Nullable CertificateAuthority authority;
@@ -58,12 +58,12 @@ final class ControlChannelLifecycle implements AutoCloseable {
     private ControlChannelLifecycle(
             GatewayConfiguration configuration,
             @Nullable StoreComponents storeComponents,
-            GatewayInheritance inheritance,
+            StartupSockets startupSockets,
             Ticker ticker,
             @Nullable ReloadableCertificates certificates) {
         this.configuration = configuration;
         this.storeComponents = storeComponents;
-        this.inheritance = inheritance;
+        this.startupSockets = startupSockets;
         this.ticker = ticker;
         this.certificates = certificates;
         this.servedClusters = ServedClusters.declared(configuration.clusters(), Set.of());
@@ -76,16 +76,16 @@ final class ControlChannelLifecycle implements AutoCloseable {
     static ControlChannelLifecycle of(
             GatewayConfiguration configuration,
             @Nullable StoreComponents storeComponents,
-            GatewayInheritance inheritance,
+            StartupSockets startupSockets,
             Ticker ticker)
             throws CertificateLoadException {
         var settings = configuration.control();
         if (settings == null) {
-            return new ControlChannelLifecycle(configuration, storeComponents, inheritance, ticker, null);
+            return new ControlChannelLifecycle(configuration, storeComponents, startupSockets, ticker, null);
         }
         var certificates = ReloadableCertificates.open(
                 new ListenerTlsSettings(List.of(settings.tls()), MinVersion.TLS_1_2), SystemInstantSource.INSTANCE);
-        var control = new ControlChannelLifecycle(configuration, storeComponents, inheritance, ticker, certificates);
+        var control = new ControlChannelLifecycle(configuration, storeComponents, startupSockets, ticker, certificates);
         control.loadAuthority();
         return control;
     }
@@ -173,7 +173,7 @@ final class ControlChannelLifecycle implements AutoCloseable {
                             servedClusters,
                             this::isDrainStored,
                             () -> directorTraffic(snapshots, directorStatuses),
-                            options -> EventLoopFactory.forServers(options, inheritance.sockets()),
+                            options -> EventLoopFactory.forServers(options, startupSockets.sockets()),
                             ticker));
             updateClusters(servedClusters);
             return true;
@@ -273,7 +273,7 @@ final class ControlChannelLifecycle implements AutoCloseable {
     private Map<DirectorName, DirectorTrafficForSidecar> directorTraffic(
             SnapshotHolder snapshots, DataPlaneDirectorStatuses directorStatuses) {
         var snapshot = snapshots.current();
-        int ofPredecessor = inheritance.isPredecessorRunning() ? 1 : 0;
+        int ofPredecessor = startupSockets.isPredecessorRunning() ? 1 : 0;
         var traffic = new HashMap<DirectorName, DirectorTrafficForSidecar>();
         for (var status : directorStatuses.directorStatuses()) {
             var cluster = snapshot.cluster(status.cluster());

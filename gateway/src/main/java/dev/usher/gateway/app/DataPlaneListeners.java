@@ -59,16 +59,17 @@ final class DataPlaneListeners implements AutoCloseable {
                     ? dataPlane.transparentSourceProblem()
                     : null;
             if (problem != null) {
-                throw new UncheckedIOException(new IOException("listener " + listener.name() + ": " + problem));
+                throw new UncheckedIOException(
+                        "listener " + listener.name() + ": " + problem, new IOException(problem));
             }
         }
         for (var listener : settings) {
             try {
                 sockets.add(dataPlane.listen(listener, certificates.get(listener.name())));
             } catch (IOException cause) {
-                throw new UncheckedIOException(new IOException(
+                throw new UncheckedIOException(
                         "listener " + listener.name() + ": " + listener.address() + " (" + cause.getMessage() + ")",
-                        cause));
+                        cause);
             }
         }
         listening = true;

@@ -39,6 +39,7 @@ import dev.usher.membership.address.HostAndPort;
 import dev.usher.membership.time.Ticker;
 import dev.usher.membership.time.Timers;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -84,7 +85,7 @@ final class Gateway {
     record StartOptions(
             ConfigurationFileWatcher fileWatcher,
             GatewayConfiguration configuration,
-            GatewayInheritance inheritance,
+            StartupSockets startupSockets,
             BiConsumer<String, String> onFirstUserCreated) {}
 
     /// Returns once the gateway listens; inherited sockets are read when it is ready, too.
@@ -92,8 +93,8 @@ final class Gateway {
     /// @throws CertificateLoadException when a certificate cannot be used
     Gateway(StartOptions options, Ticker ticker) throws CertificateLoadException {
         this.configuration = options.configuration();
-        var inheritance = options.inheritance();
-        var sockets = inheritance.sockets();
+        var startupSockets = options.startupSockets();
+        var sockets = startupSockets.sockets();
         var snapshots = new SnapshotHolder();
         var directorStates = new DirectorStateRegistry();
         var directorEvents = new DirectorEventBus();
@@ -104,7 +105,7 @@ final class Gateway {
         var certificateReloader = new CertificateReloader(meters);
 
         // What the others use, and what lasts until they have stopped.
-        this.storeComponents = StoreComponents.open(configuration, inheritance.predecessor() != null, ticker);
+        this.storeComponents = StoreComponents.open(configuration, startupSockets.predecessor() != null, ticker);
         if (storeComponents != null) {
             stops.push(storeComponents::close);
         }
@@ -113,7 +114,7 @@ final class Gateway {
         this.adminServer = stoppedBy(AdminServerLifecycle.of(configuration, sockets), AdminServerLifecycle::close);
         var accessLog = stoppedBy(AccessLog.open(configuration.log().accessLog()), AccessLog::close);
         this.controlChannel = stoppedBy(
-                ControlChannelLifecycle.of(configuration, storeComponents, inheritance, ticker),
+                ControlChannelLifecycle.of(configuration, storeComponents, startupSockets, ticker),
                 ControlChannelLifecycle::close);
         var scheduler = stoppedBy(
                 Executors.newSingleThreadScheduledExecutor(
@@ -253,9 +254,12 @@ final class Gateway {
         stops.push(certificateReloader::close);
         reloader.start();
         stops.push(reloader::close);
+        if (startupSockets.predecessor() != null) {
+            requireStore();
+        }
         if (sockets.hasInherited()) {
-            // Their clients are served elsewhere, or wait: none should be told that no Director is healthy.
-            new ConditionPoller(timers)
+            // Before the first health checks, every request would get no_healthy_director.
+            new BlockingWait(timers)
                     .await(
                             () -> CompletableFuture.completedFuture(
                                     snapshots.current().version() > 0 && healthMonitor.allDirectorsChecked()),
@@ -263,6 +267,15 @@ final class Gateway {
         }
         sockets.startAccepting();
         logStart(listeners, adminServer.port(), controlChannel.channel());
+    }
+
+    /// A gateway starts without its store, but does not replace one that runs: its file may name the wrong one.
+    private void requireStore() {
+        if (storeComponents != null && !reconciler.hasLoadedStore()) {
+            var message = "cannot take over: store: "
+                    + storeComponents.store().availability().problem() + " (expected: a store that answers)";
+            throw new UncheckedIOException(message, new IOException(message));
+        }
     }
 
     /// @param channel null if it is not open yet

@@ -42,19 +42,19 @@ final class GatewayCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         var sighup = SighupHandler.install();
-        var program = InstalledProgram.identify();
+        var program = ProgramFingerprint.identify();
         var watcher = new ConfigurationFileWatcher(file);
         var loaded = GatewayConfiguration.load(file);
         loaded.warnings().forEach(warning -> terminal.err().println("warning: " + warning));
         terminal.err().flush();
         LoggingSetup.install(loaded.value().log().format());
         var systemd = SystemdNotifier.fromEnvironment();
-        var inheritance = GatewayInheritance.obtain(loaded.value(), takeover, systemd);
-        var options = new Gateway.StartOptions(watcher, loaded.value(), inheritance, this::printFirstUser);
+        var startupSockets = StartupSockets.obtain(loaded.value(), takeover, systemd);
+        var options = new Gateway.StartOptions(watcher, loaded.value(), startupSockets, this::printFirstUser);
         try {
             var gateway = new Gateway(options, ticker);
             sighup.onSignal(gateway::reload);
-            new GatewayService(gateway, options, program, systemd).run();
+            new GatewayProcessLifecycle(gateway, options, program, systemd).run();
             return 0;
         } catch (CertificateLoadException problem) {
             terminal.err().println(problem.getMessage());

@@ -117,6 +117,6 @@ final class GracefulShutdown {
     }
 
     private boolean becomesZero(Supplier<CompletableFuture<Integer>> count, Duration limit) {
-        return new ConditionPoller(timers).await(() -> count.get().thenApply(number -> number == 0), limit);
+        return new BlockingWait(timers).await(() -> count.get().thenApply(number -> number == 0), limit);
     }
 }

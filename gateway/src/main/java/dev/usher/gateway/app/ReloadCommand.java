@@ -2,17 +2,21 @@ package dev.usher.gateway.app;
 
 import dev.usher.gateway.app.cli.CommandEnvironment;
 import dev.usher.gateway.app.takeover.CommandSocket;
+import dev.usher.gateway.app.takeover.CommandSocketClient;
 import dev.usher.gateway.app.takeover.ReloadResult;
-import dev.usher.gateway.app.takeover.RunningGateway;
 import dev.usher.gateway.app.takeover.SocketHandover;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -29,6 +33,8 @@ final class ReloadCommand implements Callable<Integer> {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
+    private static final Pattern VARIABLE = Pattern.compile("\\$\\{env:([^}]+)}");
+
     /// The shell ends at once, so the gateway becomes a child of the service manager, which must see it end.
     private static final String START_IN_BACKGROUND = "\"$0\" gateway --takeover \"$1\" & echo $! >\"$2\"";
 
@@ -39,7 +45,7 @@ final class ReloadCommand implements Callable<Integer> {
 
     @Option(
             names = "--or-replace",
-            description = "If a change needs a restart, or the gateway runs another program than this one, starts"
+            description = "If a change needs a restart, or the gateway has another program or environment, starts"
                     + " usher gateway --takeover FILE in the background, with this command's output and environment."
                     + " systemctl reload does this.")
     private boolean orReplace;
@@ -50,11 +56,12 @@ final class ReloadCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        var gateway = new RunningGateway(
+        var gateway = new CommandSocketClient(
                 CommandSocket.pathOf(GatewayConfiguration.load(file).value().gateway()));
         var status = gateway.status();
-        if (orReplace && !status.program().equals(InstalledProgram.identify())) {
-            return replace(gateway, List.of("another program is installed"));
+        var differences = orReplace ? differences(status) : List.<String>of();
+        if (!differences.isEmpty()) {
+            return replace(gateway, differences);
         }
         if (!Files.isSameFile(file, Path.of(status.file()))) {
             throw new IOException("FILE: " + file + " (expected: " + status.file() + ", which the gateway reads)");
@@ -70,7 +77,23 @@ final class ReloadCommand implements Callable<Integer> {
         };
     }
 
-    private int replace(RunningGateway gateway, List<String> reasons) throws IOException, InterruptedException {
+    /// What this process has and the gateway has not, and cannot get by reading its file.
+    private List<String> differences(CommandSocketClient.Status gateway) throws IOException {
+        var differences = new ArrayList<String>();
+        if (!gateway.program().equals(ProgramFingerprint.identify())) {
+            differences.add("another program is installed");
+        }
+        var own = CommandSocketClient.Status.digests(context.environment());
+        var named = VARIABLE.matcher(Files.readString(file)).results().map(reference -> reference.group(1));
+        Stream.concat(named, Stream.of("JAVA_TOOL_OPTIONS"))
+                .distinct()
+                .filter(name ->
+                        !Objects.equals(own.get(name), gateway.environment().get(name)))
+                .forEach(name -> differences.add("the environment variable " + name + " has changed"));
+        return differences;
+    }
+
+    private int replace(CommandSocketClient gateway, List<String> reasons) throws IOException, InterruptedException {
         reasons.forEach(reason -> report("Starting a new process: " + reason));
         var successor = startSuccessor();
         long deadline = context.ticker().nanos() + SocketHandover.START_TIMEOUT.toNanos();
@@ -104,7 +127,7 @@ final class ReloadCommand implements Callable<Integer> {
         }
     }
 
-    private static boolean isServing(RunningGateway gateway, ProcessHandle process) {
+    private static boolean isServing(CommandSocketClient gateway, ProcessHandle process) {
         try {
             return gateway.status().pid() == process.pid();
         } catch (IOException _) {

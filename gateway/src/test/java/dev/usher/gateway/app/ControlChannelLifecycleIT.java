@@ -47,10 +47,7 @@ class ControlChannelLifecycleIT {
         var configuration = declaring(8080);
         this.clusterStates = new ClusterStateTracker(configuration.clusters(), Ticker.system());
         this.control = ControlChannelLifecycle.of(
-                configuration,
-                storeComponents,
-                new GatewayInheritance(new ServerSockets(Map.of()), null),
-                Ticker.system());
+                configuration, storeComponents, new StartupSockets(new ServerSockets(Map.of()), null), Ticker.system());
     }
 
     private GatewayConfiguration declaring(int port) {

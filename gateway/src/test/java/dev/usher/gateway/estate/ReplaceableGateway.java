@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.app.Usher;
-import dev.usher.gateway.app.takeover.RunningGateway;
+import dev.usher.gateway.app.takeover.CommandSocketClient;
 import dev.usher.gateway.core.model.TokenValue;
 import dev.usher.gateway.testkit.AdminApi;
 import dev.usher.gateway.testkit.JavaProcess;
@@ -164,7 +164,7 @@ final class ReplaceableGateway implements AutoCloseable {
     /// The process that has the command socket; 0 for none.
     long servingPid() {
         try {
-            return new RunningGateway(commandSocket()).status().pid();
+            return new CommandSocketClient(commandSocket()).status().pid();
         } catch (IOException _) {
             return 0;
         }

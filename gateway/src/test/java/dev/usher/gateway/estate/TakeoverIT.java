@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,13 +64,16 @@ class TakeoverIT {
     }
 
     @Test
-    void aRevocationAtTheNewProcessEndsRequestsOfTheOldOne() throws Exception {
+    void aRevocationAfterTwoTakeoversEndsRequestsOfTheFirstProcess() throws Exception {
         try (var gateway = new ReplaceableGateway(folder)) {
             var first = gateway.takeOver();
             try (var held = gateway.holdRequest()) {
+                var second = gateway.takeOver();
                 gateway.takeOver();
                 Eventually.holds(
-                        "the old process waits", LIMIT, () -> first.output().contains("shutting down: replaced"));
+                        "the second process waits for the first",
+                        LIMIT,
+                        () -> second.output().contains("waiting for process " + first.pid()));
 
                 var tokens = "/api/v1/clusters/main/tokens";
                 var id = gateway.api
@@ -82,6 +86,7 @@ class TakeoverIT {
 
                 assertThat(held.reply().status()).isEqualTo(401);
                 assertThat(first.exitCode(90)).isZero();
+                assertThat(second.exitCode(90)).isZero();
             }
         }
     }
@@ -101,6 +106,12 @@ class TakeoverIT {
             assertFails(gateway.start("gateway", "--takeover"), 1, "listener http: ", "in use");
 
             gateway.edit("127.0.0.1:" + occupied.getLocalPort(), "127.0.0.1:" + moved);
+            var wrongStore = "store: {url: 'postgresql://it:secret@127.0.0.1:%d/it', secret_key: '%s'}"
+                    .formatted(gateway.freePort(), StoreEditor.SECRET_KEY);
+            gateway.edit("store: {}", wrongStore);
+            assertFails(gateway.start("gateway", "--takeover"), 1, "cannot take over: store: ");
+            gateway.edit(wrongStore, "store: {}");
+
             try (var silent = SocketChannel.open(UnixDomainSocketAddress.of(gateway.commandSocket()))) {
                 silent.write(US_ASCII.encode("{\"command\": \"take"));
                 assertThat(gateway.servingPid()).isEqualTo(first.pid());
@@ -138,6 +149,11 @@ class TakeoverIT {
                 assertThat(replacing.output()).contains("Process " + gateway.servingPid() + " has taken over.");
                 assertThat(gateway.post(moved)).isEqualTo(200);
                 assertThat(first.exitCode(90)).isZero();
+
+                var withOption = Stream.concat(withLauncher.stream(), Stream.of("JAVA_TOOL_OPTIONS=-Dchanged=1"));
+                var again = gateway.start(withOption.toList(), "reload", "--or-replace");
+                assertThat(again.exitCode(120)).as(again::output).isZero();
+                assertThat(again.output()).contains("JAVA_TOOL_OPTIONS has changed", "has taken over");
             } finally {
                 Optional.of(gateway.servingPid())
                         .filter(pid -> pid > 0)

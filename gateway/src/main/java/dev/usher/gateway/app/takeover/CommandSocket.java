@@ -29,7 +29,7 @@ public final class CommandSocket implements AutoCloseable {
     private static final Duration ACCEPT_PAUSE = Duration.ofSeconds(1);
 
     private final Path path;
-    private final RunningGateway.Status status;
+    private final CommandSocketClient.Status status;
     private final Supplier<ReloadResult> reload;
     private final SocketHandover handover;
     private final Semaphore connections = new Semaphore(CONNECTIONS_MAX);
@@ -37,7 +37,7 @@ public final class CommandSocket implements AutoCloseable {
 
     /// @param reload reads the configuration file again; blocks
     public CommandSocket(
-            Path path, RunningGateway.Status status, Supplier<ReloadResult> reload, SocketHandover handover) {
+            Path path, CommandSocketClient.Status status, Supplier<ReloadResult> reload, SocketHandover handover) {
         this.path = path;
         this.status = status;
         this.reload = reload;
@@ -67,16 +67,18 @@ public final class CommandSocket implements AutoCloseable {
         }
     }
 
-    /// Renames the socket into place, so that there is no moment without one, nor one that others may open.
+    /// Binds in a private folder and renames, so that the path always has a socket, and never one open to others.
     private ServerSocketChannel bind() throws IOException {
-        var next = path.resolveSibling(path.getFileName() + ".next");
-        Files.createDirectories(next.resolveSibling("."));
+        var folder = Files.createDirectories(path.resolveSibling(path.getFileName() + ".new"));
+        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
+        var next = folder.resolve("s");
         Files.deleteIfExists(next);
         var channel = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         try {
             channel.bind(UnixDomainSocketAddress.of(next));
             Files.setPosixFilePermissions(next, PosixFilePermissions.fromString("rw-------"));
             Files.move(next, path, StandardCopyOption.ATOMIC_MOVE);
+            Files.delete(folder);
             return channel;
         } catch (IOException problem) {
             channel.close();

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// The gateway process that this one replaces; [SocketHandover] is its side. *Thread-safe.*
@@ -23,7 +24,7 @@ public final class Predecessor {
     private final CommandConnection connection;
     private final long pid;
     private final List<Integer> descriptors;
-    private volatile boolean running = true;
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
     private Predecessor(Path socket, CommandConnection connection, long pid, List<Integer> descriptors) {
         this.socket = socket;
@@ -52,7 +53,7 @@ public final class Predecessor {
             var request = JsonObject.of("command", "takeover", "receiver", path.toString())
                     .put("pid", ProcessHandle.current().pid())
                     .put("systemd", systemd.isEnabled());
-            var offer = connection.call(request, RunningGateway.ANSWER_TIMEOUT);
+            var offer = connection.call(request, CommandSocketClient.ANSWER_TIMEOUT);
             var descriptors = receive(connection, receiver, offer.getInteger("sockets"));
             return new Predecessor(socket, connection, offer.getLong("pid"), descriptors);
         } catch (IOException problem) {
@@ -67,7 +68,7 @@ public final class Predecessor {
     private static List<Integer> receive(CommandConnection connection, Socket receiver, int count) throws IOException {
         var descriptors = new ArrayList<Integer>();
         while (descriptors.size() < count) {
-            connection.call(JsonObject.of("command", "socket"), RunningGateway.ANSWER_TIMEOUT);
+            connection.call(JsonObject.of("command", "socket"), CommandSocketClient.ANSWER_TIMEOUT);
             int descriptor = receiver.recvFd();
             if (descriptor <= 0) {
                 throw new IOException("socket " + (descriptors.size() + 1) + " of " + count + " has not arrived");
@@ -83,18 +84,26 @@ public final class Predecessor {
 
     /// Whether it may still have exchanges with Directors.
     public boolean isRunning() {
-        return running;
+        return !ended.isDone();
     }
 
-    /// Tells it that this process serves, so that it stops. If it has died meanwhile, that is as good.
+    /// Returns when it has ended.
+    public void awaitEnd() {
+        if (isRunning()) {
+            LOG.log(Level.INFO, "waiting for process {0}, which this one replaced, to end", Long.toString(pid));
+        }
+        ended.join();
+    }
+
+    /// Tells it that this process serves, so that it stops. Also succeeds if it has died meanwhile.
     ///
     /// @throws IOException if it has given up waiting and goes on; then this process must stop
     public void replace() throws IOException {
         try {
-            connection.call(JsonObject.of("command", "ready"), RunningGateway.ANSWER_TIMEOUT);
+            connection.call(JsonObject.of("command", "ready"), CommandSocketClient.ANSWER_TIMEOUT);
         } catch (IOException problem) {
-            running = false;
-            if (new RunningGateway(socket).exists()) {
+            ended.complete(null);
+            if (new CommandSocketClient(socket).exists()) {
                 throw new IOException(
                         "cannot take over: process " + pid + " goes on: " + problem.getMessage(), problem);
             }
@@ -102,16 +111,16 @@ public final class Predecessor {
             return;
         }
         LOG.log(Level.INFO, "took over from process {0}, which finishes what it has", Long.toString(pid));
-        Thread.ofPlatform().daemon().name("predecessor").start(this::awaitEnd);
+        Thread.ofPlatform().daemon().name("predecessor").start(this::readToEnd);
     }
 
-    private void awaitEnd() {
+    private void readToEnd() {
         try (connection) {
-            while (running) {
+            while (isRunning()) {
                 connection.receive();
             }
         } catch (IOException _) {
-            running = false;
+            ended.complete(null);
         }
     }
 }

@@ -72,6 +72,8 @@ public final class SocketHandover {
             return;
         }
         LOG.log(Level.INFO, "process {0} has taken over", Long.toString(pid));
+        // Also for a process that a signal is stopping already, and that would answer probes with "not ready".
+        sockets.stopAccepting();
         systemd.ready(pid);
         observer.onReplaced();
         connection.receive();
@@ -113,7 +115,7 @@ public final class SocketHandover {
             sender.connect(new DomainSocketAddress(receiver));
             connection.send(JsonObject.of("pid", ProcessHandle.current().pid(), "sockets", descriptors.size()));
             for (int descriptor : descriptors) {
-                expect("socket", connection.receive(RunningGateway.ANSWER_TIMEOUT));
+                expect("socket", connection.receive(CommandSocketClient.ANSWER_TIMEOUT));
                 send(sender, descriptor);
                 connection.send(new JsonObject());
             }

@@ -11,12 +11,14 @@ import dev.usher.gateway.control.store.DrainRow;
 import dev.usher.gateway.control.store.InternalStateTransaction;
 import dev.usher.gateway.control.store.LoginSessionRow;
 import dev.usher.gateway.control.store.ReadTransaction;
+import dev.usher.gateway.control.store.ReadTransaction.GatewayClosedConnections;
 import dev.usher.gateway.control.store.RolloutRowReader;
 import dev.usher.gateway.control.store.SidecarAssignmentRow;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.StoreChangeCounters;
 import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.control.store.TokenRow;
+import dev.usher.gateway.control.store.TokenSilence;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.TokenDigest;
@@ -222,6 +224,11 @@ public final class MemoryStore implements Store {
         public void removeDrain(DirectorName director) {
             changed = true;
             drains.remove(director);
+        }
+
+        @Override
+        public Map<ClusterName, TokenSilence> tokenSilence(long now, long silentBefore, int listedMax) {
+            throw new UnsupportedOperationException();
         }
 
         @Override

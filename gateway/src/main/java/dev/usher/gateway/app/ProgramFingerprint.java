@@ -8,9 +8,9 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.stream.Stream;
 
 /// Tells two installations of Usher apart, even of the same version.
-final class InstalledProgram {
+final class ProgramFingerprint {
 
-    private InstalledProgram() {}
+    private ProgramFingerprint() {}
 
     /// A text that changes when `usher.jar` is installed or built again, which gives it a new inode or time.
     static String identify() throws IOException {

@@ -17,9 +17,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Assigns sockets that another process has bound to the addresses of the configuration.
-public final class InheritedSockets {
+public final class InheritedSocketMatcher {
 
-    private static final Logger LOG = System.getLogger(InheritedSockets.class.getName());
+    private static final Logger LOG = System.getLogger(InheritedSocketMatcher.class.getName());
     private static final int SOL_SOCKET = 1;
     private static final int SO_TYPE = 3;
     private static final int SO_DOMAIN = 39;
@@ -32,7 +32,7 @@ public final class InheritedSockets {
         PREDECESSOR
     }
 
-    private InheritedSockets() {}
+    private InheritedSocketMatcher() {}
 
     /// Closes the sockets that the configuration has no address for.
     ///

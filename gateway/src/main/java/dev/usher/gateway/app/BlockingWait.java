@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /// Blocks the thread that starts or stops the gateway until a condition holds. *Immutable.*
-record ConditionPoller(Timers timers) {
+record BlockingWait(Timers timers) {
 
     private static final Duration INTERVAL = Duration.ofMillis(20);
 

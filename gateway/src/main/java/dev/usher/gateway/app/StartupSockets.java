@@ -1,10 +1,10 @@
 package dev.usher.gateway.app;
 
 import dev.usher.gateway.app.takeover.CommandSocket;
-import dev.usher.gateway.app.takeover.InheritedSockets;
-import dev.usher.gateway.app.takeover.InheritedSockets.Origin;
+import dev.usher.gateway.app.takeover.CommandSocketClient;
+import dev.usher.gateway.app.takeover.InheritedSocketMatcher;
+import dev.usher.gateway.app.takeover.InheritedSocketMatcher.Origin;
 import dev.usher.gateway.app.takeover.Predecessor;
-import dev.usher.gateway.app.takeover.RunningGateway;
 import dev.usher.gateway.app.takeover.SocketActivation;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.data.ingress.ServerSockets;
@@ -16,25 +16,27 @@ import org.jspecify.annotations.Nullable;
 /// The sockets that a gateway starts with, and the process that it replaces.
 ///
 /// @param predecessor null unless it takes over
-record GatewayInheritance(ServerSockets sockets, @Nullable Predecessor predecessor) {
+record StartupSockets(ServerSockets sockets, @Nullable Predecessor predecessor) {
 
     /// Gets the sockets of the running gateway if `takeover` is asked for and there is one; otherwise those of systemd.
     ///
     /// @throws IOException also when this gateway runs already and is not to be replaced
-    static GatewayInheritance obtain(GatewayConfiguration configuration, boolean takeover, SystemdNotifier systemd)
+    static StartupSockets obtain(GatewayConfiguration configuration, boolean takeover, SystemdNotifier systemd)
             throws IOException {
         var socket = CommandSocket.pathOf(configuration.gateway());
         var predecessor = takeover ? Predecessor.askForSockets(socket, systemd) : null;
         if (predecessor != null) {
-            return new GatewayInheritance(
-                    InheritedSockets.assign(predecessor.descriptors(), Origin.PREDECESSOR, configuration), predecessor);
+            return new StartupSockets(
+                    InheritedSocketMatcher.assign(predecessor.descriptors(), Origin.PREDECESSOR, configuration),
+                    predecessor);
         }
-        if (Files.exists(socket) && new RunningGateway(socket).exists()) {
+        if (Files.exists(socket) && new CommandSocketClient(socket).exists()) {
             throw new IOException("gateway " + configuration.gateway().name() + " runs already, and listens on "
                     + socket + " (expected: --takeover to replace it, or another gateway.name)");
         }
-        return new GatewayInheritance(
-                InheritedSockets.assign(SocketActivation.descriptors(System.getenv()), Origin.SYSTEMD, configuration),
+        return new StartupSockets(
+                InheritedSocketMatcher.assign(
+                        SocketActivation.descriptors(System.getenv()), Origin.SYSTEMD, configuration),
                 null);
     }
 

@@ -1,7 +1,7 @@
 package dev.usher.gateway.app;
 
 import dev.usher.gateway.app.takeover.CommandSocket;
-import dev.usher.gateway.app.takeover.RunningGateway;
+import dev.usher.gateway.app.takeover.CommandSocketClient;
 import dev.usher.gateway.app.takeover.SocketHandover;
 import dev.usher.membership.systemd.SystemdNotifier;
 import java.io.IOException;
@@ -11,49 +11,46 @@ import java.util.concurrent.CompletableFuture;
 
 /// Joins a started [Gateway] to the machine: its command socket, systemd, the process that it replaces and the one
 /// that replaces it. *Thread-safe.*
-final class GatewayService implements SocketHandover.Observer {
+final class GatewayProcessLifecycle implements SocketHandover.Observer {
 
     /// For closing the store, the logs and the event loops.
     private static final Duration CLOSE_TIME = Duration.ofSeconds(30);
 
     private final Gateway gateway;
-    private final GatewayInheritance inheritance;
+    private final StartupSockets startupSockets;
     private final SystemdNotifier systemd;
     private final CommandSocket commandSocket;
     private final CompletableFuture<Void> replaced = new CompletableFuture<>();
 
-    /// Whether another process goes on serving the sockets after this one.
-    private volatile boolean othersServe;
+    /// Whether this process has sockets of a predecessor that has not let go of them.
+    private volatile boolean takingOver;
 
-    private volatile int exitCode;
-
-    /// @param program what [InstalledProgram#identify] said when the process started
-    GatewayService(Gateway gateway, Gateway.StartOptions options, String program, SystemdNotifier systemd) {
+    /// @param program what [ProgramFingerprint#identify] said when the process started
+    GatewayProcessLifecycle(Gateway gateway, Gateway.StartOptions options, String program, SystemdNotifier systemd) {
         this.gateway = gateway;
-        this.inheritance = options.inheritance();
+        this.startupSockets = options.startupSockets();
         this.systemd = systemd;
-        this.othersServe = inheritance.predecessor() != null;
+        this.takingOver = startupSockets.predecessor() != null;
         this.commandSocket = new CommandSocket(
                 CommandSocket.pathOf(options.configuration().gateway()),
-                new RunningGateway.Status(
+                new CommandSocketClient.Status(
                         ProcessHandle.current().pid(),
                         program,
-                        options.fileWatcher().file().toAbsolutePath().toString()),
+                        options.fileWatcher().file().toAbsolutePath().toString(),
+                        CommandSocketClient.Status.digests(System.getenv())),
                 () -> gateway.reload().join(),
-                new SocketHandover(inheritance.sockets(), systemd, this));
+                new SocketHandover(startupSockets.sockets(), systemd, this));
     }
 
-    /// Returns when another process has taken over. Until then only a signal ends this one.
+    /// Returns when another process has taken over; the exit that follows runs [#shutDown], as a signal does.
     ///
     /// @throws IOException when the process that this one was to replace goes on
     void run() throws IOException {
         Runtime.getRuntime().addShutdownHook(new Thread(this::shutDown, "shutdown"));
-        var predecessor = inheritance.predecessor();
+        var predecessor = startupSockets.predecessor();
         if (predecessor != null) {
-            exitCode = Usher.FAILED;
             predecessor.replace();
-            exitCode = 0;
-            othersServe = false;
+            takingOver = false;
         }
         commandSocket.open();
         systemd.ready(ProcessHandle.current().pid());
@@ -72,7 +69,6 @@ final class GatewayService implements SocketHandover.Observer {
 
     @Override
     public void onReplaced() {
-        othersServe = true;
         replaced.complete(null);
     }
 
@@ -81,13 +77,18 @@ final class GatewayService implements SocketHandover.Observer {
         int code = Usher.FAILED;
         try {
             commandSocket.close();
-            if (othersServe) {
+            if (takingOver || replaced.isDone()) {
                 gateway.giveWay();
             } else {
                 systemd.stopping(gateway.stopLimit().plus(CLOSE_TIME));
             }
             gateway.stop();
-            code = exitCode;
+            var predecessor = startupSockets.predecessor();
+            if (replaced.isDone() && predecessor != null) {
+                // The successor watches only this process, and takes its end for the end of all earlier exchanges.
+                predecessor.awaitEnd();
+            }
+            code = takingOver ? Usher.FAILED : 0;
         } finally {
             Runtime.getRuntime().halt(code);
         }
