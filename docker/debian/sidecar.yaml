@@ -1,7 +1,7 @@
 # The sidecar of this machine's Director. /usr/share/doc/usher/examples/sidecar.yaml explains every setting.
 #
-# `usher create director NAME …` prints its authority and its enrolment key. Save them beside this file, readable by the
-# group usher, fill in the lines below, and run: systemctl enable --now usher-sidecar
+# /usr/share/doc/usher/systemd.md shows how to fill it in from what `usher create director` prints. The files that it
+# names must be readable by the group usher.
 version: 1
 data_dir: /var/lib/usher/sidecar
 

@@ -82,6 +82,9 @@ tests:
       - {series: 'usher_requests_total{instance="b", listener="agents", cluster="west", code_class="5xx"}', values: 0+30x15 450x25}
       - {series: 'usher_grpc_calls_total{instance="a", listener="agents", cluster="west", grpc_status="UNAVAILABLE"}', values: 0+30x15 450x25}
       - {series: 'usher_grpc_calls_total{instance="b", listener="agents", cluster="west", grpc_status="UNAVAILABLE"}', values: 0+30x15 450x25}
+      # A stranger's refused requests and calls, which must not change the share.
+      - {series: 'usher_requests_total{instance="c", listener="agents", cluster="west", code_class="4xx"}', values: 0+90000x40}
+      - {series: 'usher_grpc_calls_total{instance="c", listener="agents", cluster="west", grpc_status="UNAUTHENTICATED"}', values: 0+60000x40}
       - {series: 'usher_refused_total{instance="a", listener="agents", reason="director_drained"}', values: 0x40}
       - {series: 'usher_refused_total{instance="b", listener="agents", reason="director_drained"}', values: 0x40}
     alert_rule_test:

@@ -49,6 +49,8 @@ groups:
           runbook_url: gateway/GUIDE.md#ushermessagestruncated
 
       # Most gRPC calls that fail have the HTTP status 200. Streams that the gateway ends on purpose are no failures.
+      # Refused requests and calls (4xx) are not in the total, or anybody could silence the alert with them. A call that
+      # the gateway itself fails is also a 5xx and counts twice, so for gRPC the share may be up to twice too high.
       - alert: UsherRequestsFailing
         expr: |
           (
@@ -59,7 +61,7 @@ groups:
             - on (listener) group_left ()
             sum by (listener) (rate(usher_refused_total{reason=~"director_drained|rebalanced|shutting_down|route_changed"}[2m]))
           )
-          / sum by (listener, cluster) (rate(usher_requests_total[2m])) > 0.05
+          / sum by (listener, cluster) (rate(usher_requests_total{code_class!="4xx"}[2m])) > 0.05
           unless on (cluster) usher_cluster_condition{condition="disabled"}
         for: 5m
         keep_firing_for: 3m

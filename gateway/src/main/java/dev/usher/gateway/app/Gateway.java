@@ -65,6 +65,9 @@ final class Gateway {
     /// The configuration in use.
     private volatile GatewayConfiguration configuration;
 
+    private volatile boolean beingReplaced;
+
+    private final GatewayMeters meters;
     private final DataPlane dataPlane;
     private final AdminApiAuthenticationSetup operatorAccess;
     private final ConfigurationReconciler reconciler;
@@ -101,7 +104,7 @@ final class Gateway {
         var clusterStates = new ClusterStateTracker(configuration.clusters(), ticker);
         var publisher = new SnapshotPublisher(clusterStates, snapshots);
         var deviceAccounts = new DeviceAccounts(configuration.gateway().deviceAccounts(), ticker);
-        var meters = new GatewayMeters(VersionCommand.currentVersion(), snapshots, directorStates, deviceAccounts);
+        this.meters = new GatewayMeters(VersionCommand.currentVersion(), snapshots, directorStates, deviceAccounts);
         var certificateReloader = new CertificateReloader(meters);
 
         // What the others use, and what lasts until they have stopped.
@@ -171,7 +174,7 @@ final class Gateway {
                 ConfigurationReconciler::close);
         reconciler.start(timers);
         if (heartbeat != null) {
-            heartbeat.start(timers, shutdown::isReplaced);
+            heartbeat.start(timers, shutdown::isReplaced, () -> beingReplaced || startupSockets.isPredecessorRunning());
         }
         publisher.start(timers);
         dataPlane.rebalancer().start(timers);
@@ -269,11 +272,16 @@ final class Gateway {
         logStart(listeners, adminServer.port(), controlChannel.channel());
     }
 
-    /// A gateway starts without its store, but does not replace one that runs: its file may name the wrong one.
+    /// A gateway starts without its store, but does not replace one that runs: its file may name the wrong one,
+    /// or the wrong key.
     private void requireStore() {
         if (storeComponents != null && !reconciler.hasLoadedStore()) {
             var message = "cannot take over: store: "
                     + storeComponents.store().availability().problem() + " (expected: a store that answers)";
+            throw new UncheckedIOException(message, new IOException(message));
+        }
+        if (configuration.control() != null && controlChannel.channel() == null) {
+            var message = "cannot take over: no sidecar could connect; the warning above says why";
             throw new UncheckedIOException(message, new IOException(message));
         }
     }
@@ -389,10 +397,16 @@ final class Gateway {
         return reloader.reloadSoon();
     }
 
-    /// Null without a store.
-    @Nullable
-    StoreCopyWriter storeCopyWriter() {
-        return storeComponents == null ? null : storeComponents.copyWriter();
+    GatewayMeters meters() {
+        return meters;
+    }
+
+    /// While another process is taking over, and after it has, that one writes the store copy.
+    void setBeingReplaced(boolean value) {
+        beingReplaced = value;
+        if (storeComponents != null) {
+            storeComponents.copyWriter().setPaused(value);
+        }
     }
 
     /// How long [#stop] may wait for clients.

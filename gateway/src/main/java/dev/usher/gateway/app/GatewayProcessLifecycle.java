@@ -2,11 +2,11 @@ package dev.usher.gateway.app;
 
 import dev.usher.gateway.app.takeover.CommandSocket;
 import dev.usher.gateway.app.takeover.CommandSocketClient;
+import dev.usher.gateway.app.takeover.LostMessages;
 import dev.usher.gateway.app.takeover.SocketHandover;
 import dev.usher.membership.systemd.SystemdNotifier;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /// Joins a started [Gateway] to the machine: its command socket, systemd, the process that it replaces and the one
@@ -19,6 +19,7 @@ final class GatewayProcessLifecycle implements SocketHandover.Observer {
     private final Gateway gateway;
     private final StartupSockets startupSockets;
     private final SystemdNotifier systemd;
+    private final SocketHandover handover;
     private final CommandSocket commandSocket;
     private final CompletableFuture<Void> replaced = new CompletableFuture<>();
 
@@ -31,6 +32,7 @@ final class GatewayProcessLifecycle implements SocketHandover.Observer {
         this.startupSockets = options.startupSockets();
         this.systemd = systemd;
         this.takingOver = startupSockets.predecessor() != null;
+        this.handover = new SocketHandover(startupSockets.sockets(), systemd, this);
         this.commandSocket = new CommandSocket(
                 CommandSocket.pathOf(options.configuration().gateway()),
                 new CommandSocketClient.Status(
@@ -39,7 +41,7 @@ final class GatewayProcessLifecycle implements SocketHandover.Observer {
                         options.fileWatcher().file().toAbsolutePath().toString(),
                         CommandSocketClient.Status.digests(System.getenv())),
                 () -> gateway.reload().join(),
-                new SocketHandover(startupSockets.sockets(), systemd, this));
+                handover);
     }
 
     /// Returns when another process has taken over; the exit that follows runs [#shutDown], as a signal does.
@@ -49,7 +51,7 @@ final class GatewayProcessLifecycle implements SocketHandover.Observer {
         Runtime.getRuntime().addShutdownHook(new Thread(this::shutDown, "shutdown"));
         var predecessor = startupSockets.predecessor();
         if (predecessor != null) {
-            predecessor.replace();
+            predecessor.replace(lost -> lost.addTo(gateway.meters()));
             takingOver = false;
         }
         commandSocket.open();
@@ -59,12 +61,12 @@ final class GatewayProcessLifecycle implements SocketHandover.Observer {
 
     @Override
     public void onBegun() {
-        Optional.ofNullable(gateway.storeCopyWriter()).ifPresent(StoreCopyWriter::pause);
+        gateway.setBeingReplaced(true);
     }
 
     @Override
     public void onFailed() {
-        Optional.ofNullable(gateway.storeCopyWriter()).ifPresent(StoreCopyWriter::resume);
+        gateway.setBeingReplaced(false);
     }
 
     @Override
@@ -77,6 +79,7 @@ final class GatewayProcessLifecycle implements SocketHandover.Observer {
         int code = Usher.FAILED;
         try {
             commandSocket.close();
+            var lostBefore = LostMessages.read(gateway.meters());
             if (takingOver || replaced.isDone()) {
                 gateway.giveWay();
             } else {
@@ -88,6 +91,7 @@ final class GatewayProcessLifecycle implements SocketHandover.Observer {
                 // The successor watches only this process, and takes its end for the end of all earlier exchanges.
                 predecessor.awaitEnd();
             }
+            handover.report(LostMessages.read(gateway.meters()).since(lostBefore));
             code = takingOver ? Usher.FAILED : 0;
         } finally {
             Runtime.getRuntime().halt(code);

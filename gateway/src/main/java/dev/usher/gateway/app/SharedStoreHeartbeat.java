@@ -12,6 +12,7 @@ import dev.usher.membership.time.Ticker;
 import dev.usher.membership.time.Timers;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /// Reports through the store, for the other gateways, that this one is running, its address, and how its
@@ -58,24 +59,25 @@ record SharedStoreHeartbeat(
     }
 
     /// @param replaced whether another process has taken over, and sends the heartbeats of this name
-    void start(Timers timers, BooleanSupplier replaced) {
+    /// @param inTakeover whether a second process with this name is expected
+    void start(Timers timers, BooleanSupplier replaced, BooleanSupplier inTakeover) {
         useRecorder.start(timers);
         connectionCounts.start(timers);
         if (sharedStore) {
-            sendHeartbeat();
+            sendHeartbeat(inTakeover);
             timers.every(HEARTBEAT_INTERVAL, () -> {
                 if (!replaced.getAsBoolean()) {
-                    sendHeartbeat();
+                    sendHeartbeat(inTakeover);
                 }
             });
         }
     }
 
-    private void sendHeartbeat() {
+    private void sendHeartbeat(BooleanSupplier inTakeover) {
         store.writeInternalState(transaction -> {
                     transaction.recordHeartbeat(self.toString(), advertisedAddress);
                     return transaction.activeGateways();
                 })
-                .thenAccept(duplicateNameCheck::check);
+                .thenAccept(active -> duplicateNameCheck.check(inTakeover.getAsBoolean() ? List.of() : active));
     }
 }

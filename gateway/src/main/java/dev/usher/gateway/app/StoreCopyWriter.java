@@ -90,14 +90,10 @@ final class StoreCopyWriter implements AutoCloseable {
         }
     }
 
-    /// Leaves the file to the process that takes over; returns when no write is running.
-    synchronized void pause() {
-        paused = true;
-    }
-
-    /// Writes the file again, whatever the other process has left there.
-    synchronized void resume() {
-        paused = false;
+    /// A pause leaves the file to another process, and begins when no write is running. After it the file is written
+    /// again, whatever that process has left there.
+    synchronized void setPaused(boolean value) {
+        paused = value;
         lastWritten = null;
         scheduleWrite();
     }

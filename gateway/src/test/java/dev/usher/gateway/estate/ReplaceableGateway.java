@@ -211,6 +211,10 @@ final class ReplaceableGateway implements AutoCloseable {
         released.countDown();
     }
 
+    void closeSyslogDirectors() {
+        syslogDirectors.forEach(StubDirector::close);
+    }
+
     /// Makes room: Directors record every request.
     void clearRecords() {
         httpDirectors.forEach(StubDirector::clearRecords);

@@ -8,6 +8,7 @@ import dev.usher.gateway.app.Usher;
 import dev.usher.gateway.control.store.sql.SqlStore;
 import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.testkit.JavaProcess;
+import dev.usher.gateway.testkit.RawClient;
 import dev.usher.membership.time.Eventually;
 import dev.usher.membership.time.Ticker;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -92,6 +94,29 @@ class TakeoverIT {
     }
 
     @Test
+    void theNewProcessCountsWhatTheOldOneLoses() throws Exception {
+        try (var gateway = new ReplaceableGateway(folder)) {
+            gateway.edit("drain_timeout: 5m", "drain_timeout: 1s");
+            gateway.closeSyslogDirectors();
+            var first = gateway.takeOver();
+            var counter = "usher_frames_total{direction=\"in\",listener=\"syslog\",outcome=\"%s\"}";
+            try (var device = RawClient.connect(gateway.syslog)) {
+                device.send("<14>one\n<14>two\n<14>three\n");
+                Eventually.holds(
+                        "all are read",
+                        LIMIT,
+                        () -> Objects.equals(gateway.api.metric(counter.formatted("received")), 3.0));
+                gateway.takeOver();
+                assertThat(first.exitCode(90)).isZero();
+            }
+            Eventually.holds(
+                    "all are counted",
+                    LIMIT,
+                    () -> Objects.equals(gateway.api.metric(counter.formatted("dropped")), 3.0));
+        }
+    }
+
+    @Test
     void theOldProcessGoesOnWhenANewOneFails() throws Exception {
         try (var gateway = new ReplaceableGateway(folder);
                 var occupied = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -110,7 +135,10 @@ class TakeoverIT {
                     .formatted(gateway.freePort(), StoreEditor.SECRET_KEY);
             gateway.edit("store: {}", wrongStore);
             assertFails(gateway.start("gateway", "--takeover"), 1, "cannot take over: store: ");
-            gateway.edit(wrongStore, "store: {}");
+            var wrongKey = "store: {secret_key: '%s'}".formatted(StoreEditor.SECRET_KEY);
+            gateway.edit(wrongStore, wrongKey);
+            assertFails(gateway.start("gateway", "--takeover"), 1, "cannot be decrypted", "cannot take over");
+            gateway.edit(wrongKey, "store: {}");
 
             try (var silent = SocketChannel.open(UnixDomainSocketAddress.of(gateway.commandSocket()))) {
                 silent.write(US_ASCII.encode("{\"command\": \"take"));

@@ -2,6 +2,7 @@ package dev.usher.membership.configreader;
 
 import dev.usher.membership.configreader.ScalarParser.MistakeException;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -88,6 +89,9 @@ record SecretResolver(Path folder, Function<String, @Nullable String> environmen
                 throw new MistakeException("${file:" + name + "} (expected: a file that is not empty)");
             }
             return new SecretText(text);
+        } catch (AccessDeniedException _) {
+            throw new MistakeException("${file:" + name + "}: permission denied (expected: a file that the user "
+                    + System.getProperty("user.name") + " may read)");
         } catch (InvalidPathException | IOException _) {
             throw new MistakeException("${file:" + name + "} (expected: a readable UTF-8 file)");
         }

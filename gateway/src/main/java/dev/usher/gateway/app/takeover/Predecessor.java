@@ -13,6 +13,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The gateway process that this one replaces; [SocketHandover] is its side. *Thread-safe.*
@@ -97,8 +98,9 @@ public final class Predecessor {
 
     /// Tells it that this process serves, so that it stops. Also succeeds if it has died meanwhile.
     ///
+    /// @param onLost gets what it has lost from now until its end
     /// @throws IOException if it has given up waiting and goes on; then this process must stop
-    public void replace() throws IOException {
+    public void replace(Consumer<LostMessages> onLost) throws IOException {
         try {
             connection.call(JsonObject.of("command", "ready"), CommandSocketClient.ANSWER_TIMEOUT);
         } catch (IOException problem) {
@@ -111,15 +113,17 @@ public final class Predecessor {
             return;
         }
         LOG.log(Level.INFO, "took over from process {0}, which finishes what it has", Long.toString(pid));
-        Thread.ofPlatform().daemon().name("predecessor").start(this::readToEnd);
+        Thread.ofPlatform().daemon().name("predecessor").start(() -> readToEnd(onLost));
     }
 
-    private void readToEnd() {
+    private void readToEnd(Consumer<LostMessages> onLost) {
         try (connection) {
             while (isRunning()) {
-                connection.receive();
+                onLost.accept(LostMessages.of(connection.receive()));
             }
         } catch (IOException _) {
+            // The connection closes when the process ends.
+        } finally {
             ended.complete(null);
         }
     }

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// takeover {pid, systemd, receiver}  ->  {pid, sockets}
 /// socket, once for each              ->  {}, after its descriptor was sent to the receiver
 /// ready, once it accepts too         ->  {}: this process accepts nothing more, and finishes what it has
+///                                     <-  {lost}, before it ends
 /// ```
 ///
 /// Until `ready` this process serves as before, so a new one may fail at any point. The connection stays open until
@@ -48,6 +49,7 @@ public final class SocketHandover {
     private long successor;
 
     private boolean stopping;
+    private volatile @Nullable CommandConnection toSuccessor;
 
     public SocketHandover(ServerSockets sockets, SystemdNotifier systemd, Observer observer) {
         this.sockets = sockets;
@@ -75,6 +77,7 @@ public final class SocketHandover {
         // Also for a process that a signal is stopping already, and that would answer probes with "not ready".
         sockets.stopAccepting();
         systemd.ready(pid);
+        toSuccessor = connection;
         observer.onReplaced();
         connection.receive();
     }
@@ -139,6 +142,18 @@ public final class SocketHandover {
     private static void expect(String command, JsonObject request) throws IOException {
         if (!command.equals(request.getValue("command"))) {
             throw new IOException("command: " + request.getValue("command") + " (expected: " + command + ")");
+        }
+    }
+
+    /// Tells the process that has taken over what this one has lost since.
+    public void report(LostMessages lost) {
+        var connection = toSuccessor;
+        try {
+            if (connection != null) {
+                connection.send(lost.toJson());
+            }
+        } catch (IOException _) {
+            // It has ended too; the access log has the losses.
         }
     }
 

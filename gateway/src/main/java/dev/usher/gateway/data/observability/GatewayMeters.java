@@ -9,6 +9,7 @@ import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import dev.usher.gateway.core.status.GaugeWriter;
 import dev.usher.gateway.data.state.DeviceAccounts;
 import dev.usher.gateway.data.state.DirectorStateRegistry;
+import dev.usher.gateway.data.state.MessageCounters;
 import dev.usher.membership.time.Ticker;
 import io.micrometer.core.instrument.Clock;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -23,6 +24,7 @@ import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -85,6 +87,18 @@ public final class GatewayMeters {
     /// The counters of `listener`; the same instance each time.
     public ListenerMeters listener(ListenerName listener) {
         return listeners.computeIfAbsent(listener, _ -> new ListenerMeters());
+    }
+
+    /// The message counters of all TCP and UDP listeners.
+    public Map<ListenerName, MessageCounters> messageCounters() {
+        var all = new HashMap<ListenerName, MessageCounters>();
+        listeners.forEach((name, meters) -> {
+            var counters = meters.messages;
+            if (counters != null) {
+                all.put(name, counters);
+            }
+        });
+        return all;
     }
 
     /// Counts a reload of the configuration that was applied, or rejected.

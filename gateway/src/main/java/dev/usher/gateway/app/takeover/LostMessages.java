@@ -1,0 +1,60 @@
+package dev.usher.gateway.app.takeover;
+
+import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.data.observability.GatewayMeters;
+import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Counts of messages that were dropped or possibly lost. A replaced process is no longer scraped, so it passes those
+/// of its last exchanges to its successor. *Immutable.*
+public record LostMessages(Map<Counter, Long> counts) {
+
+    public record Counter(ListenerName listener, Outcome outcome) {}
+
+    /// The counts since the start of the process.
+    public static LostMessages read(GatewayMeters meters) {
+        var counts = new HashMap<Counter, Long>();
+        meters.messageCounters().forEach((listener, counters) -> {
+            for (var outcome : List.of(Outcome.DROPPED, Outcome.POSSIBLY_LOST)) {
+                counts.put(new Counter(listener, outcome), counters.of(outcome).sum());
+            }
+        });
+        return new LostMessages(counts);
+    }
+
+    public LostMessages since(LostMessages earlier) {
+        var later = new HashMap<>(counts);
+        earlier.counts.forEach((counter, count) -> later.merge(counter, -count, Long::sum));
+        later.values().removeIf(count -> count <= 0);
+        return new LostMessages(later);
+    }
+
+    public void addTo(GatewayMeters meters) {
+        counts.forEach((counter, count) ->
+                meters.listener(counter.listener).messages().of(counter.outcome).add(count));
+    }
+
+    JsonObject toJson() {
+        var lost = new JsonArray();
+        counts.forEach((counter, count) -> lost.add(JsonObject.of(
+                "listener", counter.listener.value(), "outcome", counter.outcome.name(), "count", count)));
+        return JsonObject.of("lost", lost);
+    }
+
+    static LostMessages of(JsonObject json) {
+        var counts = new HashMap<Counter, Long>();
+        var lost = json.getJsonArray("lost", new JsonArray());
+        for (int i = 0; i < lost.size(); i++) {
+            var entry = lost.getJsonObject(i);
+            counts.put(
+                    new Counter(
+                            new ListenerName(entry.getString("listener")), Outcome.valueOf(entry.getString("outcome"))),
+                    entry.getLong("count"));
+        }
+        return new LostMessages(counts);
+    }
+}
