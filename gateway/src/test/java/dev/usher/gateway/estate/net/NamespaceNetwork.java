@@ -128,6 +128,7 @@ final class NamespaceNetwork implements AutoCloseable {
     /// Starts a thread of this process that opens its sockets in a node's namespace.
     Thread startThread(String name, String threadName, Runnable work) {
         var namespace = Path.of("/run/netns", node(name).namespace);
+        CarrierThreads.keepInThisNamespace();
         return Thread.ofPlatform().daemon().name(threadName).start(() -> {
             LinuxSystemCalls.enterNetworkNamespace(namespace);
             work.run();

@@ -31,9 +31,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /// Tests `docker/keepalived`: the gateway that has the shared address fails under load, and the other one takes over.
 /// Prints how long each protocol was not served, and what it lost.
+@Isolated("asserts times")
 @Tag("full")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SharedAddressIT {
