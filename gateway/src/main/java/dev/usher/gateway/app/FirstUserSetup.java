@@ -33,6 +33,9 @@ final class FirstUserSetup {
 
     private static final int PASSWORD_BYTES = 18;
 
+    /// OWASP's minimum. Nobody can guess 144 random bits at any cost, and the default cost would delay the first start.
+    private static final PasswordHash.Cost COST = new PasswordHash.Cost(7 << 10, 5, 1);
+
     private FirstUserSetup() {}
 
     /// Stores the hash of the first user's password.
@@ -75,7 +78,7 @@ final class FirstUserSetup {
         var bytes = new byte[PASSWORD_BYTES];
         random.nextBytes(bytes);
         var password = Base64.getUrlEncoder().encodeToString(bytes);
-        var hash = Argon2.hash(password, random);
+        var hash = Argon2.hash(password, COST, random);
         var saved = hashStore.saveIfAbsent(hash);
         if (saved.equals(hash)) {
             onCreated.accept(EMAIL, password);
