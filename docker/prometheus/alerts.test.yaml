@@ -267,10 +267,11 @@ tests:
   - name: a rollout fails, and another waits for too long
     interval: 1m
     input_series:
-      - {series: 'usher_cluster_condition{instance="a", cluster="west", condition="update_failed", severity="warning"}', values: 1x5 stale}
-      - {series: 'usher_cluster_condition{instance="b", cluster="west", condition="update_failed", severity="warning"}', values: 1x5 stale}
-      - {series: 'usher_cluster_condition{instance="a", cluster="east", condition="update_waiting", severity="active"}', values: 1x14 stale}
-      - {series: 'usher_cluster_condition{instance="a", cluster="east", condition="update_waiting", severity="warning"}', values: '_x15 1x10'}
+      - {series: 'usher_cluster_condition{instance="a", cluster="west", condition="degraded", severity="warning"}', values: 1x5 stale}
+      - {series: 'usher_rollout_condition{instance="a", cluster="west", condition="update_failed", severity="warning"}', values: 1x5 stale}
+      - {series: 'usher_rollout_condition{instance="b", cluster="west", condition="update_failed", severity="warning"}', values: 1x5 stale}
+      - {series: 'usher_rollout_condition{instance="a", cluster="east", condition="update_waiting", severity="active"}', values: 1x14 stale}
+      - {series: 'usher_rollout_condition{instance="a", cluster="east", condition="update_waiting", severity="warning"}', values: '_x15 1x10'}
     alert_rule_test:
       - eval_time: 3m
         alertname: UsherRolloutStopped
@@ -468,7 +469,7 @@ tests:
       - {series: 'usher_ready{instance="a"}', values: 1x18 0 stale _ 0 1x40}
       - {series: 'usher_ready{instance="b"}', values: 1x60}
       - {series: 'usher_cluster_condition{instance="b", cluster="west", condition="updating", severity="active"}', values: 1x14 stale}
-      - {series: 'usher_cluster_condition{instance="b", cluster="west", condition="update_paused", severity="warning"}', values: '_x15 1x45'}
+      - {series: 'usher_rollout_condition{instance="b", cluster="west", condition="update_paused", severity="warning"}', values: '_x15 1x45'}
       - {series: 'usher_director_condition{instance="b", cluster="west", director="d1", condition="updating"}', values: 1x14 stale}
       - {series: 'usher_director_condition{instance="a", cluster="west", director="d1", condition="down", cause="refused"}', values: '_x5 1x5 stale'}
       - {series: 'usher_director_condition{instance="b", cluster="west", director="d1", condition="drained"}', values: '_x15 1x45'}

@@ -193,7 +193,7 @@ groups:
       - alert: UsherRolloutStopped
         expr: |
           count by (cluster, condition) (
-            usher_cluster_condition{condition=~"update_failed|update_waiting", severity="warning"}
+            usher_rollout_condition{condition=~"update_failed|update_waiting", severity="warning"}
           )
         for: 2m
         keep_firing_for: 3m

@@ -154,6 +154,7 @@ class BoardAndAlertsIT {
                         "usher_store_reachable 1.0",
                         "usher_config_last_reload_successful 1.0",
                         "usher_cluster_quorum_state{cluster=\"east\",state=\"unused\"} 1.0",
+                        "usher_rollout_condition{cluster=\"east\",condition=\"healthy\",",
                         "usher_cluster_sidecars_needed{cluster=\"west\"} 2.0",
                         "usher_device_silent{device=\"fw-1\"} 0.0",
                         "{certificate=\"estate/authority\"}",

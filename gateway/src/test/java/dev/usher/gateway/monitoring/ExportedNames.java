@@ -33,10 +33,13 @@ final class ExportedNames {
         // These have a series only for the values that occur.
         for (var state : Condition.State.values()) {
             add("usher_cluster_condition", "condition", state.label());
+            add("usher_rollout_condition", "condition", state.label());
             add("usher_director_condition", "condition", state.label());
         }
-        Stream.of(Condition.Severity.values())
-                .forEach(each -> add("usher_cluster_condition", "severity", each.label()));
+        for (var severity : Condition.Severity.values()) {
+            add("usher_cluster_condition", "severity", severity.label());
+            add("usher_rollout_condition", "severity", severity.label());
+        }
         Stream.of(ClusterConditionRules.Quorum.values())
                 .forEach(each -> add("usher_cluster_quorum_state", "state", each.label()));
         ExchangeMeters.GRPC_STATUSES.forEach(status -> add("usher_grpc_calls_total", "grpc_status", status));

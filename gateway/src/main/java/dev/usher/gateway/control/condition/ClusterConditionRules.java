@@ -132,8 +132,9 @@ public record ClusterConditionRules(
         return directors.size() / 2 + 1;
     }
 
-    private Condition byRollout(long now) {
-        if (rollout == null) {
+    /// The finding about its rollout alone, which a more severe one may hide in [#condition].
+    Condition byRollout(long now) {
+        if (rollout == null || !enabled) {
             return Condition.HEALTHY;
         }
         var done = rollout.done() + " of " + rollout.total() + " Directors done.";

@@ -37,6 +37,7 @@ public final class InventoryConditions {
     private static final long INSTALLATION_MILLIS = Duration.ofHours(1).toMillis();
 
     private final Map<ClusterName, Condition> clusters = new HashMap<>();
+    private final Map<ClusterName, Condition> rollouts = new HashMap<>();
     private final Map<DirectorName, Condition> directors = new HashMap<>();
     private final Map<DirectorName, DirectorStatus> statuses = new HashMap<>();
     private final Map<DirectorName, Long> enrolled;
@@ -106,6 +107,11 @@ public final class InventoryConditions {
         return Objects.requireNonNull(directors.get(director));
     }
 
+    /// What a cluster's rollout needs, whatever else is wrong with the cluster.
+    public Condition ofRollout(ClusterName cluster) {
+        return rollouts.getOrDefault(cluster, Condition.HEALTHY);
+    }
+
     public Map<ClusterName, Condition> clusters() {
         return Collections.unmodifiableMap(clusters);
     }
@@ -139,17 +145,10 @@ public final class InventoryConditions {
                             null));
             return;
         }
-        clusters.put(
-                name,
-                new ClusterConditionRules(
-                                view.settings().enabled(),
-                                members,
-                                serving,
-                                quorum,
-                                times.quorumLost(name),
-                                rollout,
-                                expiry)
-                        .condition(now));
+        var rules = new ClusterConditionRules(
+                view.settings().enabled(), members, serving, quorum, times.quorumLost(name), rollout, expiry);
+        clusters.put(name, rules.condition(now));
+        rollouts.put(name, rules.byRollout(now));
     }
 
     /// Whether a cluster of the inventory has a quorum, and whether it should.

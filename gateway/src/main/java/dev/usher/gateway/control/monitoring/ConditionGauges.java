@@ -29,6 +29,7 @@ public final class ConditionGauges {
 
     private static void writeClusters(InventoryConditions conditions, GaugeWriter out) {
         var states = out.gauge("usher_cluster_condition", "1 for the most severe finding about a cluster.");
+        var rollouts = out.gauge("usher_rollout_condition", "1 for the finding about a cluster's rollout.");
         var quorum = out.gauge(
                 "usher_cluster_quorum_state",
                 "1 for one of reached, lost, forming, awaiting_configuration, and unused (without sidecars).");
@@ -37,13 +38,20 @@ public final class ConditionGauges {
         for (var cluster : conditions.inventory().clusters()) {
             var settings = cluster.view().settings();
             var name = settings.name().value();
-            var condition = conditions.of(settings.name());
-            var severity = condition.severity().label();
-            states.add(1, "cluster", name, "condition", condition.state().label(), "severity", severity);
+            states.add(1, labels(name, conditions.of(settings.name())));
+            rollouts.add(1, labels(name, conditions.ofRollout(settings.name())));
             quorum.add(1, "cluster", name, "state", conditions.quorum(cluster).label());
             present.add(cluster.view().presentDirectors(), "cluster", name);
             needed.add(settings.majority(), "cluster", name);
         }
+    }
+
+    private static String[] labels(String cluster, Condition condition) {
+        return new String[] {
+            "cluster", cluster,
+            "condition", condition.state().label(),
+            "severity", condition.severity().label()
+        };
     }
 
     private static void writeDirectors(

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -97,6 +98,17 @@ class ConditionTest {
         assertThat(condition.reason()).isEqualTo(reason);
     }
 
+    @Test
+    void aDirectorThatIsDownDoesNotHideAFailedRolloutFromItsAlert() {
+        var failed = new RolloutProgress(
+                ClusterUpdateStatus.State.FAILED, "2.5.0", 0, 3, "why", 0, NOW, Long.MAX_VALUE, null);
+
+        var rules = rules("down,up,up", ClusterConditionRules.Quorum.REACHED, failed, NEVER);
+
+        assertThat(text(rules.condition(NOW))).isEqualTo("degraded warning");
+        assertThat(text(rules.byRollout(NOW))).isEqualTo("update_failed warning");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "31, true, 8, healthy ok",
@@ -119,13 +131,21 @@ class ConditionTest {
             ClusterConditionRules.Quorum quorum,
             @Nullable RolloutProgress rollout,
             CredentialExpiry expiry) {
+        return rules(directors, quorum, rollout, expiry).condition(NOW);
+    }
+
+    private static ClusterConditionRules rules(
+            String directors,
+            ClusterConditionRules.Quorum quorum,
+            @Nullable RolloutProgress rollout,
+            CredentialExpiry expiry) {
         var members = new LinkedHashMap<DirectorName, Condition>();
         int serving = 0;
         for (var facts : directors.split(",", -1)) {
             members.put(new DirectorName("d-" + (members.size() + 1)), director(facts));
             serving += facts.contains("down") || facts.contains("draining") ? 0 : 1;
         }
-        return new ClusterConditionRules(true, members, serving, quorum, null, rollout, expiry).condition(NOW);
+        return new ClusterConditionRules(true, members, serving, quorum, null, rollout, expiry);
     }
 
     private static Condition director(String facts) {
