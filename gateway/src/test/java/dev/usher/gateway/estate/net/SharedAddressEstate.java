@@ -31,7 +31,7 @@ final class SharedAddressEstate implements AutoCloseable {
     static final Duration LIMIT = Duration.ofMinutes(3);
     static final String CLIENT = "client";
 
-    private static final String DIRECTOR = "director";
+    static final String DIRECTOR = "director";
     private static final List<String> MACHINES = List.of("one", "two");
     private static final Path SHIPPED = Path.of("..", "docker", "keepalived").toAbsolutePath();
 

@@ -176,6 +176,7 @@ class SharedAddressIT {
     @Tag("soak")
     void theAddressStaysOnABusyMachine(@TempDir Path folder) {
         var before = List.of(estate.states(master), estate.states(other(master)));
+        long overflows = directorOverflows();
         var spinners = Stream.generate(() ->
                         ExternalProgram.start(folder, List.of("timeout", "60", "sh", "-c", "while :; do :; done")))
                 .limit(3L * Runtime.getRuntime().availableProcessors())
@@ -185,6 +186,16 @@ class SharedAddressIT {
 
         assertThat(List.of(estate.states(master), estate.states(other(master)))).isEqualTo(before);
         settle("busy machine", Map.of());
+        assertThat(estate.ledger.totals(Protocol.SYSLOG_TCP, firstEvent).lost()).isZero();
+        assertThat(estate.ledger.totals(Protocol.UDP, firstEvent).lost())
+                .as("lost datagrams, of which a busy Director may cause some")
+                .isLessThanOrEqualTo(directorOverflows() - overflows);
+    }
+
+    /// The datagrams that did not fit the Director's receive buffer.
+    private static long directorOverflows() {
+        var line = estate.run(SharedAddressEstate.DIRECTOR, "nstat -asz UdpRcvbufErrors | grep ^Udp");
+        return Long.parseLong(line.split(" +", -1)[1]);
     }
 
     /// Sends a request with a body of two bytes, or its beginning, and returns it as the Director has it.
