@@ -1,5 +1,6 @@
 package dev.usher.gateway.app;
 
+import dev.usher.gateway.app.takeover.LostMessages;
 import dev.usher.gateway.app.takeover.ReloadResult;
 import dev.usher.gateway.control.api.AdminApiDependencies;
 import dev.usher.gateway.control.api.GatewayInfo;
@@ -66,6 +67,7 @@ final class Gateway {
     private volatile GatewayConfiguration configuration;
 
     private volatile boolean beingReplaced;
+    private volatile LostMessages lostAtLastScrape = new LostMessages(Map.of());
 
     private final GatewayMeters meters;
     private final DataPlane dataPlane;
@@ -108,7 +110,7 @@ final class Gateway {
         var certificateReloader = new CertificateReloader(meters);
 
         // What the others use, and what lasts until they have stopped.
-        this.storeComponents = StoreComponents.open(configuration, startupSockets.predecessor() != null, ticker);
+        this.storeComponents = StoreComponents.open(configuration, startupSockets.predecessorPid(), ticker);
         if (storeComponents != null) {
             stops.push(storeComponents::close);
         }
@@ -232,7 +234,7 @@ final class Gateway {
                 dataPlane.rebalancer()::request,
                 dataPlane.trafficRecorder()::history,
                 deviceAccounts::read,
-                meters::scrape,
+                this::scrape,
                 List.of(
                         new ReadinessCondition(
                                 "snapshot_published", () -> snapshots.current().version() > 0),
@@ -395,6 +397,16 @@ final class Gateway {
     /// Reloads the configuration soon.
     CompletableFuture<ReloadResult> reload() {
         return reloader.reloadSoon();
+    }
+
+    private String scrape() {
+        lostAtLastScrape = LostMessages.read(meters);
+        return meters.scrape();
+    }
+
+    /// The losses that no scrape has shown.
+    LostMessages lostSinceLastScrape() {
+        return LostMessages.read(meters).since(lostAtLastScrape);
     }
 
     GatewayMeters meters() {

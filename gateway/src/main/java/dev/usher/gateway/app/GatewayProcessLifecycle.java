@@ -2,7 +2,6 @@ package dev.usher.gateway.app;
 
 import dev.usher.gateway.app.takeover.CommandSocket;
 import dev.usher.gateway.app.takeover.CommandSocketClient;
-import dev.usher.gateway.app.takeover.LostMessages;
 import dev.usher.gateway.app.takeover.SocketHandover;
 import dev.usher.membership.systemd.SystemdNotifier;
 import java.io.IOException;
@@ -79,7 +78,6 @@ final class GatewayProcessLifecycle implements SocketHandover.Observer {
         int code = Usher.FAILED;
         try {
             commandSocket.close();
-            var lostBefore = LostMessages.read(gateway.meters());
             if (takingOver || replaced.isDone()) {
                 gateway.giveWay();
             } else {
@@ -91,7 +89,7 @@ final class GatewayProcessLifecycle implements SocketHandover.Observer {
                 // The successor watches only this process, and takes its end for the end of all earlier exchanges.
                 predecessor.awaitEnd();
             }
-            handover.report(LostMessages.read(gateway.meters()).since(lostBefore));
+            handover.report(gateway.lostSinceLastScrape());
             code = takingOver ? Usher.FAILED : 0;
         } finally {
             Runtime.getRuntime().halt(code);

@@ -40,6 +40,11 @@ record StartupSockets(ServerSockets sockets, @Nullable Predecessor predecessor) 
                 null);
     }
 
+    /// 0 unless it takes over.
+    long predecessorPid() {
+        return predecessor == null ? 0 : predecessor.pid();
+    }
+
     /// Whether the process that this one replaces may still have exchanges with Directors.
     boolean isPredecessorRunning() {
         return predecessor != null && predecessor.isRunning();

@@ -38,9 +38,9 @@ record StoreComponents(
 
     /// Opens the configured store; null if there is none.
     ///
-    /// @param takingOver whether the process that this one replaces still uses the store
+    /// @param predecessor the id of the process that this one replaces; 0 for none
     /// @throws UncheckedIOException when the encryption key cannot be read or created
-    static @Nullable StoreComponents open(GatewayConfiguration configuration, boolean takingOver, Ticker ticker) {
+    static @Nullable StoreComponents open(GatewayConfiguration configuration, long predecessor, Ticker ticker) {
         var settings = configuration.store();
         if (settings == null) {
             return null;
@@ -52,7 +52,7 @@ record StoreComponents(
                     gateway.dataDir().resolve(gateway.name() + ".store-copy.json"), settings.databaseLocation());
             var sharedStore = settings.databaseLocation() instanceof DatabaseLocation.Postgresql;
             return open(
-                    SqlStore.open(settings.databaseLocation(), copyFile.storeId(), takingOver, ticker),
+                    SqlStore.open(settings.databaseLocation(), copyFile.storeId(), predecessor, ticker),
                     encryptor,
                     copyFile,
                     sharedStore,

@@ -94,25 +94,33 @@ class TakeoverIT {
     }
 
     @Test
-    void theNewProcessCountsWhatTheOldOneLoses() throws Exception {
+    void theNewProcessCountsTheLossesThatNoScrapeHasShown() throws Exception {
         try (var gateway = new ReplaceableGateway(folder)) {
             gateway.edit("drain_timeout: 5m", "drain_timeout: 1s");
             gateway.closeSyslogDirectors();
             var first = gateway.takeOver();
             var counter = "usher_frames_total{direction=\"in\",listener=\"syslog\",outcome=\"%s\"}";
+            JavaProcess second;
             try (var device = RawClient.connect(gateway.syslog)) {
                 device.send("<14>one\n<14>two\n<14>three\n");
                 Eventually.holds(
                         "all are read",
                         LIMIT,
                         () -> Objects.equals(gateway.api.metric(counter.formatted("received")), 3.0));
-                gateway.takeOver();
+                second = gateway.takeOver();
                 assertThat(first.exitCode(90)).isZero();
             }
+            var third = gateway.takeOver();
+            assertThat(second.exitCode(90)).isZero();
             Eventually.holds(
                     "all are counted",
                     LIMIT,
                     () -> Objects.equals(gateway.api.metric(counter.formatted("dropped")), 3.0));
+
+            gateway.takeOver();
+
+            assertThat(third.exitCode(90)).isZero();
+            assertThat(gateway.api.metric(counter.formatted("dropped"))).isIn(null, 0.0);
         }
     }
 
@@ -138,7 +146,14 @@ class TakeoverIT {
             var wrongKey = "store: {secret_key: '%s'}".formatted(StoreEditor.SECRET_KEY);
             gateway.edit(wrongStore, wrongKey);
             assertFails(gateway.start("gateway", "--takeover"), 1, "cannot be decrypted", "cannot take over");
-            gateway.edit(wrongKey, "store: {}");
+
+            var otherFile = folder.resolve("other.db");
+            var otherStore = "store: {url: 'sqlite:%s'}".formatted(otherFile);
+            gateway.edit(wrongKey, otherStore);
+            try (var _ = SqlStore.open(new DatabaseLocation.Sqlite(otherFile), Ticker.system())) {
+                assertFails(gateway.start("gateway", "--takeover"), 1, "cannot take over: store: ", "has it open");
+            }
+            gateway.edit(otherStore, "store: {}");
 
             try (var silent = SocketChannel.open(UnixDomainSocketAddress.of(gateway.commandSocket()))) {
                 silent.write(US_ASCII.encode("{\"command\": \"take"));

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /// Counts of messages that were dropped or possibly lost. A replaced process is no longer scraped, so it passes those
-/// of its last exchanges to its successor. *Immutable.*
+/// since its last scrape to its successor. *Immutable.*
 public record LostMessages(Map<Counter, Long> counts) {
 
     public record Counter(ListenerName listener, Outcome outcome) {}

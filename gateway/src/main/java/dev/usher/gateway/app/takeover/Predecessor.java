@@ -79,6 +79,10 @@ public final class Predecessor {
         return descriptors;
     }
 
+    public long pid() {
+        return pid;
+    }
+
     public List<Integer> descriptors() {
         return descriptors;
     }
@@ -98,7 +102,7 @@ public final class Predecessor {
 
     /// Tells it that this process serves, so that it stops. Also succeeds if it has died meanwhile.
     ///
-    /// @param onLost gets what it has lost from now until its end
+    /// @param onLost gets what it has lost from its last scrape until its end
     /// @throws IOException if it has given up waiting and goes on; then this process must stop
     public void replace(Consumer<LostMessages> onLost) throws IOException {
         try {

@@ -145,7 +145,7 @@ public final class SocketHandover {
         }
     }
 
-    /// Tells the process that has taken over what this one has lost since.
+    /// Tells the process that has taken over what this one has lost since its last scrape.
     public void report(LostMessages lost) {
         var connection = toSuccessor;
         try {

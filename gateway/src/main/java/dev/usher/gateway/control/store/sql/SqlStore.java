@@ -95,13 +95,13 @@ public final class SqlStore implements Store {
     /// @param expectedStoreId the [StoreChangeCounters#storeId] of the store that this gateway used before;
     /// 0 for none
     public static SqlStore open(DatabaseLocation location, long expectedStoreId, Ticker ticker) {
-        return open(location, expectedStoreId, false, ticker);
+        return open(location, expectedStoreId, 0, ticker);
     }
 
-    /// @param takingOver whether the gateway process that this one replaces may have a SQLite file open
-    public static SqlStore open(DatabaseLocation location, long expectedStoreId, boolean takingOver, Ticker ticker) {
+    /// @param predecessor the id of the process that this one replaces, which may have a SQLite file open; 0 for none
+    public static SqlStore open(DatabaseLocation location, long expectedStoreId, long predecessor, Ticker ticker) {
         return switch (location) {
-            case DatabaseLocation.Sqlite(var file) -> open(new SqliteDatabase(file, takingOver), ticker);
+            case DatabaseLocation.Sqlite(var file) -> open(new SqliteDatabase(file, predecessor), ticker);
             case DatabaseLocation.Postgresql server ->
                 open(new PostgresqlDatabase(server, new StoreIdentityCheck(expectedStoreId)), ticker);
         };

@@ -38,17 +38,17 @@ final class SqliteDatabase implements SqlDatabase {
             "busy_timeout", String.valueOf(BUSY_MILLIS));
 
     private final Path file;
-    private final boolean takingOver;
+    private final long predecessor;
     private @Nullable SqliteFileLock lock;
     private boolean prepared;
 
     SqliteDatabase(Path file) {
-        this(file, false);
+        this(file, 0);
     }
 
-    /// @param takingOver whether the gateway process that this one replaces may have the file open
-    SqliteDatabase(Path file, boolean takingOver) {
-        this.takingOver = takingOver;
+    /// @param predecessor the id of the process that this one replaces, which may have the file open; 0 for none
+    SqliteDatabase(Path file, long predecessor) {
+        this.predecessor = predecessor;
         this.file = file.toAbsolutePath().normalize();
     }
 
@@ -70,7 +70,7 @@ final class SqliteDatabase implements SqlDatabase {
         var folder = file.resolveSibling(".");
         Files.createDirectories(folder);
         if (lock == null) {
-            lock = SqliteFileLock.acquire(file, takingOver);
+            lock = SqliteFileLock.acquire(file, predecessor);
         }
         SqliteLibraryLoader.load(folder.normalize());
         try {

@@ -16,13 +16,14 @@ import java.util.stream.Stream;
 /// The first byte is locked while one checks that it is alone. *Confined to one thread at a time.*
 record SqliteFileLock(FileChannel channel) {
 
-    /// @param takingOver whether others may have the file open
-    static SqliteFileLock acquire(Path database, boolean takingOver) throws IOException {
+    /// @param predecessor the id of the process that this one replaces; 0 for none
+    static SqliteFileLock acquire(Path database, long predecessor) throws IOException {
         var path = database.resolveSibling(database.getFileName() + ".lock");
         var lock = new SqliteFileLock(
                 FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE));
         try {
-            var holders = lock.runningHolders();
+            var holders = lock.runningHolders(predecessor);
+            boolean takingOver = holders.contains(Long.toString(predecessor));
             if (!lock.tryLock(takingOver)) {
                 throw new IOException(database + ": "
                         + (holders.isEmpty() ? "another process" : "process " + holders.getLast())
@@ -58,13 +59,16 @@ record SqliteFileLock(FileChannel channel) {
     }
 
     /// Reads by the channel, as closing another descriptor of the file would release this process's locks.
-    private List<String> runningHolders() throws IOException {
+    /// The predecessor may be in another container, where this process cannot see it.
+    private List<String> runningHolders(long predecessor) throws IOException {
         var text = ByteBuffer.allocate(256);
         channel.read(text, 0);
         return Stream.of(
                         StandardCharsets.US_ASCII.decode(text.flip()).toString().split(" ", -1))
-                .filter(pid -> pid.matches("[0-9]{1,10}")
-                        && ProcessHandle.of(Long.parseLong(pid)).isPresent())
+                .filter(pid -> pid.matches("[1-9][0-9]{0,9}"))
+                .filter(pid -> Long.parseLong(pid) == predecessor
+                        || ProcessHandle.of(Long.parseLong(pid)).isPresent())
+                .distinct()
                 .toList();
     }
 
