@@ -509,6 +509,9 @@
     </profile>
     <profile>
       <id>soak</id>
+      <modules>
+        <module>interop</module>
+      </modules>
       <properties>
         <tests.included>soak</tests.included>
         <tests.excluded />

@@ -18,15 +18,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/// gRPC calls for a minute, while Directors are drained, killed and started again. A drain costs no call, and a kill
+/// gRPC calls for a long time, while Directors are drained, killed and started again. A drain costs no call, and a kill
 /// only those in flight at that Director. The calls come from gRPC's own case `rpc_soak` and from [GrpcLoad], whose
 /// endless stream ends at the deadline of a drain.
 @Isolated
 @Tag("no-retry")
 class GrpcSoakIT {
 
-    private static final Duration DURATION = Duration.ofSeconds(60);
-    private static final int SOAK_CALLS = 600;
+    private static final Duration CALL_INTERVAL = Duration.ofMillis(100);
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(60);
     private static final int CALLERS = 6;
 
     private final int gatewayPort = FreePorts.reserveConsecutive(1);
@@ -47,6 +47,16 @@ class GrpcSoakIT {
 
     @Test
     void drainsCostNoCallAndKillsOnlyThoseInFlight() {
+        drainAndKillDuring(200);
+    }
+
+    @Tag("soak")
+    @Test
+    void aMinuteOfDrainsAndKillsCostsOnlyTheCallsInFlight() {
+        drainAndKillDuring(600);
+    }
+
+    private void drainAndKillDuring(int soakCalls) {
         directors =
                 new ArrayList<>(directorPorts.stream().map(this::startDirector).toList());
         try (var gateway = new PackagedGateway(folder, yaml())) {
@@ -54,13 +64,13 @@ class GrpcSoakIT {
                 gateway.awaitState("director-" + director, "healthy");
             }
             try (var load = new GrpcLoad(gatewayPort, CALLERS);
-                    var soakCase = startSoakCase()) {
+                    var soakCase = startSoakCase(soakCalls)) {
                 int rounds = disturb(gateway, load, soakCase);
                 report(load, rounds);
-                System.out.printf("rpc_soak: %d calls, %d failed%n", SOAK_CALLS, failedCalls(soakCase));
+                System.out.printf("rpc_soak: %d calls, %d failed%n", soakCalls, failedCalls(soakCase));
                 assertThat(soakCase.output())
                         .contains("soak test ran: %d / %d iterations. total failures: %d."
-                                .formatted(SOAK_CALLS, SOAK_CALLS, failedCalls(soakCase)));
+                                .formatted(soakCalls, soakCalls, failedCalls(soakCase)));
             }
         }
     }
@@ -138,7 +148,7 @@ class GrpcSoakIT {
     }
 
     /// It makes one call at a time, with about 300 kB each way.
-    private ChildJvm startSoakCase() {
+    private ChildJvm startSoakCase(int soakCalls) {
         return new ChildJvm(
                 folder.resolve("rpc_soak.log"),
                 List.of(
@@ -151,11 +161,11 @@ class GrpcSoakIT {
                         "--use_okhttp=true",
                         "--use_tls=false",
                         "--test_case=rpc_soak",
-                        "--soak_iterations=" + SOAK_CALLS,
-                        "--soak_max_failures=" + SOAK_CALLS,
-                        "--soak_min_time_ms_between_rpcs=" + DURATION.toMillis() / SOAK_CALLS,
-                        "--soak_per_iteration_max_acceptable_latency_ms=" + DURATION.toMillis(),
-                        "--soak_overall_timeout_seconds=" + 3 * DURATION.toSeconds()));
+                        "--soak_iterations=" + soakCalls,
+                        "--soak_max_failures=" + soakCalls,
+                        "--soak_min_time_ms_between_rpcs=" + CALL_INTERVAL.toMillis(),
+                        "--soak_per_iteration_max_acceptable_latency_ms=" + CALL_TIMEOUT.toMillis(),
+                        "--soak_overall_timeout_seconds=" + 3 * CALL_TIMEOUT.toSeconds()));
     }
 
     private static long failedCalls(ChildJvm soakCase) {

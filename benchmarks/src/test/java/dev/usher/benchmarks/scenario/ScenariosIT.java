@@ -10,9 +10,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs every scenario to its end, with windows too short for meaningful numbers. That takes five minutes, so
-/// `-Pfull` runs only the first one.
-@Tag("full")
+/// Runs every scenario to its end, with windows too short for meaningful numbers. That takes five minutes.
+@Tag("soak")
 class ScenariosIT {
 
     private static final Path PROJECT_DIRECTORY = Path.of("..").toAbsolutePath().normalize();
@@ -31,7 +30,6 @@ class ScenariosIT {
     }
 
     @Test
-    @Tag("soak")
     void http2MeasuresEveryCandidateWithEveryWorkload() throws IOException, InterruptedException {
         Http2.run(options(SHORTEST));
 
@@ -44,7 +42,6 @@ class ScenariosIT {
     }
 
     @Test
-    @Tag("soak")
     void devicesMeasuresSpeedAndLossOfEveryProxy() throws IOException, InterruptedException {
         Devices.run(options(SHORTEST));
 
@@ -55,7 +52,6 @@ class ScenariosIT {
     }
 
     @Test
-    @Tag("soak")
     void footprintKeepsItsConnectionsOpen() throws IOException, InterruptedException {
         var report = Footprint.run(options(RunLength.QUICK));
 
@@ -69,7 +65,6 @@ class ScenariosIT {
     }
 
     @Test
-    @Tag("soak")
     void connectionsMeasuresEveryCandidateWithEveryLoad() throws IOException, InterruptedException {
         var report = Connections.run(options(SHORTEST));
 
@@ -80,7 +75,6 @@ class ScenariosIT {
     }
 
     @Test
-    @Tag("soak")
     void membershipMeasuresEveryStateChange() throws IOException, InterruptedException {
         var report = Membership.run(options(RunLength.QUICK));
 

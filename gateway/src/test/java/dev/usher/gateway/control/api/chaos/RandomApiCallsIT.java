@@ -19,7 +19,7 @@ class RandomApiCallsIT {
 
     private static final Logger LOG = System.getLogger(RandomApiCallsIT.class.getName());
     private static final String SQLITE = "{url: \"sqlite:usher.db\"}";
-    private static final int CALLS = 1000;
+    private static final int CALLS = 500;
     private static final int LONG_RUN_CALLS = 10_000;
 
     @TempDir
@@ -40,8 +40,18 @@ class RandomApiCallsIT {
     @Test
     @Tag("full")
     void noRuleIsBrokenOnPostgresql() throws Exception {
+        runOnPostgresql(CALLS);
+    }
+
+    @Test
+    @Tag("soak")
+    void noRuleIsBrokenInALongRunOnPostgresql() throws Exception {
+        runOnPostgresql(LONG_RUN_CALLS / 5);
+    }
+
+    private void runOnPostgresql(int calls) throws Exception {
         try (var database = TestPostgresql.start()) {
-            run(StoreConfigurations.postgresql(database.createDatabase()), 2, CALLS);
+            run(StoreConfigurations.postgresql(database.createDatabase()), 2, calls);
         }
     }
 
