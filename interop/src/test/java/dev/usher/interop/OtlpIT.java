@@ -8,8 +8,10 @@ import dev.usher.membership.time.FreePorts;
 import io.opentelemetry.api.logs.Logger;
 import io.opentelemetry.exporter.otlp.http.logs.OtlpHttpLogRecordExporter;
 import io.opentelemetry.exporter.otlp.logs.OtlpGrpcLogRecordExporter;
+import io.opentelemetry.sdk.common.CompletableResultCode;
 import io.opentelemetry.sdk.common.export.RetryPolicy;
 import io.opentelemetry.sdk.logs.SdkLoggerProvider;
+import io.opentelemetry.sdk.logs.data.LogRecordData;
 import io.opentelemetry.sdk.logs.export.BatchLogRecordProcessor;
 import io.opentelemetry.sdk.logs.export.LogRecordExporter;
 import java.io.IOException;
@@ -21,8 +23,10 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -56,6 +60,7 @@ class OtlpIT {
     private final HttpClient client = HttpClient.newHttpClient();
     private final int port = FreePorts.reserveConsecutive(1);
     private final int coordinationPort = FreePorts.reserveConsecutive(2 * OtlpCollectors.COUNT);
+    private final List<String> failedExports = new CopyOnWriteArrayList<>();
     private int records;
 
     /// The exporters send it. Written by the test, read by their threads.
@@ -126,14 +131,15 @@ class OtlpIT {
         return Map.of("Authorization", "Bearer " + token.reveal());
     }
 
-    private static SdkLoggerProvider provider(LogRecordExporter exporter) {
+    private SdkLoggerProvider provider(LogRecordExporter exporter) {
         return SdkLoggerProvider.builder()
-                .addLogRecordProcessor(BatchLogRecordProcessor.builder(exporter)
-                        .setMaxQueueSize(2 * STEP_RECORDS)
-                        .setMaxExportBatchSize(BATCH_RECORDS)
-                        .setScheduleDelay(Duration.ofMillis(100))
-                        .setExporterTimeout(LIMIT)
-                        .build())
+                .addLogRecordProcessor(
+                        BatchLogRecordProcessor.builder(new FailureRecordingExporter(exporter, failedExports))
+                                .setMaxQueueSize(2 * STEP_RECORDS)
+                                .setMaxExportBatchSize(BATCH_RECORDS)
+                                .setScheduleDelay(Duration.ofMillis(100))
+                                .setExporterTimeout(LIMIT)
+                                .build())
                 .build();
     }
 
@@ -160,7 +166,14 @@ class OtlpIT {
     }
 
     private Duration awaitRecords(String description, int count) {
-        return Eventually.holds(count + " records arrived " + description, LIMIT, () -> arrivedRecords() >= count);
+        try {
+            return Eventually.holds(count + " records arrived " + description, LIMIT, () -> arrivedRecords() >= count);
+        } catch (AssertionError timeout) {
+            throw new AssertionError(
+                    "%s; only %d did. Failed exports: %s. Ended by the gateway: %s"
+                            .formatted(timeout.getMessage(), arrivedRecords(), failedExports, gateway.rejections()),
+                    timeout);
+        }
     }
 
     private int arrivedRecords() {
@@ -234,5 +247,30 @@ class OtlpIT {
                             .formatted(i, coordinationPort + 2 * i, collectors.grpcPort(i), collectors.httpPort(i)));
         }
         return yaml.toString();
+    }
+
+    /// Keeps the reason of each export that the SDK gave up.
+    private record FailureRecordingExporter(LogRecordExporter delegate, List<String> failures)
+            implements LogRecordExporter {
+        @Override
+        public CompletableResultCode export(Collection<LogRecordData> logs) {
+            var result = delegate.export(logs);
+            return result.whenComplete(() -> {
+                var error = result.getFailureThrowable();
+                if (error != null) {
+                    failures.add(error + ", caused by " + error.getCause());
+                }
+            });
+        }
+
+        @Override
+        public CompletableResultCode flush() {
+            return delegate.flush();
+        }
+
+        @Override
+        public CompletableResultCode shutdown() {
+            return delegate.shutdown();
+        }
     }
 }

@@ -83,9 +83,8 @@ final class GracefulShutdown {
                 settings.notReadyPeriod());
         pause(settings.notReadyPeriod());
         listeners.stopListening();
-        if (sockets.hasInherited() && !replaced) {
-            // With systemd's sockets a restart refuses nobody, so it must not lose the last ones that it accepted.
-            pause(FIRST_REQUEST_TIME);
+        if (!replaced) {
+            awaitFirstRequests();
         }
         dataPlane.closeIdleDownstream();
         boolean finished = exchangesFinish(settings.drainTimeout());
@@ -96,6 +95,16 @@ final class GracefulShutdown {
                 "shutdown complete: {0} requests cut{1}",
                 cut,
                 disconnected ? "" : ", some connections still open");
+    }
+
+    /// Clients repeat a request that finds a reused connection closed, but not one that fails on a new connection.
+    private void awaitFirstRequests() {
+        if (sockets.hasInherited()) {
+            // With systemd's sockets a restart refuses nobody, so TCP connections get this time too.
+            pause(FIRST_REQUEST_TIME);
+        } else {
+            becomesZero(dataPlane::connectionsAwaitingFirstRequest, FIRST_REQUEST_TIME);
+        }
     }
 
     private void pause(Duration time) {

@@ -170,6 +170,11 @@ public final class DataPlane {
         return collect(state -> state.httpState.connections(), Integer::sum);
     }
 
+    /// Number of HTTP connections that have not sent a request yet.
+    public CompletableFuture<Integer> connectionsAwaitingFirstRequest() {
+        return collect(state -> state.httpState.connectionsAwaitingFirstRequest(), Integer::sum);
+    }
+
     /// Cuts all exchanges in flight.
     ///
     /// @return how many were cut

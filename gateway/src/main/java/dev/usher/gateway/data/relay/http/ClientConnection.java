@@ -16,6 +16,9 @@ interface ClientConnection {
     /// @param memoryShort whether buffer memory is short, so that clients which do not read get less time
     void checkTimeout(long now, boolean memoryShort);
 
+    /// Whether it is open, and the head of its first request has not arrived yet.
+    boolean awaitsFirstRequest();
+
     /// Closes the connection if it has no exchange. If it has, the last response tells the client to close it.
     void closeWhenIdle();
 }

@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.relay.http;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.relay.socket.ChannelReading;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
@@ -12,6 +13,7 @@ final class Http1ClientStream implements ClientStream {
     private final Http1DownstreamHandler connection;
     private final ClientConnectionContext context;
     private final HttpOutputBuffer output;
+    private final ChannelReading reading;
     private boolean http10;
     private boolean headRequest;
     private boolean keepAlive;
@@ -21,10 +23,15 @@ final class Http1ClientStream implements ClientStream {
         this.connection = connection;
         this.context = context;
         this.output = new HttpOutputBuffer(channel);
+        this.reading = new ChannelReading(channel);
     }
 
     HttpOutputBuffer output() {
         return output;
+    }
+
+    ChannelReading reading() {
+        return reading;
     }
 
     /// Called for each request, before its response.

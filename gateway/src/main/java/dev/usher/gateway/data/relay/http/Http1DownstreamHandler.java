@@ -3,7 +3,6 @@ package dev.usher.gateway.data.relay.http;
 import dev.usher.gateway.core.config.ListenerSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.data.relay.socket.ChannelReading;
 import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -28,7 +27,6 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
     private final HttpEventLoopState loop;
     private HttpEventLoopState.@Nullable Registration registration;
     private @Nullable Http1ClientStream stream;
-    private @Nullable ChannelReading reading;
     private DownstreamState state = DownstreamState.HEAD;
     private final PendingInput pending = new PendingInput();
     private final IncrementalHeadParser headParser = new IncrementalHeadParser();
@@ -56,10 +54,6 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
         return Objects.requireNonNull(stream, "not connected");
     }
 
-    private ChannelReading reading() {
-        return Objects.requireNonNull(reading, "not connected");
-    }
-
     private Channel channel() {
         return stream().output().channel();
     }
@@ -67,7 +61,6 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         stream = new Http1ClientStream(this, context, ctx.channel());
-        reading = new ChannelReading(ctx.channel());
         registration = loop.add(this);
         timeout.startConnectionTimeout(context.settings().tls() != null);
     }
@@ -131,7 +124,7 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
 
     /// Stops reading until the current request is answered or the client has read earlier responses.
     private boolean pauseReading() {
-        reading().set(false);
+        stream().reading().set(false);
         return false;
     }
 
@@ -220,7 +213,7 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
         switch (progress) {
             case INCOMPLETE -> {
                 if (current.waitsForConnection()) {
-                    reading().set(false);
+                    stream().reading().set(false);
                 }
             }
             case COMPLETE -> {
@@ -237,7 +230,7 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
     boolean canDiscardRequest() {
         boolean worthDiscarding = body.remaining() <= DISCARDED_BYTES_MAX
                 && !expectsContinue
-                && !reading().inputClosed();
+                && !stream().reading().inputClosed();
         return state == DownstreamState.RESPONSE
                 || state == DownstreamState.BODY && (body.remaining() == 0 || worthDiscarding);
     }
@@ -247,7 +240,7 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
             timeout.startResponseTimeout(exchange.responseStarted);
         }
         onProgress();
-        reading().set(state == DownstreamState.BODY ? directorWritable : pending.isEmpty());
+        stream().reading().set(state == DownstreamState.BODY ? directorWritable : pending.isEmpty());
         if (!processing && exchange != null) {
             exchange.flushToDirector();
         }
@@ -272,7 +265,7 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
             linger();
         } else if (state == DownstreamState.BODY && body.remaining() > 0) {
             state = DownstreamState.DISCARD_BODY;
-            reading().set(true);
+            stream().reading().set(true);
             timeout.startLingerTimeout();
         } else {
             nextRequest();
@@ -287,7 +280,7 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
     }
 
     private void resumeReading() {
-        reading().set(true);
+        stream().reading().set(true);
         if (!processing) {
             try {
                 processPending();
@@ -300,7 +293,7 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
     }
 
     private void lingerIfInputEnded() {
-        if (reading().inputClosed()
+        if (stream().reading().inputClosed()
                 && state == DownstreamState.HEAD
                 && (pending.isEmpty() || channel().isWritable())) {
             linger();
@@ -314,7 +307,7 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
             pending.release();
         }
         timeout.startIdleTimeout();
-        reading().set(true);
+        stream().reading().set(true);
         if (stream().output().isShutdown()) {
             onOutputShutdown();
         } else {
@@ -326,7 +319,7 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
         if (state != DownstreamState.LINGER) {
             return;
         }
-        if (reading().inputClosed()) {
+        if (stream().reading().inputClosed()) {
             close();
         } else {
             timeout.startLingerTimeout();
@@ -348,6 +341,11 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
     }
 
     @Override
+    public boolean awaitsFirstRequest() {
+        return state == DownstreamState.HEAD && !hadRequest;
+    }
+
+    @Override
     public void closeWhenIdle() {
         if (state == DownstreamState.HEAD && pending.isEmpty()) {
             linger();
@@ -356,7 +354,7 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
 
     void setRequestReading(boolean enabled) {
         if (state == DownstreamState.BODY || state == DownstreamState.WEB_SOCKET) {
-            reading().set(enabled);
+            stream().reading().set(enabled);
             onProgress();
         }
     }
@@ -399,7 +397,8 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
                 Objects.requireNonNull(exchange)
                         .onTimeout(
                                 expired,
-                                state == DownstreamState.BODY && reading().paused());
+                                state == DownstreamState.BODY
+                                        && stream().reading().paused());
             case DISCARD_BODY, LINGER -> close();
             case CLOSED, REPLACED -> {}
         }
@@ -441,7 +440,7 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
 
     /// The client half-closed; a response that it waits for is still sent.
     private void onInputClosed() {
-        reading().onInputClosed();
+        stream().reading().onInputClosed();
         switch (state) {
             case HEAD -> lingerIfInputEnded();
             case DISCARD_BODY -> linger();
@@ -482,10 +481,8 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
         state = DownstreamState.CLOSED;
-        if (exchange != null) {
-            exchange.onClientDisconnect();
-            exchange = null;
-        }
+        onDisconnect();
+        exchange = null;
         ctx.fireChannelInactive();
     }
 

@@ -328,6 +328,11 @@ final class Http2DownstreamHandler extends Http2Connection implements ClientConn
         }
     }
 
+    @Override
+    public boolean awaitsFirstRequest() {
+        return lastStreamId == 0 && !closing();
+    }
+
     /// Closes the connection in two steps, so that no request is lost: first the client learns that it should open no
     /// more streams; when it knows that, those it has opened meanwhile are the last ones.
     @Override

@@ -161,6 +161,12 @@ public final class HttpEventLoopState {
         return connections.size();
     }
 
+    public int connectionsAwaitingFirstRequest() {
+        return (int) connections.stream()
+                .filter(registration -> registration.connection.awaitsFirstRequest())
+                .count();
+    }
+
     /// The place of a connection in the list.
     static final class Registration {
 

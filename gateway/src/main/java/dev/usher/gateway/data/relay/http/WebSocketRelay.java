@@ -297,6 +297,11 @@ final class WebSocketRelay {
         }
 
         @Override
+        public boolean awaitsFirstRequest() {
+            return false;
+        }
+
+        @Override
         public void closeWhenIdle() {
             // It ends with its exchange.
         }
