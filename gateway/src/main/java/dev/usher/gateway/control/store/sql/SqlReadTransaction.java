@@ -39,6 +39,7 @@ class SqlReadTransaction implements ReadTransaction {
     private static final long KNOWN_GATEWAY_MILLIS = 3_600_000;
 
     private final SqlStatementRunner sql;
+    private StoreChangeCounters countersRead = StoreChangeCounters.NONE;
 
     SqlReadTransaction(SqlStatementRunner sql) {
         this.sql = sql;
@@ -50,7 +51,7 @@ class SqlReadTransaction implements ReadTransaction {
                 .list("select kind, value from counter", row -> Map.entry(row.text("kind"), row.number("value")))
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-        return new StoreChangeCounters(
+        countersRead = new StoreChangeCounters(
                 counters.getOrDefault("directors", 0L),
                 counters.getOrDefault("clusters", 0L),
                 counters.getOrDefault("tokens", 0L),
@@ -58,6 +59,12 @@ class SqlReadTransaction implements ReadTransaction {
                 counters.getOrDefault("closures", 0L),
                 counters.getOrDefault("rollouts", 0L),
                 counters.getOrDefault("store", 0L));
+        return countersRead;
+    }
+
+    /// What [#changeCounters] has returned; [StoreChangeCounters#NONE] if it was not called.
+    final StoreChangeCounters countersRead() {
+        return countersRead;
     }
 
     @Override

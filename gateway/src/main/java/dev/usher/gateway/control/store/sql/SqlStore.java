@@ -127,8 +127,15 @@ public final class SqlStore implements Store {
 
     @Override
     public <T> CompletableFuture<T> read(Function<ReadTransaction, T> query) {
-        return readers.submit(pooled -> withRetries(() -> pooled.transaction(
-                connection -> run(connection, (sql, _) -> query.apply(new SqlReadTransaction(sql))).value)));
+        return readers.submit(pooled -> withRetries(() ->
+                pooled.transaction(connection -> run(connection, (sql, _) -> runQuery(sql, query)).value)));
+    }
+
+    private <T> T runQuery(SqlStatementRunner sql, Function<ReadTransaction, T> query) {
+        var records = new SqlReadTransaction(sql);
+        var value = query.apply(records);
+        notifier.onRead(records.countersRead());
+        return value;
     }
 
     @Override

@@ -41,6 +41,15 @@ final class StoreChangeNotifier {
         update(highest(latest, now));
     }
 
+    /// Called with the counters that a query has read. Newer ones count like a change of this gateway: it serves
+    /// those rows, so a restore that undoes them has to be noticed even if no poll has seen them.
+    synchronized void onRead(StoreChangeCounters read) {
+        boolean beforeFirstPoll = latest.storeId() == 0 && read.storeId() != 0;
+        if (beforeFirstPoll || latest.isEarlierThan(read)) {
+            onOwnChange(read);
+        }
+    }
+
     /// The number of changes of this gateway, for [#onPolled].
     synchronized long ownChangeCount() {
         return ownChangeCount;

@@ -106,6 +106,21 @@ class PostgresqlStoreIT extends AnyStoreIT {
         }
     }
 
+    /// A gateway serves what it has read, whether its poll has seen that or not.
+    @Test
+    void aRestoreIsNoticedWhenOnlyAReadHasSeenTheLostChange() throws Exception {
+        try (var connection = server().connect(location());
+                var statement = connection.createStatement()) {
+            statement.execute("update counter set value = 1 where kind = 'tokens'");
+            assertThat(read(ReadTransaction::changeCounters).tokens()).isEqualTo(1);
+
+            statement.execute("update counter set value = 0 where kind = 'tokens'");
+
+            Eventually.holds(
+                    "the restore is noticed", Duration.ofSeconds(20), () -> store().restoredEpochMillis() != null);
+        }
+    }
+
     /// It takes about 2 s. The limit leaves room for a busy machine, but is below the 15 s of other connections.
     @Test
     void thePollReplacesASilentConnectionWithoutAnOutage() throws Exception {
