@@ -72,7 +72,7 @@ final class EventLoopState {
         this.eventLoopCount = eventLoopCount;
         var random = RandomGenerator.of("Xoroshiro128PlusPlus");
         this.picker = new DirectorPicker(random);
-        this.httpState = new HttpEventLoopState(shared.ticker(), random);
+        this.httpState = new HttpEventLoopState(shared.ticker(), random, memory.heldBytesMax());
         this.pools = new UpstreamPools(httpState, netty, shared.clientCertificate(), eventLoop, eventLoopCount);
         this.tcpExchanges = new TcpExchangeRegistry(shared.ticker());
         register(tcpExchanges);

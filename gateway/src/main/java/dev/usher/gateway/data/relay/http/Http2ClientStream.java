@@ -226,7 +226,7 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
         } else {
             timeout.startIdleTimeout();
         }
-        setReceiving(directorWritable);
+        setReading(directorWritable);
         if (exchange != null) {
             client.flushLater(exchange);
         }
@@ -406,10 +406,11 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
         // Everything is sent at the end of the event loop's iteration.
     }
 
+    /// Early frames are held however much the Director could take, so their window is not refilled.
     @Override
     public void setReading(boolean enabled) {
         if (exchange != null) {
-            setReceiving(enabled);
+            setReceiving(enabled && earlyFrames == null);
         }
     }
 

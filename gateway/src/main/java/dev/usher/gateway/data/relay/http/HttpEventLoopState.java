@@ -51,14 +51,15 @@ public final class HttpEventLoopState {
     private final ArrayList<Registration> connections = new ArrayList<>();
 
     /// How many bytes of one HTTP/2 connection may wait for slow Directors.
-    int heldBytesMax = Integer.MAX_VALUE;
+    int heldBytesMax;
 
     private long pendingBytes;
     private long reportedPendingBytes;
 
-    public HttpEventLoopState(Ticker ticker, RandomGenerator random) {
+    public HttpEventLoopState(Ticker ticker, RandomGenerator random, int heldBytesMax) {
         this.ticker = ticker;
         this.random = random;
+        this.heldBytesMax = heldBytesMax;
         this.headBuilder = new Http2HeadBuilder(random);
         this.lastNanos = ticker.nanos();
     }

@@ -13,6 +13,8 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http2.Http2Flags;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,15 +22,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// How long a client may keep its HTTP/2 connection.
+/// How long a client may keep its HTTP/2 connection, and when that is not read.
 class Http2DownstreamHandlerTest {
 
     private static final Duration HEADER = Duration.ofSeconds(10);
     private static final Duration IDLE = Duration.ofDays(1);
 
     private final FakeTicker ticker = new FakeTicker();
-    private final HttpEventLoopState loop = new HttpEventLoopState(ticker, new Random(7));
-    private final RejectingCallbacks callbacks = new RejectingCallbacks();
+    private final HttpEventLoopState loop = new HttpEventLoopState(ticker, new Random(7), 1024);
+    private final List<HttpExchange> connecting = new ArrayList<>();
+    private final RejectingCallbacks callbacks = new RejectingCallbacks() {
+        @Override
+        public void connectUpstream(HttpExchange exchange) {
+            if (exchange.requestHead().isWebSocketUpgrade()) {
+                connecting.add(exchange);
+            } else {
+                super.connectUpstream(exchange);
+            }
+        }
+    };
     private final EmbeddedChannel connection = new EmbeddedChannel(new Http1DownstreamHandler(
             loop,
             callbacks,
@@ -116,6 +128,23 @@ class Http2DownstreamHandlerTest {
         }
 
         assertThat(connection.isOpen()).isTrue();
+    }
+
+    @Test
+    void earlyWebSocketFramesStayCountedUntilTheDirectorHasAgreed() {
+        callbacks.authorises = true;
+        var block = RawHttp2Connection.encode(
+                ":method: CONNECT", ":scheme: http", ":path: /", ":authority: a", ":protocol: websocket");
+        connection.writeInbound(frame(Http2FrameTypes.HEADERS, Http2Flags.END_HEADERS, 1, block));
+        connection.writeInbound(frame(Http2FrameTypes.DATA, 0, 1, new byte[2048]));
+        assertThat(connection.config().isAutoRead()).isFalse();
+        var stream = connecting.getFirst().client();
+
+        stream.onDirectorConnected(true);
+        assertThat(connection.config().isAutoRead()).as("read once connected").isFalse();
+
+        stream.setReading(true);
+        assertThat(connection.config().isAutoRead()).as("read once writable").isFalse();
     }
 
     private void authorise() {

@@ -22,8 +22,8 @@ class Http2HeadersDecoderTest {
 
     private final Random random = new Random(7);
     private final HttpHead target = new HttpHead(true);
-    private final Http2HeadersDecoder decoder =
-            new Http2HeadersDecoder(new HttpEventLoopState(new FakeTicker(), random), HEADER_BYTES_MAX);
+    private final Http2HeadersDecoder decoder = new Http2HeadersDecoder(
+            new HttpEventLoopState(new FakeTicker(), random, Integer.MAX_VALUE), HEADER_BYTES_MAX);
 
     /// Some fields are added to the encoder's table and some are not, so equal blocks do not always mean the same.
     private final DefaultHttp2HeadersEncoder encoder =

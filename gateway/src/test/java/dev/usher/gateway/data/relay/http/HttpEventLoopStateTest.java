@@ -23,7 +23,7 @@ class HttpEventLoopStateTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private final HttpEventLoopState loop = new HttpEventLoopState(new FakeTicker(), new Random(7));
+    private final HttpEventLoopState loop = new HttpEventLoopState(new FakeTicker(), new Random(7), Integer.MAX_VALUE);
     private final List<EmbeddedChannel> connections = new ArrayList<>();
 
     @AfterEach

@@ -25,7 +25,7 @@ class UnreadResponseTimeoutTest {
     private static final Duration IDLE = Duration.ofSeconds(60);
 
     private final FakeTicker ticker = new FakeTicker();
-    private final HttpEventLoopState loop = new HttpEventLoopState(ticker, new Random(7));
+    private final HttpEventLoopState loop = new HttpEventLoopState(ticker, new Random(7), Integer.MAX_VALUE);
     private final RejectingCallbacks callbacks = new RejectingCallbacks();
     private final Client client = new Client();
     private final EmbeddedChannel connection = new EmbeddedChannel(

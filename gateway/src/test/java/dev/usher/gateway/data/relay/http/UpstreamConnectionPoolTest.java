@@ -41,7 +41,7 @@ class UpstreamConnectionPoolTest {
                 new Bootstrap().group(eventLoop).channel(LocalChannel.class).resolver(new FailingResolverGroup());
         var address = InetSocketAddress.createUnresolved("director-1.example", 8080);
         var pool = new Http1ConnectionPool(
-                new HttpEventLoopState(new FakeTicker(), new Random(7)),
+                new HttpEventLoopState(new FakeTicker(), new Random(7), Integer.MAX_VALUE),
                 new UpstreamEndpoint(bootstrap, address, null),
                 new UpstreamConnectionPool.Limits(1, Duration.ofMinutes(1)));
         var failure = new CompletableFuture<ConnectFailure>();
