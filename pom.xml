@@ -35,6 +35,7 @@
     <vertx-grpc.version>5.0.7</vertx-grpc.version>
     <hazelcast.version>5.7.0</hazelcast.version>
     <micrometer.version>1.15.1</micrometer.version>
+    <opentelemetry.version>1.68.0</opentelemetry.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <sqlite.version>3.54.1.0</sqlite.version>
     <checker-qual.version>3.55.1</checker-qual.version>

@@ -5,8 +5,8 @@
 # Check a file with: usher validate gateway.yaml
 #
 # A gateway reads its file again on SIGHUP, and when the file or one that it names by ${file:...} has changed. If it finds
-# a mistake, it applies nothing. Clusters, users, API tokens, and a listener's target, routes, token, trusted_proxies and
-# accept_from can change while it runs. A file with any other change is rejected, as that needs a restart.
+# a mistake, or cannot bind a listener, it applies nothing. Listeners, clusters, users and API tokens can change while it
+# runs; gateway/EDGE.md says what open connections notice. A file with any other change is rejected, as that needs a restart.
 # usher reload --or-replace, and systemctl reload, apply it by a new process that takes over the sockets.
 
 # The version of this format. Required: 1.
@@ -22,11 +22,22 @@ gateway:
   # Of how many source addresses each TCP and UDP listener keeps an account (usher get devices). Traffic of further ones is
   # relayed all the same. 1..100000. Default: 10000.
   device_accounts: 10000
+  # Where it runs, for clusters with prefer_local_zone; or ${env:NAME} or ${file:path} with it. Default: none.
+  zone: eu-west-1a
+  # How many refusals `usher explain` remembers, and as many other exchanges for each processor. 0..100000. Default: 1000.
+  explain_history: 1000
+  # When the gateway is overloaded, and answers a part of what its heaviest sources send with 503 and Retry-After.
+  load_shedding:
+    # An event loop is this late three times in a row; 0s for never. 0s..10s. Default: 500ms.
+    event_loop_lag: 500ms
+    # So much of the heap stays in use after a full garbage collection; 0 for never. 0..99. Default: 90.
+    heap_percent: 90
   # What happens on SIGTERM.
   shutdown:
     # How long /readyz reports "not ready" before the listeners close. 0s..5m. Default: 5s.
     ready_delay: 5s
-    # How long requests in flight may then take to finish. 0s..1h. Default: 30s.
+    # How long requests in flight may then take to finish; also those of a listener that a reload ends. 0s..1h.
+    # Default: 30s.
     drain_timeout: 30s
   # What the gateway presents to Directors that ask for a certificate, also in health checks. Loaded again when its files
   # change. Default: none.
@@ -124,6 +135,18 @@ log:
     # A path, or stdout. Default: stdout.
     file: stdout
 
+# A span for each authorised HTTP request, sent by OTLP over HTTP. Without it, traceparent is passed on unchanged.
+# Default: none.
+tracing:
+  # Without a path, /v1/traces is meant. Required.
+  endpoint: https://traces.example.com:4318/v1/traces
+  # The share of new traces that are recorded. A request with traceparent keeps its own decision. 0..1. Default: 0.01.
+  sample_ratio: 0.01
+  # Sent with each export; a value may be ${file:path} or ${env:NAME}. Default: none.
+  headers: {x-scope-orgid: usher}
+  # PEM. The authorities to verify the endpoint with, in place of those that Java trusts. Default: none.
+  ca: "${file:certs/collectors-ca.crt}"
+
 # Addresses that accept traffic from Agents and Devices. At least one.
 listeners:
     # Unique. Required.
@@ -132,7 +155,7 @@ listeners:
     protocol: http
     # host:port, IPv6 as [address]:port; with port 0 the system chooses one. Required.
     address: 0.0.0.0:8443
-    # Without it, the listener accepts plain HTTP. Default: none.
+    # Without it, the listener accepts plain HTTP. Its files are loaded again within 5 s of a change. Default: none.
     tls:
       # Selected by the server name that the client requests; the first one if none matches. Required.
       certificates:
@@ -140,15 +163,25 @@ listeners:
         - cert_file: certs/gateway.crt
           # Required.
           key_file: certs/gateway.key
+          # An OCSP response in DER, stapled to handshakes until its next update. Default: none.
+          ocsp_file:
       # The oldest TLS version accepted: "1.2" or "1.3". Default: 1.2.
       min_version: "1.2"
+      # The cipher suites of TLS 1.2, the preferred one first, by IANA's or OpenSSL's names, such as
+      # [ECDHE-ECDSA-AES256-GCM-SHA384]. If empty, the six with ECDHE and AES-GCM or ChaCha20. Default: [].
+      ciphers: []
+      # PEM. Each client must present a certificate that one of these authorities has signed. Directors get its subject as
+      # X-Usher-Client-Subject. Default: none.
+      client_ca_file:
+      # Revocation lists that these authorities have signed, PEM or DER. Default: none.
+      crl_file:
     # Proxies whose information about the client's address is used: IP addresses, ranges, CIDR blocks. Default: [].
     trusted_proxies: []
     # The header with that address: x_forwarded_for, or forwarded (RFC 7239). The other one is ignored, because proxies may
     # pass it on as the client wrote it. Default: x_forwarded_for.
     forwarded_header: x_forwarded_for
-    # Whether requests need an access token: as_cluster, required (even if the cluster requires none) or not_required.
-    # Default: as_cluster.
+    # Whether requests need an access token: as_cluster, required (even if the cluster requires none), not_required, or
+    # client_certificate (that takes the token's place; needs tls.client_ca_file). Default: as_cluster.
     token: required
     # Whether the access token is forwarded to the Director. Default: false.
     forward_credentials: false
@@ -185,12 +218,30 @@ listeners:
       header_size: 32KiB
       # Size of a request's body, such as 64MiB, or unlimited, as bodies are streamed. Default: unlimited.
       body_size: unlimited
+      # So many bytes of a body give its client another second; see timeouts.body. 1B..1GiB. Default: 256B.
+      min_body_rate: 256B
+      # New connections; further ones are closed when they are accepted. Each of these five rates holds for one gateway,
+      # and a second's worth may be used at once. 1..10000000, or unlimited. Default: unlimited.
+      connections_per_second: unlimited
+      # The same for one address, except trusted_proxies. Default: unlimited.
+      connections_per_second_per_source: unlimited
+      # TLS handshakes; further connections are closed before theirs begins. Needs tls. Default: unlimited.
+      handshakes_per_second: unlimited
+      # Authorised requests from one address; further ones get 429 and Retry-After. Default: unlimited.
+      requests_per_second_per_source: unlimited
+      # The same for one token or, without one, for the subject of a client certificate. Default: unlimited.
+      requests_per_second_per_token: unlimited
     # Timeouts.
     timeouts:
       # For the TLS handshake. 10ms..5m. Default: 10s.
       handshake: 10s
       # From the first byte of a request to the end of its headers. 10ms..5m. Default: 10s.
       header: 10s
+      # For a body with Content-Length, plus what limits.min_body_rate adds. The time in which the gateway does not read
+      # is not counted. 10ms..1d. Default: 30s.
+      body: 30s
+      # How long a client may leave a response unread; not for gRPC and WebSockets. 10ms..1d. Default: 60s.
+      read: 60s
       # Between two requests, two parts of a body, or two frames of a WebSocket. 10ms..1d. Default: 5m.
       idle: 5m
       # To connect to a Director. 10ms..5m. Default: 2s.
@@ -210,8 +261,7 @@ listeners:
     tls:
       # As for HTTP. Required.
       certificates: [{cert_file: certs/gateway.crt, key_file: certs/gateway.key}]
-      # PEM. Each client must present a certificate that one of these authorities has signed. Loaded again when it
-      # changes. Default: none.
+      # As for HTTP, like min_version, ciphers and crl_file. Default: none.
       client_ca_file: certs/collectors-ca.crt
     # In place of tls: the Director answers the handshake, and routes match its server name by `host`. Default: false.
     tls_passthrough: false
@@ -260,7 +310,7 @@ listeners:
     target: {cluster: network, service: syslog_tcp}
     # Limits.
     limits:
-      # As for HTTP. Default: 10000.
+      # As for HTTP, like the rates of connections and handshakes. Default: 10000.
       connections: 10000
       # Behind a proxy of accept_from, for each forwarded address. Default: 1000.
       connections_per_source: 1000
@@ -365,8 +415,10 @@ clusters:
         address: 10.0.0.11
         # Its coordination port; without tls the next port is used too. 1..65534. Default: 8081.
         port: 8081
-        # Only 100 is supported so far. Default: 100.
+        # Its share of the traffic. With 0 it gets only what no other Director can take. 0..1000. Default: 100.
         weight: 100
+        # Where it runs, for prefer_local_zone. Default: none.
+        zone: eu-west-1a
         # Its data ports, by names that you choose. Must include those that listeners and health use.
         services: {http: 8080, otlp_http: 4318, otlp_grpc: 4317}
       - {name: director-2, address: 10.0.0.12, services: {http: 8080, otlp_http: 4318, otlp_grpc: 4317}}
@@ -395,11 +447,29 @@ clusters:
             sources: [10.1.0.0/16]
             # The listeners that accept it; empty for all. Default: [].
             listeners: [agents]
-    # How a Director is chosen.
+    # How a Director is chosen; gateway/EDGE.md explains it.
     balancing:
-      # least_requests (of two random Directors the one with fewer requests in flight) or round_robin.
-      # Default: least_requests.
+      # least_requests (of two random Directors the one with fewer requests in flight for its weight), weighted (in turn,
+      # by weight), round_robin (in turn; weights other than 0 count the same) or consistent_hash. Default: least_requests.
       policy: least_requests
+      # For consistent_hash: source, token or header:NAME. Without that token or header, the source. Default: source.
+      hash_on: source
+      # For consistent_hash: a Director with this percentage of its fair share of the exchanges in flight, and at least 8,
+      # is passed over. 100..1000, or 0 for never. Default: 150.
+      hash_load_limit: 150
+      # The weight of a Director that returns or joins rises from a tenth to all of it in this time. 0s..1h. Default: 0s.
+      slow_start: 30s
+      # Each gateway uses only the Directors of its own gateway.zone, while enough of them are available. Default: false.
+      prefer_local_zone: false
+      # That is: this percentage of the zone's weight. With less, all zones are used. 1..100. Default: 50.
+      local_zone_min_percent: 50
+      # When one service of a Director gets no more from a gateway.
+      circuit_breaker:
+        # While it has so many requests, streams or unframed TCP connections in flight; if all have, the answer is 503.
+        # 0 for no limit. 0..1000000. Default: 0.
+        max_in_flight: 0
+        # After so many failures in a row; for 1 s at first, and up to 30 s if it happens again. 1..1000. Default: 5.
+        failures: 5
       # How WebSockets, gRPC streams and server-sent events move to a Director that returns or joins.
       rebalance:
         # With false they move only after `usher rebalance`. Default: true.

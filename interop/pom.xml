@@ -14,7 +14,6 @@
   <properties>
     <grpc.version>1.76.0</grpc.version>
     <opencensus.version>0.31.1</opencensus.version>
-    <opentelemetry.version>1.68.0</opentelemetry.version>
     <!-- Newer ones need a newer protobuf-java than the gateway has. -->
     <opentelemetry-proto.version>1.7.0-alpha</opentelemetry-proto.version>
     <playwright.version>1.64.0</playwright.version>

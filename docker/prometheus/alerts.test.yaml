@@ -300,7 +300,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
-              summary: "a has refused its changed file, and runs with the old configuration."
+              summary: "a has refused a changed file, and runs with the old configuration."
               runbook_url: gateway/GUIDE.md#usherconfigurationrefused
       - {eval_time: 12m, alertname: UsherConfigurationRefused, exp_alerts: []}
 

@@ -76,7 +76,7 @@ groups:
       - alert: UsherSendersRefused
         expr: |
           sum by (listener, reason) (
-            rate(usher_refused_total{reason=~"token_expired|token_scope|body_too_large|connection_limit|source_limit|overloaded|not_ready"}[5m])
+            rate(usher_refused_total{reason=~"token_expired|token_scope|body_too_large|connection_limit|source_limit|rate_limited|overloaded|not_ready"}[5m])
           ) > 0
         for: 10m
         keep_firing_for: 3m
@@ -209,7 +209,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: >-
-            {{ $labels.instance }} has refused its changed file, and runs with the old configuration.
+            {{ $labels.instance }} has refused a changed file, and runs with the old configuration.
           runbook_url: gateway/GUIDE.md#usherconfigurationrefused
 
   - name: usher-3-is-there-quorum

@@ -25,6 +25,10 @@ import org.openjdk.jmh.runner.options.TimeValue;
 public final class Micro {
 
     private static final double ALLOCATED_BYTES_LIMIT = 1;
+
+    /// A pick leaves one object behind, for `explain`.
+    private static final int CHOICE_BYTES = 56;
+
     private static final String ALLOCATION_METRIC = "gc.alloc.rate.norm";
     private static final Map<String, Integer> TARGET_NANOS =
             Map.of("AccessListBenchmark.usherHit", 250, "TokenBenchmark.usherHit", 400);
@@ -80,7 +84,9 @@ public final class Micro {
 
     private static List<String> allocating(Collection<RunResult> results) {
         return results.stream()
-                .filter(result -> name(result).contains(".usher") && allocatedBytes(result) >= ALLOCATED_BYTES_LIMIT)
+                .filter(result -> name(result).contains(".usher")
+                        && allocatedBytes(result)
+                                >= ALLOCATED_BYTES_LIMIT + (name(result).startsWith("Pick") ? CHOICE_BYTES : 0))
                 .map(Micro::name)
                 .toList();
     }

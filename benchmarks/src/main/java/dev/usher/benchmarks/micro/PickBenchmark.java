@@ -3,9 +3,11 @@ package dev.usher.benchmarks.micro;
 import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
 import dev.usher.gateway.core.config.HealthSettings;
 import dev.usher.gateway.core.config.RetrySettings;
+import dev.usher.gateway.core.exchange.HashKeys;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ServiceName;
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
@@ -15,7 +17,9 @@ import dev.usher.gateway.data.state.ClusterBalancingState;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.DirectorRuntimeState.HealthStatus;
 import dev.usher.gateway.data.state.DirectorStateRegistry;
+import dev.usher.gateway.data.state.InFlightSlot;
 import dev.usher.gateway.data.state.RetryBudget;
+import dev.usher.gateway.data.state.ServiceRotation;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;
@@ -29,7 +33,8 @@ import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 
-/// Picks one of 15 healthy Directors: both our policies, and a stream over all of them.
+/// Picks one of 15 healthy Directors by each policy, as the gateway does for a request; and by a stream over all of
+/// them.
 ///
 /// *Confined to one thread.*
 @State(Scope.Thread)
@@ -40,33 +45,80 @@ public class PickBenchmark {
     private static final int DIRECTORS = 15;
     private static final ServiceName SERVICE = new ServiceName("http");
 
-    private final DirectorPicker picker = new DirectorPicker(new SplittableRandom(1));
-    private final ClusterBalancingState leastRequests = cluster(BalancingPolicy.LEAST_REQUESTS);
-    private final ClusterBalancingState roundRobin = cluster(BalancingPolicy.ROUND_ROBIN);
+    private final Service leastRequests = new Service(BalancingPolicy.LEAST_REQUESTS, false, 0);
+    private final Service leastRequestsWithWeights = new Service(BalancingPolicy.LEAST_REQUESTS, true, 0);
+    private final Service roundRobin = new Service(BalancingPolicy.ROUND_ROBIN, false, 0);
+    private final Service weighted = new Service(BalancingPolicy.WEIGHTED, true, 0);
+    private final Service hashed = new Service(BalancingPolicy.CONSISTENT_HASH, true, 0);
+    private final Service hashedAndBusy = new Service(BalancingPolicy.CONSISTENT_HASH, true, 100);
+    private int client;
 
     /// Picks the less busy of two random Directors.
     @Benchmark
     public int usherLeastRequests() {
-        return picker.pick(leastRequests, leastRequests.candidates());
+        return leastRequests.pick(0);
+    }
+
+    @Benchmark
+    public int usherLeastRequestsWithWeights() {
+        return leastRequestsWithWeights.pick(0);
     }
 
     @Benchmark
     public int usherRoundRobin() {
-        return picker.pick(roundRobin, roundRobin.candidates());
+        return roundRobin.pick(0);
+    }
+
+    @Benchmark
+    public int usherWeighted() {
+        return weighted.pick(0);
+    }
+
+    /// With weights, and another source address each time.
+    @Benchmark
+    public int usherConsistentHash() {
+        return hashed.pick(HashKeys.of(IpAddress.v4(client++)));
+    }
+
+    /// The same with so much in flight that the load limit is computed.
+    @Benchmark
+    public int usherConsistentHashUnderLoad() {
+        return hashedAndBusy.pick(HashKeys.of(IpAddress.v4(client++)));
     }
 
     /// Finds the least busy of all Directors by a stream.
     @Benchmark
     public int streamLeastOfAll() {
-        return IntStream.range(0, leastRequests.directorCount())
-                .filter(index -> leastRequests.directorState(index).passesHealthChecks())
+        var cluster = leastRequests.rotation.cluster();
+        return IntStream.range(0, cluster.directorCount())
+                .filter(index -> cluster.directorState(index).passesHealthChecks())
                 .boxed()
                 .min(Comparator.comparingInt(
-                        index -> leastRequests.directorState(index).inFlight()))
+                        index -> cluster.directorState(index).inFlight()))
                 .orElse(-1);
     }
 
-    private static ClusterBalancingState cluster(BalancingPolicy policy) {
+    private static final class Service {
+        private final ServiceRotation rotation;
+        private final DirectorPicker picker;
+
+        /// @param inFlight at each Director
+        Service(BalancingPolicy policy, boolean withWeights, int inFlight) {
+            rotation = new ServiceRotation(cluster(policy, withWeights), SERVICE, 0);
+            picker = new DirectorPicker(rotation, new SplittableRandom(1));
+            IntStream.range(0, DIRECTORS * inFlight)
+                    .forEach(i -> InFlightSlot.acquire(rotation.endpoints().endpoint(i % DIRECTORS)));
+        }
+
+        int pick(long key) {
+            var choice = rotation.startChoice(0);
+            rotation.applyCircuitBreaker(choice);
+            rotation.applyPreferences(choice);
+            return picker.pick(choice, key);
+        }
+    }
+
+    private static ClusterBalancingState cluster(BalancingPolicy policy, boolean withWeights) {
         var name = new ClusterName("benchmark");
         var directors = IntStream.range(0, DIRECTORS)
                 .mapToObj(index -> new Director(
@@ -75,7 +127,9 @@ public class PickBenchmark {
                         "127.0.0.1",
                         Map.of(SERVICE, 8080),
                         Eligibility.ELIGIBLE,
-                        0))
+                        0,
+                        withWeights ? 100 + 3 * index : 100,
+                        false))
                 .toList();
         var oneSecond = Duration.ofSeconds(1);
         var healthCheck = new HealthSettings(HealthSettings.CheckKind.TCP, SERVICE, "/", oneSecond, oneSecond, 2, 2);

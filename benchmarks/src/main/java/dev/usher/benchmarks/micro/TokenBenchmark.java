@@ -136,7 +136,7 @@ public class TokenBenchmark {
         var listener = new ListenerPolicy(
                 listenerName, List.of(), null, IpAllowList.of(List.of()), TokenRequirement.AS_CLUSTER);
         var source = IpAddress.v4(0x7f000001);
-        return new RoutedExchange(source, listener, source, cluster, service);
+        return new RoutedExchange(source, listener, source, cluster, service, 0);
     }
 
     private static MessageDigest sha256() {

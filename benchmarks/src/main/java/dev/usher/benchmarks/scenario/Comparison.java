@@ -3,6 +3,7 @@ package dev.usher.benchmarks.scenario;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /// Runs all candidates of a scenario with the same three Directors, and checks each before it is measured.
 /// *Confined to one thread.*
@@ -46,6 +47,13 @@ final class Comparison implements AutoCloseable {
 
     SharedInputs inputs() {
         return inputs;
+    }
+
+    /// Starts one more gateway, with a changed configuration, and checks it.
+    void addUsher(String name, UnaryOperator<String> change) throws IOException, InterruptedException {
+        var renamed = change.andThen(text -> text.replace("gateway: {name: benchmark", "gateway: {name: " + name));
+        candidates.add(UsherCandidate.start(inputs, CoreAssignment.PROXY, name, renamed::apply));
+        checkCorrectness();
     }
 
     /// The proxies, and first a Director without one.

@@ -21,7 +21,7 @@ record RunLength(int rounds, int windowSeconds, int warmUpSeconds, int openLoopW
     /// They are like the measured ones, because the end of the connections belongs to them: a JVM compiles code
     /// again when it does something for the first time.
     int warmUpWindows(Candidate candidate) {
-        return candidate.name().equals(Candidate.USHER) ? Math.ceilDiv(warmUpSeconds, windowSeconds) : 1;
+        return candidate.name().startsWith(Candidate.USHER) ? Math.ceilDiv(warmUpSeconds, windowSeconds) : 1;
     }
 
     RunLength withRounds(int rounds) {

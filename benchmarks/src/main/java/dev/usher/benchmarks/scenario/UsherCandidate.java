@@ -7,6 +7,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /// Starts the gateway of this source tree with the launcher, JVM flags and AOT cache that ship.
 final class UsherCandidate {
@@ -17,13 +18,19 @@ final class UsherCandidate {
     private UsherCandidate() {}
 
     static Candidate start(SharedInputs inputs, int core) throws IOException {
+        return start(inputs, core, Candidate.USHER, UnaryOperator.identity());
+    }
+
+    /// @param change is applied to the configuration file
+    static Candidate start(SharedInputs inputs, int core, String name, UnaryOperator<String> change)
+            throws IOException {
         var ports = SharedInputs.freePorts(3);
-        Files.writeString(inputs.folder().resolve("usher.yaml"), configuration(inputs, ports));
+        Files.writeString(inputs.folder().resolve(name + ".yaml"), change.apply(configuration(inputs, ports)));
         // The launcher replaces itself with the JVM, so its pid is the one to measure.
         var launcher = inputs.home().resolve("gateway/bin/usher").toString();
-        var command = List.of(launcher, "gateway", "usher.yaml");
-        var child = ChildProcess.start(inputs.folder(), Candidate.USHER, core, command);
-        return new Candidate(Candidate.USHER, child, ports.get(0), ports.get(1));
+        var command = List.of(launcher, "gateway", name + ".yaml");
+        var child = ChildProcess.start(inputs.folder(), name, core, command);
+        return new Candidate(name, child, ports.get(0), ports.get(1));
     }
 
     /// The configuration file; `ports` are those of the plain listener, TLS listener and admin address.

@@ -12,14 +12,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 
 /// Reloads the certificates of all listeners, and the gateway's client certificate, within seconds after their files
 /// changed. Files that cannot be read change nothing and are logged; certificates that were read but could not be
 /// activated are tried again.
-/// *Confined to a thread of its own* once started, as activation may block.
+/// *Thread-safe:* one monitor. It checks on a thread of its own, as activation may block.
 final class CertificateReloader implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(CertificateReloader.class.getName());
@@ -43,22 +45,39 @@ final class CertificateReloader implements AutoCloseable {
     /// With the fingerprints of the files at the last check; none while they must be activated again.
     private final Map<WatchedCertificates, Map<Path, String>> watched = new LinkedHashMap<>();
 
+    /// Why the files of some are not in use.
+    private final Map<WatchedCertificates, String> unusable = new ConcurrentHashMap<>();
+
     CertificateReloader(GatewayMeters meters) {
         this.meters = meters;
     }
 
     /// @param name what the certificates belong to, for the log
-    void add(String name, CertificatesFromFiles certificates, CertificateActivation activation) {
+    synchronized void add(String name, CertificatesFromFiles certificates, CertificateActivation activation) {
         watched.put(
                 new WatchedCertificates(name, certificates, activation, new ProblemMemory()),
                 ConfigurationFileWatcher.fingerprints(certificates.files()));
         publishExpiry();
     }
 
+    synchronized void remove(CertificatesFromFiles certificates) {
+        watched.keySet().removeIf(entry -> entry.certificates.equals(certificates));
+        unusable.keySet().retainAll(watched.keySet());
+        publishExpiry();
+    }
+
     void start() {
-        if (!watched.isEmpty()) {
-            Timers.on(thread).every(CHECK_INTERVAL, () -> watched.replaceAll(this::reloadIfChanged));
-        }
+        Timers.on(thread).every(CHECK_INTERVAL, this::check);
+    }
+
+    /// Reloads those whose files have changed. Blocks.
+    synchronized void check() {
+        watched.replaceAll(this::reloadIfChanged);
+    }
+
+    /// One line for each owner of certificates whose files were not usable at the last check. Does not block.
+    List<String> problems() {
+        return unusable.values().stream().sorted().toList();
     }
 
     private Map<Path, String> reloadIfChanged(WatchedCertificates entry, Map<Path, String> lastFingerprints) {
@@ -68,16 +87,16 @@ final class CertificateReloader implements AutoCloseable {
         }
         try {
             entry.certificates.reload();
+            unusable.remove(entry);
             publishExpiry();
             entry.activation.activate();
             entry.problems.forget();
             LOG.log(Level.INFO, "{0}: certificates reloaded", entry.name);
         } catch (CertificateLoadException problem) {
-            LOG.log(
-                    Level.WARNING,
-                    "{0}: certificates not reloaded, the old ones stay in use: {1}",
-                    entry.name,
-                    problem.getMessage());
+            unusable.put(
+                    entry,
+                    entry.name + ": certificates not reloaded, the old ones stay in use: " + problem.getMessage());
+            LOG.log(Level.WARNING, "{0}", unusable.get(entry));
         } catch (IOException problem) {
             var reason = String.valueOf(problem.getMessage());
             if (entry.problems.isNew(reason)) {

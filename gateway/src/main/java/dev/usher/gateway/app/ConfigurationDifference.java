@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /// What changed between two configurations.
 ///
-/// @param restartRequired changes that need a restart, as in `listeners[0].address: changed`
+/// @param restartRequired changes that need a restart, as in `admin.address: changed`
 /// @param reloadable changes that can be applied while the gateway runs, as in `cluster two (new)`
 record ConfigurationDifference(List<String> restartRequired, List<String> reloadable) {
 
@@ -45,6 +45,7 @@ record ConfigurationDifference(List<String> restartRequired, List<String> reload
                         .compare("control", GatewayConfiguration::control)
                         .compare("store", GatewayConfiguration::store)
                         .compare("log", GatewayConfiguration::log)
+                        .compare("tracing", GatewayConfiguration::tracing)
                         .changed()
                         .stream()
                         .map(ConfigurationDifference::changed)
@@ -55,36 +56,26 @@ record ConfigurationDifference(List<String> restartRequired, List<String> reload
                         "admin.api_tokens",
                         configuration -> configuration.admin().apiTokens())
                 .changed());
-        listeners(before.listeners(), after.listeners(), restartRequired, reloadable);
+        listeners(before.listeners(), after.listeners(), reloadable);
         clusters(before.clusters(), after.clusters(), reloadable);
         return new ConfigurationDifference(restartRequired, reloadable);
     }
 
     private static void listeners(
-            List<ListenerSettings> before,
-            List<ListenerSettings> after,
-            List<String> restartRequired,
-            List<String> reloadable) {
+            List<ListenerSettings> before, List<ListenerSettings> after, List<String> reloadable) {
         var unmatched = byName(before, ListenerSettings::name);
-        for (var index = 0; index < after.size(); index++) {
-            var path = "listeners[" + index + "]";
-            var listener = after.get(index);
+        for (var listener : after) {
             var old = unmatched.remove(listener.name());
             if (old == null) {
-                restartRequired.add(path + ": " + listener.name() + " added");
+                reloadable.add("listener " + listener.name() + " (new)");
                 continue;
             }
-            new FieldComparison<>(old, listener)
+            var changed = new FieldComparison<>(old, listener)
                     .compare("protocol", each -> each.protocol().name())
                     .compare("address", ListenerSettings::address)
-                    .compare("tls", ListenerSettings::tls)
+                    .compare(forNewConnections("tls", listener), ListenerSettings::tls)
                     .compare("limits", ListenerSettings::limits)
-                    .compare("timeouts", ListenerSettings::timeouts)
-                    .changed()
-                    .forEach(part -> restartRequired.add(changed(path + "." + part)));
-            protocolChanges(old.protocol(), listener.protocol())
-                    .forEach(part -> restartRequired.add(changed(path + "." + part)));
-            var changed = new FieldComparison<>(old, listener)
+                    .compare(forNewConnections("timeouts", listener), ListenerSettings::timeouts)
                     .compare("routes", ListenerSettings::routes)
                     .compare("token", ListenerSettings::tokenRequirement)
                     .compare(
@@ -93,9 +84,15 @@ record ConfigurationDifference(List<String> restartRequired, List<String> reload
                                     : "proxy_protocol.accept_from",
                             ListenerSettings::trustedProxies)
                     .changed();
+            changed.addAll(protocolChanges(old.protocol(), listener.protocol()));
             addChanges("listener " + listener.name(), changed, reloadable);
         }
-        unmatched.keySet().forEach(name -> restartRequired.add("listeners: " + name + " removed"));
+        unmatched.keySet().forEach(name -> reloadable.add("listener " + name + " (removed)"));
+    }
+
+    /// Says that open connections and streams keep the old value.
+    private static String forNewConnections(String key, ListenerSettings listener) {
+        return listener.protocol() instanceof UdpListenerSettings ? key : key + " for new connections";
     }
 
     /// The changed keys among those that only one protocol has.

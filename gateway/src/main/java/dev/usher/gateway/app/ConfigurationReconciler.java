@@ -41,7 +41,7 @@ final class ConfigurationReconciler implements AutoCloseable {
     private final @Nullable StoreComponents storeComponents;
     private final ClusterMerger merger = new ClusterMerger();
     private final Targets targets;
-    private final SnapshotBuilder configBuilder = new SnapshotBuilder();
+    private final SnapshotBuilder configBuilder;
     private final ExecutorService thread = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("reconciler").factory());
     private final AtomicBoolean reconcileRequested = new AtomicBoolean();
@@ -73,6 +73,7 @@ final class ConfigurationReconciler implements AutoCloseable {
         this.configuration = configuration;
         this.storeComponents = storeComponents;
         this.targets = targets;
+        this.configBuilder = new SnapshotBuilder(configuration.gateway().zone());
     }
 
     /// Applies the configuration and the store's rows; if the store cannot be read now, those of the saved

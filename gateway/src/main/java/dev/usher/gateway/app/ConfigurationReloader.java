@@ -14,6 +14,8 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -36,6 +38,9 @@ final class ConfigurationReloader implements AutoCloseable {
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("config-reload").factory());
     private GatewayConfiguration current;
+    /// The watcher is usually faster than an operator's `usher reload`, which then finds nothing to do.
+    private String sinceLastChange = "";
+
     private volatile ConfigurationLoadStatus status;
 
     /// Applies a configuration whose changes need no restart.
@@ -69,10 +74,13 @@ final class ConfigurationReloader implements AutoCloseable {
     }
 
     /// Reloads the configuration soon, whether its file changed or not.
-    CompletableFuture<ReloadResult> reloadSoon() {
+    ///
+    /// @param first runs before that, on the same thread
+    CompletableFuture<ReloadResult> reloadSoon(Runnable first) {
         try {
             return CompletableFuture.supplyAsync(
                     () -> {
+                        first.run();
                         watcher.markAsSeen();
                         return reload();
                     },
@@ -114,16 +122,23 @@ final class ConfigurationReloader implements AutoCloseable {
                             .map(path -> watcher.file() + ": " + path + " (needs a restart)")
                             .toList());
         }
-        if (!difference.reloadable().isEmpty()) {
+        long nowMillis = ticker.epochMillis();
+        var changes = String.join(", ", difference.reloadable());
+        if (changes.isEmpty()) {
+            changes = "nothing changed in the file" + sinceLastChange;
+        } else {
             applier.apply(next);
             current = next;
+            sinceLastChange = " since the gateway applied " + changes + " at "
+                    + Instant.ofEpochMilli(nowMillis).truncatedTo(ChronoUnit.SECONDS);
         }
-        status = new ConfigurationLoadStatus(ticker.epochMillis(), null);
-        var changes =
-                difference.reloadable().isEmpty() ? "nothing changed" : String.join(", ", difference.reloadable());
+        status = new ConfigurationLoadStatus(nowMillis, null);
         LOG.log(Level.INFO, "configuration reloaded: {0}", changes);
         meters.configReloaded(true);
-        return new ReloadResult(Outcome.APPLIED, List.of(changes));
+        return new ReloadResult(
+                Outcome.APPLIED,
+                List.of(changes),
+                loaded.warnings().stream().map(String::valueOf).toList());
     }
 
     private ReloadResult reject(Outcome outcome, List<String> problems) {

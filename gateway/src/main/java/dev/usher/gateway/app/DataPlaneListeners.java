@@ -1,78 +1,81 @@
 package dev.usher.gateway.app;
 
 import dev.usher.gateway.core.config.ListenerSettings;
-import dev.usher.gateway.core.config.SourceAddressMode;
-import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.data.pipeline.BoundListener;
-import dev.usher.gateway.data.pipeline.DataPlane;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/// Loads the certificates of all data plane listeners, binds and closes them. *Thread-safe* once it
-/// listens.
+/// The listeners of the data plane: loads their certificates, binds them, replaces them when the configuration
+/// changes, and closes them. *Thread-safe:* one monitor.
 final class DataPlaneListeners implements AutoCloseable {
-
-    private final List<ListenerSettings> settings;
-    private final Map<ListenerName, ReloadableCertificates> certificates;
-    private final DataPlane dataPlane;
-    private final List<BoundListener> sockets = new ArrayList<>();
+    private final ListenerChange.Dependencies dependencies;
+    private @Nullable ListenerChange first;
+    private List<BoundListener> running = List.of();
+    private List<ListenerSettings> configured;
     private volatile boolean listening;
-
-    private DataPlaneListeners(
-            List<ListenerSettings> settings,
-            Map<ListenerName, ReloadableCertificates> certificates,
-            DataPlane dataPlane) {
-        this.settings = settings;
-        this.certificates = certificates;
-        this.dataPlane = dataPlane;
-    }
 
     /// Loads all certificates; binds nothing yet.
     ///
-    /// @throws CertificateLoadException with everything that is wrong with them
-    static DataPlaneListeners loadCertificates(List<ListenerSettings> settings, DataPlane dataPlane)
+    /// @throws CertificateLoadException with what is wrong with them
+    DataPlaneListeners(List<ListenerSettings> settings, ListenerChange.Dependencies dependencies)
             throws CertificateLoadException {
-        var certificates = new LinkedHashMap<ListenerName, ReloadableCertificates>();
-        for (var listener : settings) {
-            var tls = listener.tls();
-            if (tls != null) {
-                certificates.put(listener.name(), ReloadableCertificates.open(tls, SystemInstantSource.INSTANCE));
-            }
-        }
-        return new DataPlaneListeners(
-                UdpSessionLimits.apply(settings, UdpSessionLimits::openFilesMax), certificates, dataPlane);
+        this.dependencies = dependencies;
+        this.configured = settings;
+        this.first = new ListenerChange(running, withLoweredSessions(settings), dependencies);
+    }
+
+    private static List<ListenerSettings> withLoweredSessions(List<ListenerSettings> settings) {
+        return UdpSessionLimits.apply(settings, UdpSessionLimits::openFilesMax);
     }
 
     /// Binds all listeners.
     ///
     /// @throws UncheckedIOException naming the listener that could not be bound
-    void listen() {
-        for (var listener : settings) {
-            var problem = listener.protocol().sourceAddress() == SourceAddressMode.TRANSPARENT
-                    ? dataPlane.transparentSourceProblem()
-                    : null;
-            if (problem != null) {
-                throw new UncheckedIOException(
-                        "listener " + listener.name() + ": " + problem, new IOException(problem));
-            }
+    synchronized void listen() {
+        var change = Objects.requireNonNull(first);
+        first = null;
+        try {
+            change.bind();
+        } catch (IOException cause) {
+            throw new UncheckedIOException(cause.getMessage(), cause);
         }
-        for (var listener : settings) {
-            try {
-                sockets.add(dataPlane.listen(listener, certificates.get(listener.name())));
-            } catch (IOException cause) {
-                throw new UncheckedIOException(
-                        "listener " + listener.name() + ": " + listener.address() + " (" + cause.getMessage() + ")",
-                        cause);
-            }
-        }
+        running = change.commit();
         listening = true;
+    }
+
+    /// Makes `next` the listeners, together with the snapshot that has their routes; or changes nothing.
+    ///
+    /// @param publishSnapshot runs when nothing else can fail any more
+    /// @throws IOException with the reason why nothing was changed
+    synchronized void replace(List<ListenerSettings> next, Runnable publishSnapshot) throws IOException {
+        if (!listening) {
+            throw new IOException("the gateway is shutting down");
+        }
+        if (next.equals(configured)) {
+            publishSnapshot.run();
+            return;
+        }
+        ListenerChange change;
+        try {
+            change = new ListenerChange(running, withLoweredSessions(next), dependencies);
+        } catch (CertificateLoadException problem) {
+            throw new IOException(problem.getMessage(), problem);
+        }
+        change.bind();
+        try {
+            publishSnapshot.run();
+        } catch (RuntimeException bug) {
+            change.rollBack();
+            throw bug;
+        }
+        running = change.commit();
+        configured = next;
     }
 
     /// Whether all listeners are bound and none was closed.
@@ -80,25 +83,23 @@ final class DataPlaneListeners implements AutoCloseable {
         return listening;
     }
 
-    /// Registers the certificates of all listeners, so that `reloader` loads them again when their files change.
-    void registerCertificates(CertificateReloader reloader) {
-        certificates.forEach((name, loaded) -> reloader.add("listener " + name, loaded, () -> {}));
-    }
-
     /// Stops listening; open connections stay.
-    void stopListening() {
+    synchronized void stopListening() {
         listening = false;
-        sockets.forEach(socket -> socket.stopListening().run());
+        running.forEach(BoundListener::stopListening);
     }
 
     @Override
-    public void close() {
-        certificates.values().forEach(ReloadableCertificates::close);
+    public synchronized void close() {
+        running.stream()
+                .map(BoundListener::certificates)
+                .filter(Objects::nonNull)
+                .forEach(ReloadableCertificates::close);
     }
 
     @Override
-    public String toString() {
-        return settings.stream()
+    public synchronized String toString() {
+        return configured.stream()
                 .map(listener -> listener.name() + " on " + listener.address())
                 .collect(Collectors.joining(", "));
     }

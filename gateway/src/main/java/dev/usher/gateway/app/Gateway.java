@@ -10,7 +10,6 @@ import dev.usher.gateway.control.api.events.EventBroadcaster;
 import dev.usher.gateway.control.api.events.EventStreamDependencies;
 import dev.usher.gateway.control.channel.ControlChannelServer;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
-import dev.usher.gateway.control.cluster.ClusterWithCurrentState;
 import dev.usher.gateway.control.cluster.RebalanceRequestBroadcaster;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.control.publish.SnapshotPublisher;
@@ -21,21 +20,23 @@ import dev.usher.gateway.control.rollout.RolloutRepository;
 import dev.usher.gateway.control.token.TokenUseRecorder;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.DirectorEventBus;
 import dev.usher.gateway.data.drain.DirectorDrainer;
 import dev.usher.gateway.data.health.HealthMonitor;
+import dev.usher.gateway.data.limit.HeapUsage;
 import dev.usher.gateway.data.observability.AccessLog;
 import dev.usher.gateway.data.observability.GatewayMeters;
 import dev.usher.gateway.data.pipeline.DataPlane;
 import dev.usher.gateway.data.pipeline.DataPlaneDependencies;
+import dev.usher.gateway.data.pipeline.DataPlaneOptions;
 import dev.usher.gateway.data.pipeline.EventLoopWatchdog;
 import dev.usher.gateway.data.state.DeviceAccounts;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.DirectorStateRegistry;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import dev.usher.gateway.data.tls.ReloadableClientCertificate;
+import dev.usher.gateway.data.tracing.RequestTracer;
 import dev.usher.membership.address.HostAndPort;
 import dev.usher.membership.time.Ticker;
 import dev.usher.membership.time.Timers;
@@ -44,7 +45,6 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -52,7 +52,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// One running gateway: starts its components in order, and stops them in reverse.
@@ -71,6 +70,8 @@ final class Gateway {
 
     private final GatewayMeters meters;
     private final DataPlane dataPlane;
+    private final DataPlaneListeners listeners;
+    private final CertificateReloader certificateReloader;
     private final AdminApiAuthenticationSetup operatorAccess;
     private final ConfigurationReconciler reconciler;
     private final ConfigurationReloader reloader;
@@ -107,7 +108,7 @@ final class Gateway {
         var publisher = new SnapshotPublisher(clusterStates, snapshots);
         var deviceAccounts = new DeviceAccounts(configuration.gateway().deviceAccounts(), ticker);
         this.meters = new GatewayMeters(VersionCommand.currentVersion(), snapshots, directorStates, deviceAccounts);
-        var certificateReloader = new CertificateReloader(meters);
+        this.certificateReloader = new CertificateReloader(meters);
 
         // What the others use, and what lasts until they have stopped.
         this.storeComponents = StoreComponents.open(configuration, startupSockets.predecessorPid(), ticker);
@@ -128,7 +129,7 @@ final class Gateway {
         var timers = Timers.on(scheduler);
 
         // The data plane, which listens last.
-        var clientCertificate = loadClientCertificate(certificateReloader);
+        var clientCertificate = loadClientCertificate();
         var healthMonitor = stoppedBy(
                 new HealthMonitor(
                         directorStates, directorEvents, ticker, timers, this::cutExchanges, clientCertificate),
@@ -138,11 +139,22 @@ final class Gateway {
         watchdog.start(timers);
         this.dataPlane = new DataPlane(
                 new DataPlaneDependencies(
-                        snapshots, directorStates, meters, accessLog, ticker, healthMonitor, clientCertificate),
+                        snapshots,
+                        directorStates,
+                        meters,
+                        accessLog,
+                        ticker,
+                        healthMonitor,
+                        clientCertificate,
+                        dataPlaneOptions(ticker)),
                 eventLoops);
-        var listeners = stoppedBy(
-                DataPlaneListeners.loadCertificates(configuration.listeners(), dataPlane), DataPlaneListeners::close);
-        listeners.registerCertificates(certificateReloader);
+        dataPlane.startLimits(timers);
+        var drainTimeout = configuration.gateway().drainTimeout();
+        this.listeners = stoppedBy(
+                new DataPlaneListeners(
+                        configuration.listeners(),
+                        new ListenerChange.Dependencies(dataPlane, certificateReloader, timers, drainTimeout)),
+                DataPlaneListeners::close);
         this.shutdown = new GracefulShutdown(configuration.gateway(), dataPlane, listeners, sockets, timers);
         var drainer = new DirectorDrainer(
                 directorStates, dataPlane::cut, directorEvents, ticker, dataPlane::closeIdleUpstream);
@@ -197,10 +209,9 @@ final class Gateway {
 
         // What operators and monitoring see.
         meters.accessLogDropped(accessLog::dropped);
-        meters.quorum(() -> quorumByCluster(clusterStates));
-        meters.updateStatuses(() -> clusterStates.clusters().stream()
-                .collect(Collectors.toMap(view -> view.settings().name(), ClusterWithCurrentState::updateStatus)));
-        meters.rosterAges(() -> rosterAges(clusterStates));
+        meters.directorStatuses(healthMonitor::directorStatuses);
+        meters.sheddingLoad(dataPlane::isSheddingLoad);
+        ClusterStateGauges.register(meters, clusterStates);
         meters.rosterRejections(rosterWatchers::rejectionCounts);
         controlChannel.registerCertificates(certificateReloader);
         adminServer.registerCertificates(certificateReloader);
@@ -223,7 +234,8 @@ final class Gateway {
                         configuration.gateway().name(),
                         VersionCommand.currentVersion(),
                         ticker.epochMillis(),
-                        reloader::status),
+                        () -> reloader.status().orProblems(certificateReloader.problems()),
+                        meters::certificates),
                 clusterStates,
                 snapshots,
                 healthMonitor,
@@ -234,6 +246,7 @@ final class Gateway {
                 dataPlane.rebalancer()::request,
                 dataPlane.trafficRecorder()::history,
                 deviceAccounts::read,
+                dataPlane.explainer(),
                 this::scrape,
                 List.of(
                         new ReadinessCondition(
@@ -257,7 +270,6 @@ final class Gateway {
         rosterWatchers.start();
         certificateReloader.start();
         stops.push(certificateReloader::close);
-        reloader.start();
         stops.push(reloader::close);
         if (startupSockets.predecessor() != null) {
             requireStore();
@@ -271,7 +283,9 @@ final class Gateway {
                             FIRST_CHECKS_TIMEOUT);
         }
         sockets.startAccepting();
-        logStart(listeners, adminServer.port(), controlChannel.channel());
+        // Only now, as a reload could close a socket that is still waiting to be read.
+        reloader.start();
+        logStart(adminServer.port(), controlChannel.channel());
     }
 
     /// A gateway starts without its store, but does not replace one that runs: its file may name the wrong one,
@@ -289,7 +303,7 @@ final class Gateway {
     }
 
     /// @param channel null if it is not open yet
-    private void logStart(DataPlaneListeners listeners, int adminPort, @Nullable ControlChannelServer channel) {
+    private void logStart(int adminPort, @Nullable ControlChannelServer channel) {
         var admin = configuration.admin();
         var control = configuration.control();
         var controlAddress = "none";
@@ -337,9 +351,21 @@ final class Gateway {
         return inMemory;
     }
 
+    private DataPlaneOptions dataPlaneOptions(Ticker ticker) {
+        var process = configuration.gateway();
+        var tracing = configuration.tracing();
+        RequestTracer tracer = null;
+        if (tracing != null) {
+            tracer = stoppedBy(
+                    new RequestTracer(tracing, process.name(), VersionCommand.currentVersion()), RequestTracer::close);
+            meters.spanCounts(tracer::spanCounts);
+        }
+        return new DataPlaneOptions(
+                process.loadShedding(), new HeapUsage(ticker)::exceeds, process.explainHistory(), tracer);
+    }
+
     /// Null if none is configured.
-    private @Nullable ReloadableClientCertificate loadClientCertificate(CertificateReloader certificateReloader)
-            throws CertificateLoadException {
+    private @Nullable ReloadableClientCertificate loadClientCertificate() throws CertificateLoadException {
         var files = configuration.gateway().clientCertificate();
         if (files == null) {
             return null;
@@ -359,16 +385,22 @@ final class Gateway {
     }
 
     /// Applies a reloaded configuration; if that throws, the old one again.
-    private void applyConfiguration(GatewayConfiguration next) throws IOException {
+    private synchronized void applyConfiguration(GatewayConfiguration next) throws IOException {
         reconciler.checkClusterNames(next);
         var users = operatorAccess.loadUsers(next.admin());
         var previous = configuration;
-        try {
-            reconciler.applyConfiguration(next);
-        } catch (RuntimeException e) {
-            reconciler.applyConfiguration(previous);
-            throw e;
+        if (beingReplaced && !next.listeners().equals(previous.listeners())) {
+            throw new IOException(
+                    "listeners: changed while another process takes over (expected: a reload after that)");
         }
+        listeners.replace(next.listeners(), () -> {
+            try {
+                reconciler.applyConfiguration(next);
+            } catch (RuntimeException e) {
+                reconciler.applyConfiguration(previous);
+                throw e;
+            }
+        });
         configuration = next;
         operatorAccess.replaceOperators(next.admin(), users);
     }
@@ -378,25 +410,10 @@ final class Gateway {
         dataPlane.cut(director, cause);
     }
 
-    private static Map<ClusterName, Boolean> quorumByCluster(ClusterStateTracker clusterStates) {
-        return clusterStates.clusters().stream()
-                .collect(Collectors.toMap(view -> view.settings().name(), ClusterWithCurrentState::hasQuorum));
-    }
-
-    private static Map<ClusterName, Duration> rosterAges(ClusterStateTracker clusterStates) {
-        var ages = new HashMap<ClusterName, Duration>();
-        for (var view : clusterStates.clusters()) {
-            var roster = view.roster();
-            if (roster != null) {
-                ages.put(view.settings().name(), Duration.ofNanos(view.atNanos() - roster.readAtNanos()));
-            }
-        }
-        return ages;
-    }
-
-    /// Reloads the configuration soon.
+    /// Reloads the configuration soon, and the certificates whose files have changed.
     CompletableFuture<ReloadResult> reload() {
-        return reloader.reloadSoon();
+        return reloader.reloadSoon(certificateReloader::check)
+                .thenApply(result -> result.withUnusableCertificates(certificateReloader.problems()));
     }
 
     private String scrape() {
@@ -413,8 +430,9 @@ final class Gateway {
         return meters;
     }
 
-    /// While another process is taking over, and after it has, that one writes the store copy.
-    void setBeingReplaced(boolean value) {
+    /// While another process is taking over, and after it has, that one writes the store copy. Waits for a
+    /// reload that is running, which may be opening or closing sockets.
+    synchronized void setBeingReplaced(boolean value) {
         beingReplaced = value;
         if (storeComponents != null) {
             storeComponents.copyWriter().setPaused(value);

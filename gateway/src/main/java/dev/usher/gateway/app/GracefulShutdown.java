@@ -3,6 +3,7 @@ package dev.usher.gateway.app;
 import dev.usher.gateway.core.config.GatewayProcessSettings;
 import dev.usher.gateway.data.ingress.ServerSockets;
 import dev.usher.gateway.data.pipeline.DataPlane;
+import dev.usher.membership.configreader.DurationAndSizeFormat;
 import dev.usher.membership.time.Timers;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -80,7 +81,7 @@ final class GracefulShutdown {
                 replaced
                         ? "shutting down: replaced, waiting {0} for open connections to send their last request"
                         : "shutting down: not ready, waiting {0} for load balancers to notice",
-                settings.notReadyPeriod());
+                DurationAndSizeFormat.format(settings.notReadyPeriod()));
         pause(settings.notReadyPeriod());
         listeners.stopListening();
         if (!replaced) {

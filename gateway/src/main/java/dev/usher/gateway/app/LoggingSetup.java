@@ -26,6 +26,9 @@ final class LoggingSetup {
     /// what matters of that. In a field for the same reason.
     private static final Logger HAZELCAST = Logger.getLogger("com.hazelcast");
 
+    /// It logs a stack trace for each export that fails; the span queue logs one line instead.
+    private static final Logger SPAN_EXPORTER = Logger.getLogger("io.opentelemetry.exporter");
+
     private LoggingSetup() {}
 
     /// Logs our own events from INFO on and those of libraries from WARNING on.
@@ -42,6 +45,7 @@ final class LoggingSetup {
         ROOT.setLevel(Level.WARNING);
         OURS.setLevel(Level.INFO);
         HAZELCAST.setLevel(Level.SEVERE);
+        SPAN_EXPORTER.setLevel(Level.OFF);
     }
 
     /// Formats an event as one line, even if it contains untrusted text with line breaks.

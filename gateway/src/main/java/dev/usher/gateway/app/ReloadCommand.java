@@ -67,8 +67,11 @@ final class ReloadCommand implements Callable<Integer> {
             throw new IOException("FILE: " + file + " (expected: " + status.file() + ", which the gateway reads)");
         }
         var result = gateway.reload();
+        result.warnings().forEach(context.terminal().err()::println);
+        context.terminal().err().flush();
         return switch (result.outcome()) {
             case APPLIED -> report("Reloaded: " + String.join(", ", result.lines()) + ".");
+            case CERTIFICATES_UNUSABLE -> fail(result, "The configuration is reloaded, but not these certificates.");
             case REFUSED -> refuse(result, "");
             case NEEDS_NEW_PROCESS ->
                 orReplace
@@ -144,9 +147,13 @@ final class ReloadCommand implements Callable<Integer> {
     }
 
     private int refuse(ReloadResult result, String advice) {
+        return fail(result, "Not reloaded; the old configuration stays in use." + advice);
+    }
+
+    private int fail(ReloadResult result, String conclusion) {
         var err = context.terminal().err();
         result.lines().forEach(err::println);
-        err.println("Not reloaded; the old configuration stays in use." + advice);
+        err.println(conclusion);
         err.flush();
         return Usher.BAD_CONFIGURATION;
     }

@@ -58,7 +58,7 @@ final class TokenCommand implements Runnable {
             mixinStandardHelpOptions = true)
     static final class Generate extends ExpiringTokenCommand {
         private static final String ACCESS_ENTRY = """
-                access.tokens.list of a cluster, for Agents:
+                access.tokens.list of a cluster, for Agents; access.tokens.enabled must be true:
                   - {name: %2$s, digest: "%3$s", expires: %4$s}
 
                 For a script that calls the management API, add --api EMAIL.

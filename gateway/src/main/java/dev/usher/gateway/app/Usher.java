@@ -55,6 +55,9 @@ public final class Usher implements Runnable, CommandEnvironment.Provider {
         // creates one.
         System.setProperty("java.util.logging.manager", LoggingSetup.LoggingUntilExit.class.getName());
         ExitWhenQuickstartEnds.exitWhenReleased();
+        if (arguments.length > 0 && arguments[0].equals("gateway")) {
+            BufferMemoryLimit.install();
+        }
         System.exit(execute(systemContext(), arguments));
     }
 

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.gateway.app.takeover.CommandSocket;
+import dev.usher.gateway.app.takeover.CommandSocketClient;
+import dev.usher.gateway.app.takeover.ReloadResult;
+import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.testkit.JavaProcess;
 import dev.usher.gateway.testkit.LocalPorts;
 import dev.usher.gateway.testkit.TestCertificates;
@@ -53,6 +57,15 @@ class AdminServerLifecycleIT {
                     () -> gateway.output()
                             .contains("admin: certificates not reloaded, the old ones stay in use: " + first.key()));
             assertThat(authority.servedCertificate(port)).isEqualTo(first.leaf());
+            var settings = GatewayConfiguration.load(folder.resolve("gateway.yaml"))
+                    .value()
+                    .gateway();
+            var reload = new CommandSocketClient(CommandSocket.pathOf(settings)).reload();
+            assertThat(reload.outcome()).isEqualTo(ReloadResult.Outcome.CERTIFICATES_UNUSABLE);
+            assertThat(reload.lines())
+                    .singleElement()
+                    .asString()
+                    .contains(first.key().toString());
 
             var expiry = Instant.parse("2090-01-01T00:00:00Z");
             var second = authority.issue(folder, "admin", "EC", expiry, "127.0.0.1");

@@ -209,7 +209,13 @@ class ClusterMergerTest {
                 ClusterTls.OFF,
                 IntStream.rangeClosed(1, 3)
                         .mapToObj(number -> new DirectorSettings(
-                                new DirectorName("d-" + number), "127.0.0.1", 9000 + 2 * number, 100, Map.of(), true))
+                                new DirectorName("d-" + number),
+                                "127.0.0.1",
+                                9000 + 2 * number,
+                                100,
+                                "",
+                                Map.of(),
+                                true))
                         .toList(),
                 ClusterAccessSettings.OPEN,
                 policies);

@@ -3,10 +3,17 @@ package dev.usher.gateway.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.core.config.ReferenceConfigFiles;
+import dev.usher.membership.configreader.ConfigException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,9 +60,7 @@ class ConfigurationDifferenceTest {
         "idle: 30m,                         idle: 31m,            admin.sessions: changed",
         "store: {},                         store: {url: 'sqlite:x.db'}, store: changed",
         "format: text,                      format: json,         log: changed",
-        "127.0.0.1:8081,                    127.0.0.1:8082,       listeners[1].address: changed",
-        "connections: 7,                    connections: 8,       listeners[1].limits: changed",
-        "name: others,                      name: new,            listeners[1]: new added",
+        "store: {},                         'store: {}\ntracing: {endpoint: http://a}', tracing: changed",
     })
     void findsChangesThatNeedARestart(String old, String replacement, String path) {
         var difference = difference(TEXT.replace(old, replacement));
@@ -68,6 +73,9 @@ class ConfigurationDifferenceTest {
         "[CLUSTER_READ],                    [DEVICE_READ],        admin.api_tokens",
         "not_required,                      as_cluster,           listener agents (token)",
         "{cluster: one,                     {cluster: two,        listener agents (routes)",
+        "127.0.0.1:8081,                    127.0.0.1:8082,       listener others (address)",
+        "connections: 7,                    connections: 8,       listener others (limits)",
+        "limits: {connections: 7},          'limits: {connections: 7}, timeouts: {idle: 1s}', listener others (timeouts for new connections)",
         "192.0.2.1,                         192.0.2.2,            cluster two (access)",
         "name: b-3,                         name: b-4,            cluster two (directors)",
         "name: two,                         'name: two\n    services: {http: {protocol: h2}}', cluster two (services)",
@@ -89,12 +97,60 @@ class ConfigurationDifferenceTest {
     }
 
     @Test
-    void removingAListenerNeedsARestart() {
-        var without =
-                TEXT.lines().filter(line -> !line.contains("name: others")).toList();
+    void findsAddedAndRemovedListeners() {
+        var difference = difference(TEXT.replace("name: others", "name: new"));
 
-        assertThat(difference(String.join("\n", without)).restartRequired())
-                .containsExactly("listeners: others removed");
+        assertThat(difference)
+                .isEqualTo(new ConfigurationDifference(
+                        List.of(), List.of("listener new (new)", "listener others (removed)")));
+    }
+
+    /// Whatever is added to the configuration later, a change of it must be applied or reported.
+    @Test
+    void noChangeOfAValueInTheReferenceFileGoesUnnoticed(@TempDir Path folder) throws IOException {
+        ReferenceConfigFiles.fillCertificates(folder);
+        var lines = Files.readAllLines(ReferenceConfigFiles.FOLDER.resolve("gateway.yaml"));
+        var reference = parse(lines, folder);
+        int noticed = 0;
+
+        for (int i = 0; i < lines.size(); i++) {
+            for (var line : variants(lines.get(i))) {
+                var changed = new ArrayList<>(lines);
+                changed.set(i, line);
+                var other = parse(changed, folder);
+                if (other.isPresent() && !other.equals(reference)) {
+                    assertThat(ConfigurationDifference.between(reference.orElseThrow(), other.get()))
+                            .as(line)
+                            .isNotEqualTo(new ConfigurationDifference(List.of(), List.of()));
+                    noticed++;
+                }
+            }
+        }
+
+        assertThat(noticed).isGreaterThan(100);
+    }
+
+    /// The line with its value left out, with another number, and with the opposite flag.
+    private static Set<String> variants(String line) {
+        if (!line.matches(" *(- )?[a-z_]+: .+")) {
+            return Set.of();
+        }
+        return Stream.of(
+                        line.replaceFirst(": .+", ":"),
+                        line.replaceFirst(": (\\d)", ": 1$1").replace(": unlimited", ": 7"),
+                        line.contains(": true") ? line.replace("true", "false") : line.replace(": false", ": true"))
+                .filter(variant -> !variant.equals(line))
+                .collect(Collectors.toSet());
+    }
+
+    /// Empty if it has a mistake.
+    private static Optional<GatewayConfiguration> parse(List<String> lines, Path folder) {
+        try {
+            return Optional.of(GatewayConfiguration.parse("gateway.yaml", String.join("\n", lines), folder, _ -> null)
+                    .value());
+        } catch (ConfigException _) {
+            return Optional.empty();
+        }
     }
 
     @Test

@@ -291,6 +291,7 @@ class ConfigurationReconcilerIT {
                 null,
                 configuration.store(),
                 configuration.log(),
+                null,
                 configuration.listeners(),
                 List.of()));
 

@@ -109,9 +109,9 @@ class ConfigurationReloaderIT {
             assertThat(status("/one")).isEqualTo(200);
 
             Files.writeString(file(), original);
-            write(yaml -> withSecond(yaml, ALLOWS_ALL).replace("127.0.0.1:" + agents, "127.0.0.1:" + ports.findFree()));
+            write(yaml -> withSecond(yaml, ALLOWS_ALL).replace("format: json", "format: text"));
             awaitRejectedReloads(gateway, 2);
-            assertThat(gateway.process().output()).contains("listeners[0].address: changed (needs a restart)");
+            assertThat(gateway.process().output()).contains("log: changed (needs a restart)");
             assertThat(status("/two")).isEqualTo(404);
             assertThat(configuration(gateway).getString("loaded_at")).isEqualTo(loaded);
 

@@ -26,7 +26,10 @@ record PackageRules(String root) {
                     "gateway.core.snapshot", List.of("gateway.core.config", "gateway.core.model", "gateway.core.net")),
             Map.entry(
                     "gateway.core.exchange",
-                    List.of("gateway.core.model", "gateway.core.net", "gateway.core.snapshot")),
+                    List.of("gateway.core.config", "gateway.core.model", "gateway.core.net", "gateway.core.snapshot")),
+            Map.entry(
+                    "gateway.core.explain",
+                    List.of("gateway.core.exchange", "gateway.core.model", "gateway.core.net", "gateway.core.status")),
             Map.entry("gateway.core.status", List.of("gateway.core.model", "gateway.core.net")),
             Map.entry(
                     "gateway.core.config",
@@ -42,6 +45,9 @@ record PackageRules(String root) {
             Map.entry("gateway.data.auth", List.of("gateway.core")),
             Map.entry("gateway.data.route", List.of("gateway.core")),
             Map.entry("gateway.data.balance", List.of("gateway.core", "gateway.data.state")),
+            Map.entry("gateway.data.limit", List.of("gateway.core", "membership.time")),
+            Map.entry("gateway.data.explain", List.of("gateway.core", "gateway.data.state", "gateway.data.relay.http")),
+            Map.entry("gateway.data.tracing", List.of("gateway.core", "membership.configreader")),
             Map.entry("gateway.data.tls", List.of("gateway.core")),
             Map.entry(
                     "gateway.data.relay",
@@ -181,6 +187,7 @@ record PackageRules(String root) {
             Map.entry("org.snakeyaml", List.of("membership.configreader")),
             Map.entry("io.micrometer", List.of("gateway.data.observability", "gateway.app")),
             Map.entry("io.prometheus", List.of("gateway.data.observability", "gateway.app")),
+            Map.entry("io.opentelemetry", List.of("gateway.data.tracing")),
             Map.entry("picocli", List.of("gateway.app")),
             Map.entry("inet.ipaddr", List.of("gateway.core.net")));
 

@@ -79,6 +79,11 @@ class SystemdProtocolIT {
             assertThat(gateway.api.metric("usher_udp_drops_total{listener=\"udp\"}"))
                     .isZero();
 
+            gateway.edit("0.0.0.0:" + gateway.http, "127.0.0.1:" + gateway.http);
+            Eventually.holds("the move is refused", LIMIT, () -> first.output().contains("is from systemd"));
+            assertThat(gateway.post(gateway.http)).isEqualTo(200);
+            gateway.edit("127.0.0.1:" + gateway.http, "0.0.0.0:" + gateway.http);
+
             var outsider = gateway.start("gateway", "--takeover");
             assertThat(outsider.exitCode(90)).isEqualTo(1);
             assertThat(outsider.output()).contains("expected: systemctl reload");

@@ -130,6 +130,8 @@ class TakeoverIT {
                 var occupied = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var first = gateway.takeOver();
             assertFails(gateway.start("gateway"), 1, "gateway it runs already", "--takeover");
+            // Needs a new process, so the old one applies none of the following edits.
+            gateway.edit("version: 1", "version: 1\ntracing: {endpoint: 'http://127.0.0.1:1', sample_ratio: 0}");
 
             gateway.edit("0.0.0.0:" + gateway.http, "127.0.0.1:" + gateway.http);
             assertFails(gateway.start("gateway", "--takeover"), 1, "the running gateway listens on TCP");
@@ -183,8 +185,9 @@ class TakeoverIT {
             assertThat(gateway.servingPid()).isEqualTo(first.pid());
 
             int moved = gateway.freePort();
+            gateway.edit("version: 1", "version: 1\ntracing: {endpoint: 'http://127.0.0.1:1', sample_ratio: 0}");
             gateway.edit("0.0.0.0:" + gateway.http, "127.0.0.1:" + moved);
-            assertFails(gateway.start("reload"), 78, "listeners[0].address: changed", "--or-replace");
+            assertFails(gateway.start("reload"), 78, "tracing: changed", "--or-replace");
 
             var replacing = gateway.start(withLauncher, "reload", "--or-replace");
             try {

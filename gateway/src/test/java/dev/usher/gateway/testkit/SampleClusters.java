@@ -1,7 +1,10 @@
 package dev.usher.gateway.testkit;
 
+import dev.usher.gateway.core.config.BalancingSettings;
 import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
+import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.HealthSettings;
+import dev.usher.gateway.core.config.RebalanceSettings;
 import dev.usher.gateway.core.config.RetrySettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
@@ -13,6 +16,7 @@ import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -72,7 +76,7 @@ public final class SampleClusters {
                 cluster.allowList(),
                 cluster.tokensRequired(),
                 TokenDigestIndex.EMPTY,
-                cluster.balancingPolicy(),
+                cluster.balancing().policy(),
                 cluster.health(),
                 cluster.retries());
     }
@@ -81,5 +85,55 @@ public final class SampleClusters {
     public static ConfigurationSnapshot snapshot(long version, Cluster... clusters) {
         var byName = Arrays.stream(clusters).collect(Collectors.toMap(Cluster::name, Function.identity()));
         return new ConfigurationSnapshot(version, Map.of(), byName);
+    }
+
+    /// The section `balancing` with these keys, as in `policy: weighted`.
+    public static BalancingSettings balancing(String yaml) {
+        var text = """
+                version: 1
+                listeners: [{name: a, address: '127.0.0.1:0', target: {cluster: c, service: http}}]
+                clusters:
+                  - name: c
+                    balancing: {%s}
+                    directors:
+                      - {name: a, address: 127.0.0.1, port: 1, services: {http: 1}}
+                      - {name: b, address: 127.0.0.1, port: 3, services: {http: 1}}
+                      - {name: c, address: 127.0.0.1, port: 5, services: {http: 1}}
+                """.formatted(yaml);
+        return GatewayConfiguration.parse("test.yaml", text, Path.of(""), _ -> null)
+                .value()
+                .clusters()
+                .getFirst()
+                .policies()
+                .balancing();
+    }
+
+    public static Cluster cluster(BalancingSettings balancing, List<Director> directors) {
+        var check = healthCheck(Duration.ofMillis(500), Duration.ofMillis(400));
+        return new Cluster(
+                EU_WEST,
+                true,
+                directors,
+                null,
+                false,
+                TokenDigestIndex.EMPTY,
+                balancing,
+                RebalanceSettings.DEFAULT,
+                check,
+                RetrySettings.DEFAULT,
+                Map.of());
+    }
+
+    /// The same Director with another weight and zone.
+    public static Director placed(Director director, int weight, boolean inLocalZone) {
+        return new Director(
+                director.cluster(),
+                director.name(),
+                director.address(),
+                director.services(),
+                director.eligibility(),
+                director.drainUntilNanos(),
+                weight,
+                inLocalZone);
     }
 }

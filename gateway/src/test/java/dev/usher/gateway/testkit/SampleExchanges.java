@@ -94,6 +94,6 @@ public final class SampleExchanges {
     }
 
     public static RoutedExchange routed(ListenerPolicy listener, Cluster cluster, IpAddress source) {
-        return new RoutedExchange(source, listener, source, cluster, HTTP);
+        return new RoutedExchange(source, listener, source, cluster, HTTP, 0);
     }
 }

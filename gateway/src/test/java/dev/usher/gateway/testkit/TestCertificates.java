@@ -33,12 +33,21 @@ import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.cert.CertIOException;
+import org.bouncycastle.cert.X509v2CRLBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.cert.ocsp.BasicOCSPRespBuilder;
+import org.bouncycastle.cert.ocsp.CertificateID;
+import org.bouncycastle.cert.ocsp.CertificateStatus;
+import org.bouncycastle.cert.ocsp.OCSPException;
+import org.bouncycastle.cert.ocsp.OCSPRespBuilder;
+import org.bouncycastle.cert.ocsp.RespID;
+import org.bouncycastle.cert.ocsp.jcajce.JcaCertificateID;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.operator.jcajce.JcaDigestCalculatorProviderBuilder;
 
 /// A certificate authority for one test, which issues certificates.
 public final class TestCertificates {
@@ -46,11 +55,25 @@ public final class TestCertificates {
     public static final Instant NOT_BEFORE = Instant.parse("2020-01-01T00:00:00Z");
     public static final Instant NOT_AFTER = Instant.parse("2100-01-01T00:00:00Z");
 
-    private static final X500Name ISSUER = new X500Name("CN=Usher Test Authority");
-
+    private final X500Name name;
     private final KeyPair keys = generateKeys("EC");
     private final AtomicLong serial = new AtomicLong();
-    private final X509Certificate certificate = sign(ISSUER, keys, NOT_AFTER, true);
+    private final X509Certificate certificate;
+
+    public TestCertificates() {
+        this.name = new X500Name("CN=Usher Test Authority");
+        this.certificate = sign(name, keys, NOT_AFTER, true);
+    }
+
+    /// An intermediate authority.
+    public TestCertificates(String commonName, TestCertificates parent, Instant notAfter) {
+        this.name = new X500Name("CN=" + commonName);
+        this.certificate = parent.sign(name, keys, notAfter, true);
+    }
+
+    public X509Certificate certificate() {
+        return certificate;
+    }
 
     /// An issued certificate, with its PEM files.
     public record IssuedCertificate(Path certificate, Path key, X509Certificate leaf) {}
@@ -71,6 +94,38 @@ public final class TestCertificates {
         write(crt, pem(leaf) + pem(certificate));
         write(key, pkcs8(pair.getPrivate()));
         return new IssuedCertificate(crt, key, leaf);
+    }
+
+    /// A revocation list as PEM.
+    public String revocationList(IssuedCertificate... revoked) {
+        var builder = new X509v2CRLBuilder(name, Date.from(NOT_BEFORE)).setNextUpdate(Date.from(NOT_AFTER));
+        for (var issued : revoked) {
+            builder.addCRLEntry(issued.leaf().getSerialNumber(), Date.from(NOT_BEFORE), 0);
+        }
+        try {
+            return pem(builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate())));
+        } catch (OperatorCreationException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    /// An OCSP response that calls `issued` good, as DER.
+    public byte[] ocspResponse(IssuedCertificate issued, Instant nextUpdate) {
+        try {
+            var digest = new JcaDigestCalculatorProviderBuilder().build().get(CertificateID.HASH_SHA1);
+            var id = new JcaCertificateID(digest, certificate, issued.leaf().getSerialNumber());
+            var response = new BasicOCSPRespBuilder(new RespID(name))
+                    .addResponse(id, CertificateStatus.GOOD, Date.from(NOT_BEFORE), Date.from(nextUpdate))
+                    .build(
+                            new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate()),
+                            null,
+                            Date.from(NOT_BEFORE));
+            return new OCSPRespBuilder()
+                    .build(OCSPRespBuilder.SUCCESSFUL, response)
+                    .getEncoded();
+        } catch (GeneralSecurityException | OperatorCreationException | OCSPException | IOException e) {
+            throw new AssertionError(e);
+        }
     }
 
     /// The CA certificate as PEM.
@@ -177,7 +232,7 @@ public final class TestCertificates {
             X500Name subject, KeyPair subjectKeys, Instant notAfter, boolean authority, String... hosts) {
         try {
             var builder = new JcaX509v3CertificateBuilder(
-                    ISSUER,
+                    name,
                     BigInteger.valueOf(serial.incrementAndGet()),
                     Date.from(NOT_BEFORE),
                     Date.from(notAfter),

@@ -22,6 +22,7 @@ import dev.usher.gateway.data.observability.GatewayMeters;
 import dev.usher.gateway.data.pipeline.BoundListener;
 import dev.usher.gateway.data.pipeline.DataPlane;
 import dev.usher.gateway.data.pipeline.DataPlaneDependencies;
+import dev.usher.gateway.data.pipeline.DataPlaneOptions;
 import dev.usher.gateway.data.pipeline.NettyResources;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
@@ -30,6 +31,7 @@ import dev.usher.gateway.data.state.DirectorStateRegistry;
 import dev.usher.gateway.data.state.EndpointFailureListener;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.MessageCounters;
+import dev.usher.gateway.data.tls.CertificateLoadException;
 import dev.usher.membership.time.Ticker;
 import dev.usher.membership.time.Timers;
 import io.netty.channel.Channel;
@@ -96,7 +98,12 @@ public final class TestGateway implements AutoCloseable {
                         accessLog,
                         ticker,
                         endpointObserver(),
-                        options.clientCertificate),
+                        options.clientCertificate,
+                        new DataPlaneOptions(
+                                options.loadShedding,
+                                _ -> options.heapFull.get(),
+                                options.explainHistory,
+                                options.tracer)),
                 new NettyResources(
                         acceptors,
                         eventLoops,
@@ -109,6 +116,7 @@ public final class TestGateway implements AutoCloseable {
         var drainer = new DirectorDrainer(directorStates, dataPlane::cut, events, ticker, dataPlane::closeIdleUpstream);
         snapshots.onPublished(drainer::apply);
         drainer.start(Timers.on(scheduler));
+        dataPlane.startLimits(Timers.on(scheduler));
         dataPlane.rebalancer().start(Timers.on(scheduler));
         if (options.healthChecksEnabled) {
             snapshots.onPublished(healthMonitor::apply);
@@ -120,7 +128,8 @@ public final class TestGateway implements AutoCloseable {
             options.directors.forEach(director -> setHealth(director, DirectorHealth.UP));
         }
         try {
-            this.listener = dataPlane.listen(options.listenerSettings(LISTENER), options.certificates);
+            this.listener = dataPlane.bind(options.listenerSettings(LISTENER), options.certificates, null);
+            listener.start();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -169,7 +178,7 @@ public final class TestGateway implements AutoCloseable {
 
     /// Accepts nothing more, as in a shutdown.
     public void stopListening() {
-        listener.stopListening().run();
+        listener.stopListening();
     }
 
     public DataPlane dataPlane() {
@@ -213,7 +222,7 @@ public final class TestGateway implements AutoCloseable {
                 allowList,
                 cluster.tokensRequired(),
                 tokens,
-                cluster.balancingPolicy(),
+                cluster.balancing(),
                 cluster.rebalance(),
                 cluster.health(),
                 cluster.retries(),
@@ -234,7 +243,7 @@ public final class TestGateway implements AutoCloseable {
                 cluster.allowList(),
                 cluster.tokensRequired(),
                 cluster.tokens(),
-                cluster.balancingPolicy(),
+                cluster.balancing(),
                 cluster.rebalance(),
                 cluster.health(),
                 cluster.retries(),
@@ -388,5 +397,10 @@ public final class TestGateway implements AutoCloseable {
                 eventLoops.shutdownGracefully(0, 5, TimeUnit.SECONDS));
         terminations.forEach(termination ->
                 termination.awaitUninterruptibly(Duration.ofSeconds(10).toMillis()));
+    }
+
+    /// Loads the listener's certificate files again.
+    public void reloadCertificates() throws CertificateLoadException {
+        Objects.requireNonNull(options.certificates).reload();
     }
 }

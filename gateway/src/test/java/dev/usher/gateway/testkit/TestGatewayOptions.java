@@ -1,13 +1,16 @@
 package dev.usher.gateway.testkit;
 
+import dev.usher.gateway.core.config.BalancingSettings;
 import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
 import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.core.config.GatewayProcessSettings;
 import dev.usher.gateway.core.config.HttpListenerSettings;
 import dev.usher.gateway.core.config.HttpListenerSettings.ForwardedHeader;
 import dev.usher.gateway.core.config.ListenerLimits;
 import dev.usher.gateway.core.config.ListenerSettings;
 import dev.usher.gateway.core.config.ListenerSettings.TokenRequirement;
 import dev.usher.gateway.core.config.ListenerTimeouts;
+import dev.usher.gateway.core.config.LoadSheddingSettings;
 import dev.usher.gateway.core.config.RebalanceSettings;
 import dev.usher.gateway.core.config.RetrySettings;
 import dev.usher.gateway.core.config.RouteMatch;
@@ -26,6 +29,7 @@ import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
+import dev.usher.gateway.data.tracing.RequestTracer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -36,6 +40,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +55,12 @@ public final class TestGatewayOptions {
     boolean directorsUp = true;
     boolean healthChecksEnabled;
     long bufferBytes = Long.MAX_VALUE;
+    LoadSheddingSettings loadShedding = new LoadSheddingSettings(Duration.ZERO, 0);
+    AtomicBoolean heapFull = new AtomicBoolean();
+    int explainHistory = GatewayProcessSettings.EXPLAIN_HISTORY_DEFAULT;
+
+    @Nullable
+    RequestTracer tracer;
 
     @Nullable
     ReloadableCertificates certificates;
@@ -67,7 +78,7 @@ public final class TestGatewayOptions {
     private ForwardedHeader forwardedHeader = ForwardedHeader.X_FORWARDED_FOR;
     private boolean forwardCredentials;
     private @Nullable ListenerSettings configured;
-    private BalancingPolicy policy = BalancingPolicy.ROUND_ROBIN;
+    private BalancingSettings balancing = BalancingSettings.of(BalancingPolicy.ROUND_ROBIN);
     private RebalanceSettings rebalance = new RebalanceSettings(false, 100, Duration.ZERO, Duration.ZERO);
     private RetrySettings retries = RetrySettings.DEFAULT;
     private @Nullable IpAllowList clusterAllowList;
@@ -221,7 +232,33 @@ public final class TestGatewayOptions {
     }
 
     public TestGatewayOptions policy(BalancingPolicy balancingPolicy) {
-        policy = balancingPolicy;
+        balancing = BalancingSettings.of(balancingPolicy);
+        return this;
+    }
+
+    /// Sets the section `balancing`, as in `policy: weighted`.
+    public TestGatewayOptions balancing(String yaml) {
+        balancing = SampleClusters.balancing(yaml);
+        return this;
+    }
+
+    /// Gives the Directors these weights, in their order.
+    public TestGatewayOptions weights(int... weights) {
+        for (int i = 0; i < weights.length; i++) {
+            directors.set(i, SampleClusters.placed(directors.get(i), weights[i], false));
+        }
+        return this;
+    }
+
+    /// @param full stands for the heap being above the limit
+    public TestGatewayOptions loadShedding(LoadSheddingSettings settings, AtomicBoolean full) {
+        loadShedding = settings;
+        heapFull = full;
+        return this;
+    }
+
+    public TestGatewayOptions tracer(RequestTracer requestTracer) {
+        tracer = requestTracer;
         return this;
     }
 
@@ -257,7 +294,7 @@ public final class TestGatewayOptions {
         return this;
     }
 
-    private static TokenDigest digest(String value) {
+    public static TokenDigest digest(String value) {
         try {
             var bytes = MessageDigest.getInstance("SHA-256").digest(value.getBytes(StandardCharsets.US_ASCII));
             return TokenDigest.of(bytes);
@@ -306,7 +343,7 @@ public final class TestGatewayOptions {
                 clusterAllowList,
                 configured != null && !tokens.isEmpty(),
                 TokenDigestIndex.of(tokens),
-                policy,
+                balancing,
                 rebalance,
                 check,
                 retries,

@@ -3,6 +3,7 @@ package dev.usher.interop.console;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.AriaRole;
 import dev.usher.membership.mesh.TestMeshAuthority;
 import io.vertx.core.json.JsonObject;
@@ -75,6 +76,24 @@ class ClusterSettingsIT extends BrowserTestCase {
         form.field("Start").selectOption("Only by hand");
         form.save(1);
         assertThat(api().get(path).getValue("update")).isNull();
+    }
+
+    @Test
+    void weightsAndHashingAreSavedAndTheClustersPageShowsTheWeightInForce() {
+        var path = createCluster("weights");
+        var form = new FormPage(open(path + "/configuration"));
+        form.field("Balancing").selectOption("Consistent hash");
+        form.fill("Hash on", "header:x-tenant", "Slow start", "30s", "Weight of weights-2", "25");
+        form.assertAccessibleAndFitsAPhone();
+        form.save(4);
+
+        var saved = api().get(path);
+        assertThat(saved.getJsonObject("balancing").encode()).contains("consistent_hash", "header:x-tenant", "30s");
+        assertThat(saved.getJsonArray("directors").getJsonObject(1).getInteger("weight"))
+                .isEqualTo(25);
+        // In a slow start it is less.
+        var weight = new Locator.FilterOptions().setHasText(Pattern.compile("^ *([0-9]+ of )?25"));
+        open(path).locator("tr:has-text('weights-2') td").filter(weight).waitFor();
     }
 
     @Test

@@ -42,6 +42,7 @@ public abstract class ApiCommand extends OutputCommand {
                 new ContextCommand(),
                 new GetCommand(),
                 new DescribeCommand(),
+                new ExplainCommand(),
                 new CreateCommand(),
                 new EditCommand(),
                 new DeleteCommand(),

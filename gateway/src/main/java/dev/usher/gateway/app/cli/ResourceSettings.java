@@ -34,7 +34,8 @@ final class ResourceSettings {
                         .put(
                                 "directors",
                                 new JsonArray(AdminApiClient.objects(object, "directors").stream()
-                                        .map(director -> pick(director, "name", "address", "port", "services"))
+                                        .map(director ->
+                                                pick(director, "name", "address", "port", "weight", "zone", "services"))
                                         .toList()))
                         .mergeIn(pick(object, "access", "balancing", "health", "retry", "services", "update"));
             case DEVICE -> pick(object, "name", "type", "address", "cluster", "director");

@@ -69,10 +69,25 @@ final class ResourceTable {
         }
         return cells(director, "name", "cluster")
                 .put("STATE", condition(director).getString("state", director.getString("state")))
+                .put("WEIGHT", weight(director))
                 .put("IN FLIGHT", director.getValue("in_flight"))
                 .put("VERSION", version)
                 .put("SIDECAR", director.getValue("connection"))
                 .put("ADDRESS", director.getValue("address"));
+    }
+
+    /// The weight in force, and the configured one if that differs: `30 of 100`.
+    private static @Nullable Object weight(JsonObject director) {
+        var inForce = rotation(director).getValue("weight");
+        var configured = director.getValue("weight");
+        if (inForce == null || inForce.equals(configured)) {
+            return configured;
+        }
+        return configured.equals("0") ? "0, in use" : inForce + " of " + configured;
+    }
+
+    private static JsonObject rotation(JsonObject object) {
+        return object.getValue("rotation") instanceof JsonObject rotation ? rotation : JsonObject.of();
     }
 
     private static JsonObject cluster(JsonObject cluster) {
@@ -114,7 +129,10 @@ final class ResourceTable {
         if (object.getValue("traffic") instanceof JsonObject traffic) {
             row.put("REQ/S", traffic.getValue("requests_per_second")).put("FAILED 15M", traffic.getValue("failures"));
         }
-        return row.put("REASON", Objects.toString(condition(object).getValue("reason"), ""));
+        var rotation = rotation(object);
+        var reason = Objects.toString(condition(object).getValue("reason"), "");
+        var until = rotation.getValue("until") == null ? "" : " (until " + rotation.getValue("until") + ")";
+        return row.put("REASON", (reason.isEmpty() ? rotation.getString("detail", "") : reason) + until);
     }
 
     private static JsonObject cells(JsonObject object, String... keys) {

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -49,10 +50,12 @@ final class SettingsDifference {
             case JsonObject object ->
                 object.fieldNames().stream().flatMap(key -> values(path + "." + key, object.getValue(key)));
             case JsonArray list ->
-                list.stream()
-                        .flatMap(item -> values(
-                                item instanceof JsonObject named ? path + "[" + named.getValue("name") + "]" : path,
-                                item));
+                IntStream.range(0, list.size()).boxed().flatMap(index -> {
+                    var item = list.getValue(index);
+                    return values(
+                            item instanceof JsonObject named ? path + "[" + named.getValue("name", index) + "]" : path,
+                            item);
+                });
             default -> Stream.of(new Value(path, shown(path, value.toString())));
         };
     }

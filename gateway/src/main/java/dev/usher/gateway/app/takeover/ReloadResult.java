@@ -7,25 +7,45 @@ import java.util.List;
 /// What became of reading the configuration file again.
 ///
 /// @param lines what has changed if it was applied; otherwise why it was not
-public record ReloadResult(Outcome outcome, List<String> lines) {
+/// @param warnings about a file that was applied
+public record ReloadResult(Outcome outcome, List<String> lines, List<String> warnings) {
 
     public enum Outcome {
         APPLIED,
+        /// The file was applied, but the files of some certificates cannot be used.
+        CERTIFICATES_UNUSABLE,
         NEEDS_NEW_PROCESS,
         REFUSED
     }
 
     public ReloadResult {
         lines = List.copyOf(lines);
+        warnings = List.copyOf(warnings);
+    }
+
+    public ReloadResult(Outcome outcome, List<String> lines) {
+        this(outcome, lines, List.of());
+    }
+
+    public ReloadResult withUnusableCertificates(List<String> problems) {
+        return outcome == Outcome.APPLIED && !problems.isEmpty()
+                ? new ReloadResult(Outcome.CERTIFICATES_UNUSABLE, problems, warnings)
+                : this;
     }
 
     JsonObject toJson() {
-        return JsonObject.of("outcome", outcome.name(), "lines", new JsonArray(lines));
+        return JsonObject.of(
+                "outcome", outcome.name(), "lines", new JsonArray(lines), "warnings", new JsonArray(warnings));
     }
 
     static ReloadResult of(JsonObject json) {
         return new ReloadResult(
-                Outcome.valueOf(json.getString("outcome")),
-                json.getJsonArray("lines").stream().map(String::valueOf).toList());
+                Outcome.valueOf(json.getString("outcome")), texts(json, "lines"), texts(json, "warnings"));
+    }
+
+    private static List<String> texts(JsonObject json, String key) {
+        return json.getJsonArray(key, new JsonArray()).stream()
+                .map(String::valueOf)
+                .toList();
     }
 }

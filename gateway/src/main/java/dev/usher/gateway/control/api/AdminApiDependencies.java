@@ -5,6 +5,7 @@ import dev.usher.gateway.control.authentication.AuthenticationDependencies;
 import dev.usher.gateway.control.channel.ControlChannelServer;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
+import dev.usher.gateway.core.explain.ExchangeExplainer;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.DataPlaneDirectorStatuses;
@@ -38,6 +39,7 @@ public record AdminApiDependencies(
         Consumer<ClusterName> rebalance,
         Supplier<TrafficHistory> traffic,
         Supplier<List<ListenerDevices>> devices,
+        ExchangeExplainer explainer,
         Supplier<String> metrics,
         List<ReadinessCondition> readinessChecks,
         Ticker ticker,

@@ -34,6 +34,7 @@ final class ApiOperationTable {
         operations.addAll(new RolloutApiHandlers(storeHandlers).operations());
         operations.addAll(new DeviceApiHandlers(inventoryReader, storeHandlers).operations());
         operations.add(new DeviceAccountApiHandler(inventoryReader, dependencies).operation());
+        operations.add(new ExplainApiHandler(vertx, inventoryReader, dependencies).operation());
         operations.addAll(new ActivityLogApiHandlers(storeHandlers).operations());
         return List.copyOf(operations);
     }

@@ -10,6 +10,7 @@ import dev.usher.gateway.control.condition.InventoryConditions;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.core.status.DirectorRosterEntry;
+import dev.usher.gateway.core.status.DirectorRotationStatus;
 import dev.usher.gateway.core.status.DirectorStatus;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -121,6 +122,7 @@ final class ClusterStatusJsonWriter {
                 .put("address", row.address().isEmpty() ? null : row.address())
                 .put("port", row.port() == 0 ? null : row.port())
                 .putNull("weight")
+                .putNull("zone")
                 .put("services", services(row.services()))
                 .put("connection", director.connected() ? "connected" : "not_connected")
                 .put("state", state(director))
@@ -133,6 +135,7 @@ final class ClusterStatusJsonWriter {
                 .put("in_flight", 0)
                 .putNull("deadline")
                 .putNull("health")
+                .putNull("rotation")
                 .putNull("sidecar");
     }
 
@@ -162,6 +165,7 @@ final class ClusterStatusJsonWriter {
                 .put("address", spec.address())
                 .put("port", spec.coordinationPort())
                 .put("weight", spec.weight())
+                .put("zone", spec.zone().isEmpty() ? null : spec.zone())
                 .put("services", services(spec.services()))
                 .put("connection", view.connected() ? "connected" : "not_connected")
                 .put("state", statuses.state(view))
@@ -176,6 +180,7 @@ final class ClusterStatusJsonWriter {
                 .put("in_flight", statuses.inFlight(view))
                 .put("deadline", drain == null ? null : isoTime(drain.untilEpochMillis()))
                 .put("health", health(statuses.status(spec.name())))
+                .put("rotation", rotation(statuses.status(spec.name())))
                 .put("sidecar", sidecar(view, rosterEntry));
     }
 
@@ -201,6 +206,17 @@ final class ClusterStatusJsonWriter {
                 .put("since", isoTime(status.healthSinceEpochMillis()))
                 .put("requests", status.requests())
                 .put("failures", status.failures());
+    }
+
+    private static JsonObject rotation(@Nullable DirectorStatus status) {
+        var rotation = status == null ? DirectorRotationStatus.NOT_CHECKED : status.rotation();
+        var reason = rotation.reason();
+        var until = rotation.untilEpochMillis();
+        return new JsonObject()
+                .put("weight", rotation.weight())
+                .put("reason", reason == null ? null : reason.code())
+                .put("detail", rotation.detail())
+                .put("until", until == null ? null : isoTime(until));
     }
 
     private @Nullable JsonObject sidecar(DirectorWithCurrentState view, @Nullable DirectorRosterEntry rosterEntry) {

@@ -21,6 +21,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -97,11 +98,24 @@ final class DrainApiHandlers {
                         dependencies.declarations().get().listenerSettings().stream()
                                 .map(listener -> listener(listener, user))
                                 .toList())
+                .put("certificates", certificates(gatewayInfo.certificates().get()))
                 .put("attention", attention(user))
                 .put("clusters", snapshot.clusters().size())
                 .put("routes_to_unknown_clusters", routesToUnknownClusters(snapshot))
                 .put("directors_up", up)
                 .put("directors_down", directors.size() - up));
+    }
+
+    /// The one that expires first comes first.
+    private List<JsonObject> certificates(Map<String, Instant> notAfter) {
+        var now = Instant.ofEpochMilli(dependencies.ticker().epochMillis());
+        return notAfter.entrySet().stream()
+                .sorted(Map.Entry.<String, Instant>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
+                .map(each -> new JsonObject()
+                        .put("file", each.getKey())
+                        .put("not_after", each.getValue().toString())
+                        .put("expired", !now.isBefore(each.getValue())))
+                .toList();
     }
 
     private JsonObject attention(ApiUser user) {

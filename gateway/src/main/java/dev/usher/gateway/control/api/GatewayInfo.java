@@ -1,5 +1,7 @@
 package dev.usher.gateway.control.api;
 
+import java.time.Instant;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /// Name, version and start time of a gateway, and the state of its configuration.
@@ -8,11 +10,16 @@ import java.util.function.Supplier;
 /// @param version of the software
 /// @param startedEpochMillis by the wall clock
 /// @param configuration gives the current load status
+/// @param certificates gives when the certificate in each of the gateway's files expires
 public record GatewayInfo(
-        String name, String version, long startedEpochMillis, Supplier<ConfigurationLoadStatus> configuration) {
+        String name,
+        String version,
+        long startedEpochMillis,
+        Supplier<ConfigurationLoadStatus> configuration,
+        Supplier<Map<String, Instant>> certificates) {
 
     /// For a gateway that never reloads its configuration.
     public GatewayInfo(String name, String version, long startedEpochMillis) {
-        this(name, version, startedEpochMillis, () -> new ConfigurationLoadStatus(startedEpochMillis, null));
+        this(name, version, startedEpochMillis, () -> new ConfigurationLoadStatus(startedEpochMillis, null), Map::of);
     }
 }

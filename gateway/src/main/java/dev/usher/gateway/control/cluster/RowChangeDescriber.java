@@ -85,6 +85,7 @@ final class RowChangeDescriber {
                     .addChange(key + ".address", before.address(), after.address())
                     .addChange(key + ".port", before.coordinationPort(), after.coordinationPort())
                     .addChange(key + ".weight", before.weight(), after.weight())
+                    .addChange(key + ".zone", before.zone(), after.zone())
                     .addChange(key + ".services", sortedText(before.services()), sortedText(after.services()));
         }
     }

@@ -30,6 +30,12 @@ public final class SnapshotBuilder {
 
     private IdentityHashMap<ClusterSettings, Cluster> converted = new IdentityHashMap<>();
     private final DirectorTlsFactory tlsFactory = new DirectorTlsFactory();
+    private final String localZone;
+
+    /// @param localZone the gateway's zone; empty for none
+    public SnapshotBuilder(String localZone) {
+        this.localZone = localZone;
+    }
 
     /// @param complete whether there are no other clusters
     public ConfigurationSnapshot build(
@@ -102,9 +108,16 @@ public final class SnapshotBuilder {
         return services;
     }
 
-    private static Director director(ClusterName cluster, DirectorSettings settings) {
+    private Director director(ClusterName cluster, DirectorSettings settings) {
         return new Director(
-                cluster, settings.name(), settings.address(), settings.services(), Director.Eligibility.ELIGIBLE, 0);
+                cluster,
+                settings.name(),
+                settings.address(),
+                settings.services(),
+                Director.Eligibility.ELIGIBLE,
+                0,
+                settings.weight(),
+                !localZone.isEmpty() && localZone.equals(settings.zone()));
     }
 
     private static Token token(AccessTokenSettings settings) {

@@ -76,7 +76,7 @@ final class SnapshotStateMerger {
                 reuse(before == null ? null : before.allowList(), declared.allowList()),
                 declared.tokensRequired(),
                 reuse(before == null ? null : before.tokens(), declared.tokens()),
-                declared.balancingPolicy(),
+                declared.balancing(),
                 declared.rebalance(),
                 declared.health(),
                 declared.retries(),

@@ -140,7 +140,8 @@ public record RowFormat<T>(
                     "address", row.director.address(),
                     "port", row.director.coordinationPort(),
                     "weight", row.director.weight(),
-                    "services", row.director.services()),
+                    "services", row.director.services(),
+                    "zone", row.director.zone()),
             columns -> new MemberRow(
                     new ClusterName(columns.text("cluster")),
                     columns.intNumber("position"),
@@ -149,6 +150,8 @@ public record RowFormat<T>(
                             columns.text("address"),
                             columns.intNumber("port"),
                             columns.intNumber("weight"),
+                            // A store copy from before there were zones has no such column.
+                            Objects.requireNonNullElse(columns.textOrNull("zone"), ""),
                             columns.services(),
                             true)));
 

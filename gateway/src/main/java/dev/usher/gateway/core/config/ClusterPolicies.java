@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param services how to speak to the Directors' services; the default settings apply to those not listed
 /// @param update null for no rolling updates
 public record ClusterPolicies(
-        BalancingPolicy balancing,
+        BalancingSettings balancing,
         RebalanceSettings rebalance,
         HealthSettings health,
         RetrySettings retry,
@@ -27,13 +27,18 @@ public record ClusterPolicies(
 
     /// How the balancer picks one of the eligible Directors.
     public enum BalancingPolicy {
-        /// Of two picked at random the one with fewer requests in flight.
+        /// Of two picked at random the one with fewer requests in flight for its weight.
         LEAST_REQUESTS,
-        ROUND_ROBIN
+        /// Each in turn; all weights but 0 count the same.
+        ROUND_ROBIN,
+        /// In turn, each as often as its weight says.
+        WEIGHTED,
+        /// The same one for the same source address, token or header.
+        CONSISTENT_HASH
     }
 
     public static final ClusterPolicies DEFAULTS = new ClusterPolicies(
-            BalancingPolicy.LEAST_REQUESTS,
+            BalancingSettings.DEFAULT,
             RebalanceSettings.DEFAULT,
             HealthSettings.DEFAULT,
             RetrySettings.DEFAULT,
@@ -63,7 +68,7 @@ public record ClusterPolicies(
         var services = section.section("services", child -> ServiceSettings.readAll(child, cluster, registry));
         var update = section.optionalSection("update", RollingUpdateSettings::read);
         return new ClusterPolicies(
-                balancing.policy,
+                balancing.settings,
                 balancing.rebalance,
                 givenOrBase(section, "health", health.orNull(), base.health),
                 givenOrBase(section, "retry", retry.orNull(), base.retry),
@@ -76,16 +81,14 @@ public record ClusterPolicies(
         return read(section, base, null, new ConfigUniquenessChecker());
     }
 
-    private record BalancingSection(BalancingPolicy policy, RebalanceSettings rebalance) {}
+    private record BalancingSection(BalancingSettings settings, RebalanceSettings rebalance) {}
 
     private static BalancingSection readBalancing(ConfigSection section) {
-        var policy = section.choice("policy", DEFAULTS.balancing, "weighted", "consistent_hash");
+        var settings = BalancingSettings.read(section);
         var rebalance = section.section("rebalance", RebalanceSettings::read).orNull();
-        section.rejectUnsupported("slow_start");
-        section.rejectUnsupported("hash_on");
         section.rejectUnsupported("panic_threshold");
         section.rejectUnknownKeys();
-        return new BalancingSection(policy, rebalance == null ? RebalanceSettings.DEFAULT : rebalance);
+        return new BalancingSection(settings, rebalance == null ? RebalanceSettings.DEFAULT : rebalance);
     }
 
     private static <T> T givenOrBase(ConfigSection section, String key, @Nullable T given, T base) {
@@ -113,8 +116,7 @@ public record ClusterPolicies(
     /// So is `balancing.rebalance` with its defaults.
     public Map<String, Map<String, Object>> sections() {
         var sections = new LinkedHashMap<String, Map<String, Object>>();
-        var balancingValues = new LinkedHashMap<String, Object>();
-        balancingValues.put("policy", lowerCaseName(balancing));
+        var balancingValues = balancing.values();
         if (!rebalance.equals(RebalanceSettings.DEFAULT)) {
             balancingValues.put("rebalance", rebalance.values());
         }

@@ -45,6 +45,7 @@ public record ClusterRequestBody(
     /// One element of the list of Directors.
     ///
     /// @param path its position in the body, as in `directors[2]`
+    /// @param zone empty to remove it
     /// @param enabled only in a change of an existing cluster
     public record DirectorEntry(
             String path,
@@ -52,6 +53,7 @@ public record ClusterRequestBody(
             @Nullable String address,
             @Nullable Integer coordinationPort,
             @Nullable Integer weight,
+            @Nullable String zone,
             @Nullable Map<ServiceName, Integer> services,
             @Nullable Boolean enabled) {}
 
@@ -159,6 +161,7 @@ public record ClusterRequestBody(
         var address = section.optional("address", HostSyntax.EXPECTED, HostSyntax::parse);
         var port = optionalInteger(section, "port", DirectorSettings.PORT_MAX - 1);
         var weight = DirectorSettings.readWeight(section);
+        var zone = DirectorSettings.readZone(section);
         var services = section.hasValue("services")
                 ? section.section("services", DirectorSettings::readServices).orNull()
                 : null;
@@ -169,6 +172,7 @@ public record ClusterRequestBody(
                 address,
                 port,
                 section.hasValue("weight") ? Integer.valueOf(weight) : null,
+                section.containsKey("zone") ? zone : null,
                 services,
                 enabled);
     }

@@ -1,5 +1,6 @@
 package dev.usher.gateway.core.config;
 
+import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;
@@ -55,12 +56,20 @@ public record ClusterSettings(
         var directors = section.list("directors", director -> DirectorSettings.read(director, defaults));
         var access = section.section("access", child -> ClusterAccessSettings.read(child, registry));
         var policies = ClusterPolicies.read(section, ClusterPolicies.DEFAULTS, name.orNull(), registry);
+        if (policies.balancing().policy() == BalancingPolicy.ROUND_ROBIN && haveDifferentWeights(directors)) {
+            section.addWarning("balancing", "round_robin ignores the Directors' weights; policy: weighted uses them");
+        }
         declare(section, name.orNull(), registry);
         section.rejectUnknownKeys();
         var cluster = new ClusterSettings(
                 name.get(), type, port, enabled, revision, plaintext, tls.get(), directors, access.get(), policies);
         registry.addCluster(cluster);
         return cluster;
+    }
+
+    private static boolean haveDifferentWeights(List<DirectorSettings> directors) {
+        var weights = directors.stream().mapToInt(DirectorSettings::weight).filter(weight -> weight > 0);
+        return weights.distinct().count() > 1;
     }
 
     /// Whether `plaintext: accepted` is given.

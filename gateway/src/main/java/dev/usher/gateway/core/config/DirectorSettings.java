@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param address an IP address or a host name
 /// @param coordinationPort its sidecar's coordination port
+/// @param weight its share of the traffic; with 0 it gets only what no other Director can take
+/// @param zone empty for none
 /// @param services its data ports by name
 /// @param enabled false when an operator disabled it; always true in a file
 public record DirectorSettings(
@@ -22,13 +24,13 @@ public record DirectorSettings(
         String address,
         int coordinationPort,
         int weight,
+        String zone,
         Map<ServiceName, Integer> services,
         boolean enabled) {
 
     static final int PORT_MAX = 65_535;
 
-    /// The only weight that is supported so far.
-    public static final int SUPPORTED_WEIGHT = 100;
+    public static final int DEFAULT_WEIGHT = 100;
 
     private static final String COORDINATION_ADDRESS =
             "coordination address, as a sidecar without tls takes its port and the one after it";
@@ -57,27 +59,31 @@ public record DirectorSettings(
         var address = section.value("address", HostSyntax.EXPECTED, HostSyntax::parse);
         var port = section.integer("port", defaults.coordinationPort, 1, PORT_MAX - 1);
         var weight = readWeight(section);
+        var zone = readZone(section);
         var services = section.section("services", DirectorSettings::readServices);
         defaults.registry.checkUniqueName(section, "Director name", name.orNull());
         checkAddress(section, address.orNull(), port, defaults);
         section.rejectUnknownKeys();
-        return new DirectorSettings(name.get(), address.get(), port, weight, services.get(), true);
+        return new DirectorSettings(name.get(), address.get(), port, weight, zone, services.get(), true);
     }
 
     public DirectorSettings withPort(int value) {
-        return new DirectorSettings(name, address, value, weight, services, enabled);
+        return new DirectorSettings(name, address, value, weight, zone, services, enabled);
     }
 
     public DirectorSettings withEnabled(boolean value) {
-        return value == enabled ? this : new DirectorSettings(name, address, coordinationPort, weight, services, value);
+        return value == enabled
+                ? this
+                : new DirectorSettings(name, address, coordinationPort, weight, zone, services, value);
     }
 
     static int readWeight(ConfigSection section) {
-        var weight = section.integer("weight", SUPPORTED_WEIGHT, 0, 1000);
-        if (weight != SUPPORTED_WEIGHT) {
-            section.addMistake("weight", weight + " is not supported yet (expected: " + SUPPORTED_WEIGHT + ")");
-        }
-        return weight;
+        return section.integer("weight", DEFAULT_WEIGHT, 0, 1000);
+    }
+
+    /// Empty for none.
+    static String readZone(ConfigSection section) {
+        return section.value("zone", NameSyntax.EXPECTED, NameSyntax::parse, "");
     }
 
     private static void checkAddress(

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param metricsAddress a second address that serves `/metrics`; null for the admin address only
 /// @param control where sidecars connect to; null when they cannot
 /// @param store null when the gateway serves this file only
+/// @param tracing null for none
 public record GatewayConfiguration(
         GatewayProcessSettings gateway,
         AdminSettings admin,
@@ -25,6 +26,7 @@ public record GatewayConfiguration(
         @Nullable ControlChannelSettings control,
         @Nullable StoreSettings store,
         LogSettings log,
+        @Nullable TracingSettings tracing,
         List<ListenerSettings> listeners,
         List<ClusterSettings> clusters) {
 
@@ -65,6 +67,7 @@ public record GatewayConfiguration(
         var control = root.optionalSection("control", section -> ControlChannelSettings.read(section, registry));
         var store = hasStore ? root.section("store", StoreSettings::read).orNull() : null;
         var log = root.section("log", LogSettings::read);
+        var tracing = root.optionalSection("tracing", TracingSettings::read);
         var listeners = root.list("listeners", section -> ListenerSettings.read(section, registry));
         var clusters = root.list("clusters", section -> ClusterSettings.read(section, registry));
         if (!root.hasValue("control")) {
@@ -81,6 +84,7 @@ public record GatewayConfiguration(
                             "missing (expected: control and store, for the rolling updates of cluster " + cluster.name()
                                     + ")"));
         }
+        warnOfUnusedZonePreference(root, gateway.orNull(), clusters);
         if (root.hasValue("control") && !hasStore) {
             root.addMistake("store", "missing (expected: store, which holds the certificate authority of control)");
         }
@@ -89,7 +93,22 @@ public record GatewayConfiguration(
         }
         root.rejectUnknownKeys();
         return new GatewayConfiguration(
-                gateway.get(), admin.get(), metrics, control, store, log.get(), listeners, clusters);
+                gateway.get(), admin.get(), metrics, control, store, log.get(), tracing, listeners, clusters);
+    }
+
+    private static void warnOfUnusedZonePreference(
+            ConfigSection root, @Nullable GatewayProcessSettings gateway, List<ClusterSettings> clusters) {
+        var zone = gateway == null ? "" : gateway.zone();
+        for (var cluster : clusters) {
+            boolean anyLocal = !zone.isEmpty()
+                    && cluster.directors().stream().anyMatch(each -> each.zone().equals(zone));
+            if (cluster.policies().balancing().prefersLocalZone() && !anyLocal) {
+                root.addWarning(
+                        "gateway",
+                        "prefer_local_zone of cluster " + cluster.name() + " has no effect, as "
+                                + (zone.isEmpty() ? "gateway.zone is missing" : "no Director is in zone " + zone));
+            }
+        }
     }
 
     private static HostAndPort metricsAddress(ConfigSection section, ConfigUniquenessChecker registry) {

@@ -6,22 +6,28 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// The gateway's name, data folder, shutdown times, client certificate and limit of Device accounts.
+/// The settings of the gateway process itself.
 ///
 /// @param dataDir where the gateway stores its own files
 /// @param notReadyPeriod how long `/readyz` reports "not ready" before listeners close
 /// @param drainTimeout how long exchanges in flight may then take to finish
 /// @param clientCertificate what it presents to Directors that ask for a certificate; null for none
 /// @param deviceAccounts of how many source addresses each TCP and UDP listener keeps an account
+/// @param zone where it runs; empty for none
+/// @param explainHistory how many refusals, and how many other exchanges of each event loop, `explain` remembers
 public record GatewayProcessSettings(
         String name,
         Path dataDir,
         Duration notReadyPeriod,
         Duration drainTimeout,
         @Nullable CertificateFileSettings clientCertificate,
-        int deviceAccounts) {
+        int deviceAccounts,
+        String zone,
+        LoadSheddingSettings loadShedding,
+        int explainHistory) {
 
     public static final int DEVICE_ACCOUNTS_DEFAULT = 10_000;
+    public static final int EXPLAIN_HISTORY_DEFAULT = 1_000;
 
     private record Shutdown(Duration readyDelay, Duration drainTimeout) {
         static Shutdown read(ConfigSection section) {
@@ -35,11 +41,14 @@ public record GatewayProcessSettings(
     }
 
     static GatewayProcessSettings read(ConfigSection section) {
-        var name = section.optionalOrReference("name", NameSyntax.EXPECTED, GatewayProcessSettings::parseName);
+        var name = section.optionalOrReference("name", NameSyntax.EXPECTED, NameSyntax::parse);
         var dataDir = section.value("data_dir", "a path", section::resolvePath, section.resolvePath("data"));
         var shutdown = section.section("shutdown", Shutdown::read);
         var clientCertificate = section.optionalSection("client_certificate", CertificateFileSettings::read);
         var deviceAccounts = section.integer("device_accounts", DEVICE_ACCOUNTS_DEFAULT, 1, 100_000);
+        var zone = section.optionalOrReference("zone", NameSyntax.EXPECTED, NameSyntax::parse);
+        var loadShedding = section.section("load_shedding", LoadSheddingSettings::read);
+        var explainHistory = section.integer("explain_history", EXPLAIN_HISTORY_DEFAULT, 0, 100_000);
         section.rejectUnknownKeys();
         return new GatewayProcessSettings(
                 name == null ? "usher" : name,
@@ -47,13 +56,9 @@ public record GatewayProcessSettings(
                 shutdown.get().readyDelay,
                 shutdown.get().drainTimeout,
                 clientCertificate,
-                deviceAccounts);
-    }
-
-    private static String parseName(String name) {
-        if (!NameSyntax.isValid(name)) {
-            throw new IllegalArgumentException("not a name");
-        }
-        return name;
+                deviceAccounts,
+                zone == null ? "" : zone,
+                loadShedding.get(),
+                explainHistory);
     }
 }

@@ -30,17 +30,17 @@ public record HttpListenerSettings(ForwardedHeader forwardedHeader, boolean forw
         return true;
     }
 
-    record Reader(ConfigSection section) implements ListenerSettings.ProtocolReader {
+    record Reader(ConfigSection section, @Nullable ListenerTlsSettings tls) implements ListenerSettings.ProtocolReader {
         /// The values of `token` for HTTP.
         private enum Choice {
             AS_CLUSTER,
             REQUIRED,
-            NOT_REQUIRED
+            NOT_REQUIRED,
+            CLIENT_CERTIFICATE
         }
 
-        @Override
-        public @Nullable ListenerTlsSettings tls() {
-            return section.optionalSection("tls", ListenerTlsSettings::readForHttp);
+        Reader(ConfigSection section) {
+            this(section, section.optionalSection("tls", ListenerTlsSettings::readForHttp));
         }
 
         @Override
@@ -50,8 +50,10 @@ public record HttpListenerSettings(ForwardedHeader forwardedHeader, boolean forw
 
         @Override
         public TokenRequirement tokenRequirement() {
-            return TokenRequirement.valueOf(section.choice("token", Choice.AS_CLUSTER, "client_certificate")
-                    .name());
+            var token = TokenRequirement.valueOf(
+                    section.choice("token", Choice.AS_CLUSTER).name());
+            ListenerTlsSettings.checkClientCertificates(section, tls, token);
+            return token;
         }
 
         @Override

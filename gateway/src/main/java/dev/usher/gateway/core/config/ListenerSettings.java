@@ -89,6 +89,10 @@ public record ListenerSettings(
         var limits = section.section("limits", reader::limits);
         var timeouts = section.section("timeouts", reader::timeouts);
         var protocol = reader.protocol(routes);
+        var validLimits = limits.orNull();
+        if (validLimits != null && validLimits.rates().handshakes() > 0 && !section.hasValue("tls")) {
+            section.addMistake("limits", RateLimitSettings.HANDSHAKES + " has no effect (expected: together with tls)");
+        }
         declare(section, name.orNull(), registry);
         if (protocolName == ListenerProtocol.Name.UDP) {
             registry.checkUdpAddressFree(section, "address", address.orNull());

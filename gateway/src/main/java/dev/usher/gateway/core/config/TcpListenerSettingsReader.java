@@ -69,10 +69,7 @@ final class TcpListenerSettingsReader implements ListenerSettings.ProtocolReader
                     ClusterPolicies.lowerCaseName(token)
                             + " (expected: not_required with tls_passthrough, as the gateway cannot read TLS)");
         }
-        boolean withoutClientCa = tls == null ? !section.hasValue("tls") : tls.clientAuthorities() == null;
-        if (token == TokenRequirement.CLIENT_CERTIFICATE && withoutClientCa) {
-            section.addMistake("token", "client_certificate (expected: together with tls.client_ca_file)");
-        }
+        ListenerTlsSettings.checkClientCertificates(section, tls, token);
         return token;
     }
 

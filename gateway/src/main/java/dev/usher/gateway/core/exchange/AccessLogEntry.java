@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// @param bytesIn bytes of request body that were received, with the framing of chunks
 /// @param bytesOut bytes of response body, the Director's or the gateway's own
 /// @param retries how often it was tried again on another Director
-/// @param connection null for HTTP, and for a connection that was rejected
+/// @param connection null for HTTP without a client certificate, and for a connection that was rejected
 public record AccessLogEntry(
         long startedAtMillis,
         ListenerName listener,
@@ -48,7 +48,7 @@ public record AccessLogEntry(
         int retries,
         Timings timings,
         @Nullable DeviceConnection connection) {
-    /// What only the line of a relayed TCP connection or a UDP session has.
+    /// What is known of the connection or UDP session itself.
     ///
     /// @param messages how many syslog messages or datagrams it brought; null without framing
     /// @param lostMessages how many of them may have reached no Director

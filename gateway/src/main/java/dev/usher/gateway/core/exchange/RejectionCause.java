@@ -31,7 +31,7 @@ public enum RejectionCause {
     CONNECTION_LIMIT,
     /// The source address has as many connections as it may.
     SOURCE_LIMIT,
-    /// Too many requests at once from this source address or token. Not used yet, as there is no such limit.
+    /// Too many connections, handshakes or requests within a second.
     RATE_LIMITED,
     /// The request's head exceeds the listener's limit.
     HEADER_TOO_LARGE,
@@ -69,7 +69,13 @@ public enum RejectionCause {
     DIRECTOR_TIMEOUT,
     TLS_HANDSHAKE_FAILED,
     /// No data on the connection for too long.
-    IDLE_TIMEOUT;
+    IDLE_TIMEOUT,
+    /// The client sent its body, or read its response, too slowly.
+    SLOW_CLIENT,
+    /// The certificate that a connection began with is no longer accepted; a new handshake may present a better one.
+    CLIENT_CERTIFICATE_INVALID,
+    /// The connection's listener was removed from the configuration, or replaced.
+    LISTENER_CHANGED;
 
     private final String code = name().toLowerCase(Locale.ROOT);
 

@@ -21,4 +21,9 @@ public interface RoutableRequest {
 
     /// Whether the header field `name` (lower case) has exactly this value, each time it occurs.
     boolean hasField(String name, String value);
+
+    /// The key from [HashKeys] for the value of the first header field `name` (lower case); 0 if there is none.
+    default long hashOfField(String name) {
+        return 0;
+    }
 }

@@ -9,5 +9,6 @@ import dev.usher.gateway.core.snapshot.ListenerPolicy;
 ///
 /// @param peer the address at the other end of the socket, which may be a proxy's
 /// @param source the address that allow-lists check: the peer's, or the one that a trusted proxy forwarded
+/// @param route the index of the listener's route that matched
 public record RoutedExchange(
-        IpAddress peer, ListenerPolicy listener, IpAddress source, Cluster cluster, ServiceName service) {}
+        IpAddress peer, ListenerPolicy listener, IpAddress source, Cluster cluster, ServiceName service, int route) {}

@@ -1,5 +1,6 @@
 package dev.usher.gateway.core.snapshot;
 
+import dev.usher.gateway.core.config.BalancingSettings;
 import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
 import dev.usher.gateway.core.config.HealthSettings;
 import dev.usher.gateway.core.config.RebalanceSettings;
@@ -27,7 +28,7 @@ public record Cluster(
         @Nullable IpAllowList allowList,
         boolean tokensRequired,
         TokenDigestIndex tokens,
-        BalancingPolicy balancingPolicy,
+        BalancingSettings balancing,
         RebalanceSettings rebalance,
         HealthSettings health,
         RetrySettings retries,
@@ -47,7 +48,7 @@ public record Cluster(
         services = Map.copyOf(services);
     }
 
-    /// A cluster whose services and rebalancing have the default settings.
+    /// A cluster whose services, rebalancing and balancing other than the policy have the default settings.
     public Cluster(
             ClusterName name,
             boolean enabled,
@@ -65,7 +66,7 @@ public record Cluster(
                 allowList,
                 tokensRequired,
                 tokens,
-                balancingPolicy,
+                BalancingSettings.of(balancingPolicy),
                 RebalanceSettings.DEFAULT,
                 health,
                 retries,

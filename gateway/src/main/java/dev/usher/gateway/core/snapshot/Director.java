@@ -1,5 +1,6 @@
 package dev.usher.gateway.core.snapshot;
 
+import dev.usher.gateway.core.config.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ServiceName;
@@ -13,16 +14,31 @@ import java.util.Map;
 /// included
 /// @param drainUntilNanos for [Eligibility#DRAINING], when exchanges still in flight are cut, by the
 /// monotonic clock; 0 otherwise
+/// @param weight as configured
+/// @param inLocalZone whether it is in this gateway's zone
 public record Director(
         ClusterName cluster,
         DirectorName name,
         String address,
         Map<ServiceName, Integer> services,
         Eligibility eligibility,
-        long drainUntilNanos) {
+        long drainUntilNanos,
+        int weight,
+        boolean inLocalZone) {
 
     public Director {
         services = Map.copyOf(services);
+    }
+
+    /// A Director with the default weight, in no zone.
+    public Director(
+            ClusterName cluster,
+            DirectorName name,
+            String address,
+            Map<ServiceName, Integer> services,
+            Eligibility eligibility,
+            long drainUntilNanos) {
+        this(cluster, name, address, services, eligibility, drainUntilNanos, DirectorSettings.DEFAULT_WEIGHT, false);
     }
 
     /// This Director with another eligibility, which is not [Eligibility#DRAINING].
@@ -34,7 +50,7 @@ public record Director(
     public Director withEligibility(Eligibility other, long otherDrainUntilNanos) {
         return eligibility == other && drainUntilNanos == otherDrainUntilNanos
                 ? this
-                : new Director(cluster, name, address, services, other, otherDrainUntilNanos);
+                : new Director(cluster, name, address, services, other, otherDrainUntilNanos, weight, inLocalZone);
     }
 
     /// Whether operators and the Director's sidecar allow it to be picked.

@@ -23,4 +23,5 @@ public record DirectorStatus(
         long requests,
         long failures,
         long errorResponses,
-        long healthSinceEpochMillis) {}
+        long healthSinceEpochMillis,
+        DirectorRotationStatus rotation) {}

@@ -29,15 +29,21 @@ public final class RebalancePlanner<D> {
 
     private static final int DOUBLINGS_MAX = 6;
 
-    /// Loads within this share of the mean count as even.
+    /// Loads within this share of their targets count as even.
     private static final double TOLERANCE = 0.1;
+
+    /// So does a difference of one stream, whatever rounding makes of it.
+    private static final double EVEN_DIFFERENCE = 1.001;
 
     private final Map<D, Presence> directors = new LinkedHashMap<>();
     private final ArrayDeque<Move<D>> planned = new ArrayDeque<>();
+
+    /// How many streams each Director should have, in the current pass.
+    private final Map<D, Double> targets = new HashMap<>();
+
     private boolean requested;
     private int passesLeft;
     private int streamsInPass;
-    private int floorOfMean;
     private long passStartNanos;
     private long nextPassNanos;
     private long lastStepNanos;
@@ -47,7 +53,16 @@ public final class RebalancePlanner<D> {
     public record Move<D>(D from, D to) {}
 
     /// The streams of a Director, and how many of them can move now.
-    public record StreamLoad(int streams, int movable) {}
+    ///
+    /// @param weight its share of all streams; 0 if it should have none
+    public record StreamLoad(int streams, int movable, int weight) {}
+
+    /// Starts a round after the delay, as the weights have changed.
+    public void onWeightsChanged(RebalanceSettings settings, long now) {
+        planned.clear();
+        passesLeft = PASSES_MAX;
+        nextPassNanos = now + settings.delay().toNanos();
+    }
 
     /// Starts a round at the next [#observe], without the delay.
     public void request() {
@@ -110,23 +125,27 @@ public final class RebalancePlanner<D> {
     }
 
     private void planPass(Function<D, StreamLoad> loads) {
-        var streams = new LinkedHashMap<D, Integer>();
+        var settled = new LinkedHashMap<D, StreamLoad>();
         directors.forEach((director, presence) -> {
             if (presence.settled) {
-                streams.put(director, loads.apply(director).streams());
+                settled.put(director, loads.apply(director));
             }
         });
-        var all = streams.values().stream().mapToInt(Integer::intValue).summaryStatistics();
-        double mean = all.getAverage();
-        if (all.getMax() <= mean * (1 + TOLERANCE) && all.getMin() >= mean * (1 - TOLERANCE)) {
-            return;
+        streamsInPass = settled.values().stream().mapToInt(StreamLoad::streams).sum();
+        int totalWeight = settled.values().stream().mapToInt(StreamLoad::weight).sum();
+        var surplus = new LinkedHashMap<D, Double>();
+        targets.clear();
+        boolean even = true;
+        for (var each : settled.entrySet()) {
+            double target = (double) streamsInPass * each.getValue().weight() / Math.max(1, totalWeight);
+            targets.put(each.getKey(), target);
+            surplus.put(each.getKey(), each.getValue().streams() - target);
+            even &= Math.abs(each.getValue().streams() - target) <= target * TOLERANCE;
         }
-        streamsInPass = (int) all.getSum();
-        floorOfMean = (int) mean;
-        while (true) {
-            var most = Collections.max(streams.entrySet(), Map.Entry.comparingByValue());
-            var least = Collections.min(streams.entrySet(), Map.Entry.comparingByValue());
-            if (most.getValue() - least.getValue() <= 1) {
+        while (!even && totalWeight > 0) {
+            var most = Collections.max(surplus.entrySet(), Map.Entry.comparingByValue());
+            var least = Collections.min(surplus.entrySet(), Map.Entry.comparingByValue());
+            if (most.getValue() - least.getValue() <= EVEN_DIFFERENCE) {
                 return;
             }
             planned.add(new Move<>(most.getKey(), least.getKey()));
@@ -143,7 +162,7 @@ public final class RebalancePlanner<D> {
             var move = planned.remove();
             var load = loads.apply(move.from());
             int gone = taken.getOrDefault(move.from(), 0);
-            if (load.streams() - gone <= floorOfMean) {
+            if (load.streams() - gone <= targets.getOrDefault(move.from(), 0.0).intValue()) {
                 continue;
             }
             if (gone < load.movable()) {

@@ -46,7 +46,9 @@ final class EjectedEndpointRecovery implements ProbeListener {
             return;
         }
         stop();
-        backoff.recordEjection(current.unreachable(), dependencies.ticker().nanos());
+        long nowNanos = dependencies.ticker().nanos();
+        backoff.recordEjection(current.unreachable(), nowNanos);
+        endpoint.setEjectedUntil(nowNanos + backoff.remainingNanos(nowNanos));
         ejection = current;
         check = newCheck;
         successesInARow = 0;

@@ -6,7 +6,9 @@ import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.status.DataPlaneDirectorStatuses;
 import dev.usher.gateway.core.status.DirectorEventBus;
+import dev.usher.gateway.core.status.DirectorRotationStatus;
 import dev.usher.gateway.core.status.DirectorStatus;
+import dev.usher.gateway.data.state.ClusterRotationReader;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.DirectorRuntimeState.HealthStatus;
@@ -16,6 +18,7 @@ import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.membership.time.Ticker;
 import dev.usher.membership.time.Timers;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,6 +38,7 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
     private final DirectorStateRegistry directorStates;
     private final HealthMonitorDependencies dependencies;
     private final ConcurrentHashMap<DirectorRuntimeState, DirectorHealthMonitor> monitors = new ConcurrentHashMap<>();
+    private volatile List<ClusterRotationReader> rotations = List.of();
 
     /// @param timers schedules the next checks; the checks themselves block only virtual threads
     /// @param onDown called when checks find a Director down, on the check's thread, with the cause by
@@ -76,6 +80,10 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
                 stopMonitor(state);
             }
         }
+        long nowNanos = dependencies.ticker().nanos();
+        rotations = snapshot.clusters().values().stream()
+                .map(cluster -> new ClusterRotationReader(cluster, directorStates, nowNanos))
+                .toList();
     }
 
     private void updateMonitor(DirectorRuntimeState state, Cluster cluster, Director director) {
@@ -133,13 +141,17 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
     public List<DirectorStatus> directorStatuses() {
         long nowNanos = dependencies.ticker().nanos();
         long nowMillis = dependencies.ticker().epochMillis();
+        var current = new HashMap<DirectorRuntimeState, DirectorRotationStatus>();
+        rotations.forEach(cluster -> current.putAll(cluster.read(dependencies.ticker())));
         return directorStates.all().stream()
-                .map(state -> status(state, nowMillis, nowNanos))
+                .map(state -> status(
+                        state, current.getOrDefault(state, DirectorRotationStatus.NOT_CHECKED), nowMillis, nowNanos))
                 .sorted(Comparator.comparing(DirectorStatus::cluster).thenComparing(DirectorStatus::director))
                 .toList();
     }
 
-    private static DirectorStatus status(DirectorRuntimeState state, long nowMillis, long nowNanos) {
+    private static DirectorStatus status(
+            DirectorRuntimeState state, DirectorRotationStatus rotation, long nowMillis, long nowNanos) {
         var health = state.healthStatus();
         long ageMillis = health.equals(HealthStatus.NOT_CHECKED)
                 ? 0
@@ -154,7 +166,8 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
                 state.requests(),
                 state.failures(),
                 state.errorResponses(),
-                nowMillis - ageMillis);
+                nowMillis - ageMillis,
+                rotation);
     }
 
     @Override

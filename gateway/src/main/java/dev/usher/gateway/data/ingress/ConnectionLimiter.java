@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// connection at the same time count like connections, as they cost as much. *Thread-safe.*
 public final class ConnectionLimiter {
 
-    private final ListenerLimits limits;
+    private volatile ListenerLimits limits;
     private final Predicate<IpAddress> isProxy;
     private final AtomicInteger total = new AtomicInteger();
     private final ConcurrentHashMap<IpAddress, Integer> bySource = new ConcurrentHashMap<>();
@@ -24,18 +24,28 @@ public final class ConnectionLimiter {
         this.isProxy = isProxy;
     }
 
+    /// What is above the new limits stays.
+    public void setLimits(ListenerLimits next) {
+        limits = next;
+    }
+
     /// Adds one if the limits allow it.
     ///
     /// @return null, or which limit is reached
     public @Nullable RejectionCause tryAdd(IpAddress source) {
+        var cause = reachedLimit(source);
+        if (cause == null) {
+            add(source);
+        }
+        return cause;
+    }
+
+    /// What [#tryAdd] would return.
+    public @Nullable RejectionCause reachedLimit(IpAddress source) {
         if (total.get() >= limits.connections()) {
             return RejectionCause.CONNECTION_LIMIT;
         }
-        if (isFull(source)) {
-            return RejectionCause.SOURCE_LIMIT;
-        }
-        add(source);
-        return null;
+        return isFull(source) ? RejectionCause.SOURCE_LIMIT : null;
     }
 
     /// Adds one whatever the limits say.

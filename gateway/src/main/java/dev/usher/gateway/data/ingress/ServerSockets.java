@@ -42,6 +42,11 @@ public final class ServerSockets {
         return hasInherited;
     }
 
+    /// Whether [#openTcp] is going to use an inherited socket.
+    public synchronized boolean hasInheritedTcp(HostAndPort address) {
+        return unused.containsKey(new Address(address, false));
+    }
+
     /// The channel for a `ServerBootstrap` that is going to bind `address`.
     ///
     /// @param unbound creates it if no socket was inherited
@@ -75,6 +80,11 @@ public final class ServerSockets {
     /// Adds a socket of a UDP listener to those that are handed over.
     public synchronized void addUdp(FileDescriptor socket) {
         udp.add(socket);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Equal ones have the same number, which may have been given out again.
+    public synchronized void removeUdp(FileDescriptor socket) {
+        udp.removeIf(each -> each == socket);
     }
 
     /// Runs `start` in [#startAccepting], or now if that is over.

@@ -1,5 +1,5 @@
-/// Rejects new connections by address and connection limits, before a byte is read. Used by the pipeline,
-/// which serves the accepted ones.
+/// The sockets that the gateway listens on, and the counts of each listener's open connections. The pipeline decides
+/// with them what to accept.
 @NullMarked
 package dev.usher.gateway.data.ingress;
 

@@ -6,6 +6,7 @@ import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.ClusterUpdateStatus;
+import dev.usher.gateway.core.status.DirectorStatus;
 import dev.usher.gateway.core.status.GaugeWriter;
 import dev.usher.gateway.data.state.DeviceAccounts;
 import dev.usher.gateway.data.state.DirectorStateRegistry;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -55,6 +57,9 @@ public final class GatewayMeters {
     volatile Supplier<Map<ClusterName, Map<String, Long>>> rosterRejections = Map::of;
     volatile Supplier<Map<ClusterName, ClusterUpdateStatus>> updateStatuses = Map::of;
     volatile List<StreamImbalance> streamImbalances = List.of();
+    volatile Supplier<List<DirectorStatus>> directorStatuses = List::of;
+    volatile BooleanSupplier sheddingLoad = () -> false;
+    volatile Supplier<Map<String, Long>> spanCounts = Map::of;
     volatile LongSupplier accessLogDropped = () -> 0;
     volatile Consumer<GaugeWriter> controlPlaneGauges = _ -> {};
     private @Nullable PrometheusMeterRegistry registry;
@@ -109,6 +114,25 @@ public final class GatewayMeters {
     /// Sets when each certificate in use expires, by a name that operators know.
     public void certificates(Map<String, Instant> notAfter) {
         certificates = Map.copyOf(notAfter);
+    }
+
+    /// What [#certificates(Map)] has set.
+    public Map<String, Instant> certificates() {
+        return certificates;
+    }
+
+    /// Sets the source of the Directors' weights in force.
+    public void directorStatuses(Supplier<List<DirectorStatus>> supplier) {
+        directorStatuses = supplier;
+    }
+
+    public void sheddingLoad(BooleanSupplier supplier) {
+        sheddingLoad = supplier;
+    }
+
+    /// Sets the source of how many spans had each outcome.
+    public void spanCounts(Supplier<Map<String, Long>> supplier) {
+        spanCounts = supplier;
     }
 
     /// Sets the source of which clusters have a quorum; clusters where this is unknown are not in the map.

@@ -77,6 +77,10 @@ final class PrometheusMetricsCollector {
         var dropped = counter(
                 "usher_access_log_dropped", "Access log lines dropped because the queue was full or writing failed.");
         dropped.add(meters.accessLogDropped.getAsLong(), Labels.EMPTY);
+        gauge("usher_shedding_load", "1 while the gateway is overloaded and refuses part of its traffic, else 0.")
+                .add(meters.sheddingLoad.getAsBoolean() ? 1 : 0, Labels.EMPTY);
+        var spans = counter("usher_spans", "Sampled spans of requests, by what became of them.");
+        meters.spanCounts.get().forEach((outcome, count) -> spans.add(count, Labels.of("outcome", outcome)));
         meters.controlPlaneGauges.accept(
                 (name, help) -> (value, labels) -> gauge(name, help).add(value, Labels.of(labels)));
         return new MetricSnapshots(
@@ -198,6 +202,13 @@ final class PrometheusMetricsCollector {
 
     private void addDirectorMetrics() {
         var states = gauge("usher_director_state", "1 for the current state of a Director, 0 for the others.");
+        var weights =
+                gauge("usher_director_weight", "Weight in force of a Director; 0 while it gets no new exchanges.");
+        for (var status : meters.directorStatuses.get()) {
+            weights.add(
+                    status.rotation().weight(),
+                    labels(status.cluster()).add("director", status.director().value()));
+        }
         var inFlight = gauge("usher_director_in_flight", "Exchanges in flight at a Director.");
         var requests = counter(
                 "usher_director_requests", "Finished exchanges with a Director, by whether the Director failed them.");
@@ -270,7 +281,7 @@ final class PrometheusMetricsCollector {
     private void addStreamImbalances() {
         var gauge = GaugeSnapshot.builder()
                 .name("usher_stream_imbalance_ratio")
-                .help("Long-lived streams of the most loaded Director in rotation, divided by the mean.");
+                .help("Long-lived streams of the most loaded Director in rotation, divided by its fair share.");
         metrics.add(gauge);
         for (var imbalance : meters.streamImbalances) {
             gauge.dataPoint(GaugeDataPointSnapshot.builder()

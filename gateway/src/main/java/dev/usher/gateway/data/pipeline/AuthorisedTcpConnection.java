@@ -2,6 +2,7 @@ package dev.usher.gateway.data.pipeline;
 
 import dev.usher.gateway.data.relay.tcp.ClientIdentity;
 import dev.usher.gateway.data.relay.tcp.TcpPeer;
+import dev.usher.gateway.data.tls.PresentedCertificate;
 import java.net.InetSocketAddress;
 
 /// The client of an authorised TCP connection.
@@ -13,4 +14,5 @@ record AuthorisedTcpConnection(
         InetSocketAddress source,
         InetSocketAddress destination,
         ClientIdentity identity,
+        PresentedCertificate certificate,
         boolean awaitsConnectResponse) {}

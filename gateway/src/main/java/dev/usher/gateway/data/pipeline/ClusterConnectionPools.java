@@ -1,22 +1,27 @@
 package dev.usher.gateway.data.pipeline;
 
 import dev.usher.gateway.core.config.ServiceSettings.Protocol;
+import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.snapshot.DirectorTls;
+import dev.usher.gateway.data.balance.DirectorPicker;
 import dev.usher.gateway.data.pipeline.UpstreamPools.EndpointPools;
 import dev.usher.gateway.data.relay.http.HttpExchange;
 import dev.usher.gateway.data.relay.http.UpstreamConnectionPool;
 import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
 import dev.usher.gateway.data.state.ClusterBalancingState;
+import dev.usher.gateway.data.state.DirectorChoice;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.EndpointOutlierDetector;
 import dev.usher.gateway.data.state.LatencyHistogram;
+import dev.usher.gateway.data.state.ServiceRotation;
 import dev.usher.gateway.data.state.TrafficCounters;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// A cluster of the current snapshot on one event loop: its balancing state, and the endpoints and
@@ -37,8 +42,19 @@ final class ClusterConnectionPools {
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     record ServicePools(
             Protocol protocol,
-            EndpointOutlierDetector endpoints,
+            ServiceRotation rotation,
+            DirectorPicker picker,
             @Nullable EndpointPools[] pools) {
+        EndpointOutlierDetector endpoints() {
+            return rotation.endpoints();
+        }
+
+        /// The endpoint that `consistent_hash` gives `key`, whatever its load; null with another policy.
+        @Nullable
+        EndpointHealth home(long key) {
+            int index = picker.home(key);
+            return index < 0 ? null : endpoints().endpoint(index);
+        }
 
         /// The pool for `exchange` of the Director at `index`, which must offer the service.
         UpstreamConnectionPool pool(int index, HttpExchange exchange) {
@@ -49,7 +65,7 @@ final class ClusterConnectionPools {
         /// Opens connections to `endpoint`, or is null if that is not one of this service.
         @Nullable
         UpstreamEndpoint connector(EndpointHealth endpoint) {
-            long bit = endpoints.bitOf(endpoint);
+            long bit = endpoints().bitOf(endpoint);
             return bit == 0
                     ? null
                     : Objects.requireNonNull(pools[Long.numberOfTrailingZeros(bit)])
@@ -89,25 +105,48 @@ final class ClusterConnectionPools {
         EndpointPools poolsOf(Director director, int port, @Nullable DirectorTls tls);
     }
 
-    ClusterConnectionPools(ClusterBalancingState state, TrafficCounters traffic, PoolProvider provider) {
+    ClusterConnectionPools(
+            ClusterBalancingState state,
+            TrafficCounters traffic,
+            RandomGenerator random,
+            long nowNanos,
+            PoolProvider provider) {
         this.traffic = traffic;
         this.balancingState = state;
         for (int i = 0; i < state.directorCount(); i++) {
             var director = state.director(i);
             for (var service : director.services().entrySet()) {
-                services.computeIfAbsent(service.getKey(), this::createService).pools[i] = provider.poolsOf(
-                        director,
-                        service.getValue(),
-                        cluster().service(service.getKey()).tls());
+                services.computeIfAbsent(service.getKey(), name -> createService(name, random, nowNanos)).pools[i] =
+                        provider.poolsOf(
+                                director,
+                                service.getValue(),
+                                cluster().service(service.getKey()).tls());
             }
         }
     }
 
-    private ServicePools createService(ServiceName name) {
+    private ServicePools createService(ServiceName name, RandomGenerator random, long nowNanos) {
+        var rotation = new ServiceRotation(balancingState, name, nowNanos);
+        rotation.updateShares(nowNanos);
         return new ServicePools(
                 cluster().service(name).protocol(),
-                new EndpointOutlierDetector(balancingState, name),
+                rotation,
+                new DirectorPicker(rotation, random),
                 new EndpointPools[balancingState.directorCount()]);
+    }
+
+    void updateShares(long nowNanos) {
+        services.values().forEach(service -> service.rotation.updateShares(nowNanos));
+    }
+
+    /// Why no Director could be picked.
+    ///
+    /// @param choice null if there was none, as no Director has the service
+    RejectionCause noDirectorCause(@Nullable DirectorChoice choice) {
+        if (choice != null && choice.hasOpenCircuit()) {
+            return RejectionCause.OVERLOADED;
+        }
+        return balancingState.allUnchecked() ? RejectionCause.NOT_READY : RejectionCause.NO_HEALTHY_DIRECTOR;
     }
 
     Cluster cluster() {

@@ -2,27 +2,28 @@ package dev.usher.gateway.data.pipeline;
 
 import dev.usher.gateway.core.config.ListenerSettings;
 import dev.usher.gateway.core.config.TcpListenerSettings;
-import dev.usher.gateway.core.config.UdpListenerSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.explain.ExchangeExplainer;
 import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.status.TokenUsageProvider;
 import dev.usher.gateway.core.status.TrafficLedger;
-import dev.usher.gateway.data.ingress.AcceptedConnectionFilter;
+import dev.usher.gateway.data.explain.DecisionHistory;
+import dev.usher.gateway.data.limit.OverloadGuard;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
 import dev.usher.membership.log.LogThrottle;
-import io.netty.bootstrap.ServerBootstrap;
-import io.netty.channel.ChannelFactory;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelOption;
+import dev.usher.membership.time.Timers;
 import io.netty.channel.EventLoop;
-import io.netty.channel.ServerChannel;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.net.InetSocketAddress;
+import java.security.SecureRandom;
 import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
@@ -36,7 +37,6 @@ import org.jspecify.annotations.Nullable;
 public final class DataPlane {
 
     private static final Logger LOG = System.getLogger(DataPlane.class.getName());
-    private static final int BACKLOG = 4096;
 
     private final DataPlaneDependencies shared;
     private final NettyResources netty;
@@ -44,6 +44,14 @@ public final class DataPlane {
     private final LogThrottle internalErrors;
     private final IdentityHashMap<EventLoop, EventLoopState> states = new IdentityHashMap<>();
     final ReconnectTargets reconnectTargets = new ReconnectTargets();
+    final OverloadGuard overload;
+
+    /// The last exchanges that ended with a cause; kept apart, so that the many others do not displace them.
+    final DecisionHistory refusals;
+
+    /// Those that listen now.
+    final Map<ListenerName, ListenerContext> listeners = new ConcurrentHashMap<>();
+
     private final StreamRebalancer rebalancer;
     private final TrafficHistoryRecorder trafficRecorder;
     private volatile boolean shuttingDown;
@@ -52,6 +60,9 @@ public final class DataPlane {
         this.shared = shared;
         this.netty = netty;
         this.memory = new BufferMemoryMonitor(netty.bufferBytes(), shared.ticker());
+        var options = shared.options();
+        this.overload = new OverloadGuard(options.loadShedding(), options.heapExceedsPercent(), new SecureRandom());
+        this.refusals = new DecisionHistory(options.explainHistory());
         this.internalErrors = new LogThrottle(shared.ticker());
         this.rebalancer = new StreamRebalancer(this, shared, reconnectTargets);
         this.trafficRecorder = new TrafficHistoryRecorder(
@@ -63,52 +74,49 @@ public final class DataPlane {
                 .map(EventLoop.class::cast)
                 .toList();
         for (var eventLoop : eventLoops) {
-            states.put(eventLoop, new EventLoopState(shared, netty, memory, eventLoop, eventLoops.size()));
+            states.put(eventLoop, new EventLoopState(shared, netty, this, eventLoop, eventLoops.size()));
         }
     }
 
-    /// Binds a listener and serves it. Blocks; not for an event loop.
+    /// Starts what watches for overload and cleans up the rate limits. Both may take a while, so `timers` must not be
+    /// those of an event loop.
+    public void startLimits(Timers timers) {
+        timers.every(OverloadGuard.CHECK_INTERVAL, () -> {
+            overload.check();
+            long nowNanos = shared.ticker().nanos();
+            listeners.values().forEach(listener -> listener.setup().rates().removeUnused(nowNanos));
+        });
+    }
+
+    public boolean isSheddingLoad() {
+        return overload.isShedding() || memory.scarce();
+    }
+
+    /// Binds a listener, which accepts nothing before [BoundListener#start]. Blocks; not for an event loop.
     ///
     /// @param certificates null for a listener without TLS
+    /// @param predecessor has the same address, and passes its socket on; null to bind one
     /// @throws IOException when the address cannot be bound
-    public BoundListener listen(ListenerSettings settings, @Nullable ReloadableCertificates certificates)
+    public BoundListener bind(
+            ListenerSettings settings,
+            @Nullable ReloadableCertificates certificates,
+            @Nullable BoundListener predecessor)
             throws IOException {
-        if (settings.protocol() instanceof UdpListenerSettings) {
-            return new UdpListenerBinder(settings, this, shared, netty).bind(states.values());
-        }
-        if (settings.protocol() instanceof TcpListenerSettings tcp && tcp.syslog() == null && certificates == null) {
-            for (var state : states.values()) {
-                state.openSplicer();
+        var listener = new ListenerContext(settings, certificates, this, shared);
+        if (settings.protocol() instanceof TcpListenerSettings tcp) {
+            // Makes the listener's metrics exist before its first connection.
+            listener.meters.messages();
+            if (tcp.syslog() == null && certificates == null) {
+                for (var state : states.values()) {
+                    state.openSplicer();
+                }
             }
         }
-        var bound = bindTcp(settings, certificates).awaitUninterruptibly();
-        if (!bound.isSuccess()) {
-            throw new IOException(bound.cause().getMessage(), bound.cause());
-        }
-        var socket = bound.channel();
-        return new BoundListener(
-                ((InetSocketAddress) socket.localAddress()).getPort(),
-                () -> socket.close().awaitUninterruptibly());
+        return new BoundListener(listener, netty, predecessor);
     }
 
-    private ChannelFuture bindTcp(ListenerSettings settings, @Nullable ReloadableCertificates certificates) {
-        var listener = new ListenerContext(settings, this, shared);
-        var handler = settings.protocol() instanceof TcpListenerSettings
-                ? new AcceptedTcpConnectionHandler(listener, certificates)
-                : new AcceptedHttpConnectionHandler(listener, certificates);
-        ChannelFactory<ServerChannel> channelFactory =
-                () -> netty.serverSockets().openTcp(settings.address(), netty.serverChannelFactory());
-        return new ServerBootstrap()
-                .group(netty.acceptors(), netty.eventLoops())
-                .channelFactory(channelFactory)
-                .option(ChannelOption.SO_BACKLOG, BACKLOG)
-                .option(ChannelOption.SO_REUSEADDR, true)
-                .childOption(ChannelOption.TCP_NODELAY, true)
-                .childOption(ChannelOption.SO_KEEPALIVE, true)
-                .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-                .handler(new AcceptedConnectionFilter(listener.limiter, new ConnectionAdmission(listener)))
-                .childHandler(handler)
-                .bind(settings.address().host(), settings.address().port());
+    public ExchangeExplainer explainer() {
+        return new DataPlaneExplainer(this, shared);
     }
 
     /// What is missing for `source_address: transparent`; null if it works here. Blocks.
@@ -191,7 +199,7 @@ public final class DataPlane {
                 .orElseThrow();
     }
 
-    private static <T> CompletableFuture<T> collect(EventLoopState state, Function<EventLoopState, T> read) {
+    static <T> CompletableFuture<T> collect(EventLoopState state, Function<EventLoopState, T> read) {
         try {
             // The second task is queued behind the reauthorisation that a new snapshot schedules.
             return CompletableFuture.runAsync(state::currentSnapshot, state.eventLoop)
@@ -199,6 +207,10 @@ public final class DataPlane {
         } catch (RejectedExecutionException closed) {
             return CompletableFuture.failedFuture(closed);
         }
+    }
+
+    List<EventLoopState> states() {
+        return List.copyOf(states.values());
     }
 
     EventLoopState stateOf(EventLoop eventLoop) {

@@ -20,11 +20,17 @@ public record DataPlaneDependencies(
         AccessLog accessLog,
         Ticker ticker,
         EndpointFailureListener endpointObserver,
-        @Nullable X509ExtendedKeyManager clientCertificate) {
+        @Nullable X509ExtendedKeyManager clientCertificate,
+        DataPlaneOptions options) {
 
     /// Whether finished exchanges are logged.
     @SuppressWarnings("ReferenceEquality")
     boolean accessLogEnabled() {
         return accessLog != AccessLog.DISABLED;
+    }
+
+    /// Whether anything reads the [AccessLogEntry] of an exchange.
+    boolean recordsExchanges() {
+        return accessLogEnabled() || options.explainHistory() > 0 || options.tracer() != null;
     }
 }

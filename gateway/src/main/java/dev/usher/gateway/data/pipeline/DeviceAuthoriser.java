@@ -2,10 +2,9 @@ package dev.usher.gateway.data.pipeline;
 
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.exchange.RoutableRequest;
 import dev.usher.gateway.core.exchange.RoutedExchange;
-import dev.usher.gateway.core.exchange.ServerName;
 import dev.usher.gateway.core.exchange.StageResult;
-import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.data.acl.AclStage;
@@ -23,13 +22,13 @@ final class DeviceAuthoriser {
     /// @param peer the address at the other end of the socket
     /// @param source the peer, or the address in its PROXY header
     static StageResult<RoutedExchange> route(
-            EventLoopState state, ListenerName listener, IpAddress peer, IpAddress source, ServerName serverName) {
+            EventLoopState state, ListenerContext listener, IpAddress peer, IpAddress source, RoutableRequest request) {
         var snapshot = state.currentSnapshot();
-        var policy = snapshot.listener(listener);
+        var policy = listener.policy(snapshot);
         if (policy == null) {
             return new StageResult.Rejected<>(RejectionCause.NOT_READY);
         }
-        var result = RouteStage.route(snapshot, policy, peer, source, serverName);
+        var result = RouteStage.route(snapshot, policy, peer, source, request);
         if (result instanceof StageResult.Passed(var routed)) {
             var denied = AclStage.checkClusterAccess(routed);
             return denied == null ? result : new StageResult.Rejected<>(denied, routed);

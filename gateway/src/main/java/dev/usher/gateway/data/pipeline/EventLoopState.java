@@ -1,12 +1,17 @@
 package dev.usher.gateway.data.pipeline;
 
+import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.status.TrafficLedger;
 import dev.usher.gateway.data.auth.TokenAuthenticationStage;
-import dev.usher.gateway.data.balance.DirectorPicker;
+import dev.usher.gateway.data.explain.DecisionHistory;
+import dev.usher.gateway.data.explain.DecisionRecord;
+import dev.usher.gateway.data.limit.OverloadGuard;
+import dev.usher.gateway.data.pipeline.ClusterConnectionPools.ServicePools;
 import dev.usher.gateway.data.relay.http.HttpEventLoopState;
 import dev.usher.gateway.data.relay.http.HttpExchange;
 import dev.usher.gateway.data.relay.tcp.SocketSplicer;
@@ -27,8 +32,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Clusters, connection pools, balancer and exchanges in flight of one event loop. Event loops share
@@ -48,7 +55,9 @@ final class EventLoopState {
     private final int eventLoopCount;
     final TokenAuthenticationStage tokenStage = new TokenAuthenticationStage();
     final EventLoopTokenUsage tokenUsage = new EventLoopTokenUsage();
-    final DirectorPicker picker;
+    final DecisionHistory served;
+    private final RandomGenerator random = RandomGenerator.of("Xoroshiro128PlusPlus");
+    private final OverloadGuard.EventLoopLag lag;
     final HttpEventLoopState httpState;
     final TcpExchangeRegistry tcpExchanges;
     private final UpstreamPools pools;
@@ -62,16 +71,16 @@ final class EventLoopState {
     EventLoopState(
             DataPlaneDependencies shared,
             NettyResources netty,
-            BufferMemoryMonitor memory,
+            DataPlane dataPlane,
             EventLoop eventLoop,
             int eventLoopCount) {
         this.shared = shared;
         this.protocolFailures = new LogThrottle(shared.ticker());
-        this.memory = memory;
+        this.memory = dataPlane.memory();
         this.eventLoop = eventLoop;
         this.eventLoopCount = eventLoopCount;
-        var random = RandomGenerator.of("Xoroshiro128PlusPlus");
-        this.picker = new DirectorPicker(random);
+        this.served = new DecisionHistory(shared.options().explainHistory());
+        this.lag = dataPlane.overload.addEventLoop(shared.ticker().nanos() + PERIOD.toNanos());
         this.httpState = new HttpEventLoopState(shared.ticker(), random, memory.heldBytesMax());
         this.pools = new UpstreamPools(httpState, netty, shared.clientCertificate(), eventLoop, eventLoopCount);
         this.tcpExchanges = new TcpExchangeRegistry(shared.ticker());
@@ -110,6 +119,31 @@ final class EventLoopState {
         relayGroups.forEach(RelayGroup::finish);
     }
 
+    /// Closes the HTTP connections of a listener that is gone, as soon as nothing is lost by that.
+    void closeHttpConnections(ListenerContext listener) {
+        httpState.closeIdle(callbacks -> HttpRequestPipeline.of(callbacks).belongsTo(listener));
+        httpState.closeWebSockets(exchange -> belongsTo(exchange, listener), RejectionCause.LISTENER_CHANGED);
+    }
+
+    void cutHttpExchanges(ListenerContext listener) {
+        httpState.cut(exchange -> belongsTo(exchange, listener), RejectionCause.LISTENER_CHANGED);
+        closeHttpConnections(listener);
+    }
+
+    private static boolean belongsTo(HttpExchange exchange, ListenerContext listener) {
+        return HttpRequestPipeline.of(exchange.callbacks).belongsTo(listener);
+    }
+
+    /// What was decided about the exchanges in flight, as far as they pass `filter`.
+    List<DecisionRecord> liveRecords(Predicate<AccessLogEntry> filter, int limit) {
+        var http = httpState.liveExchanges().stream()
+                .map(exchange -> HttpRequestPipeline.of(exchange.callbacks).liveRecord(exchange));
+        return Stream.concat(http, relayGroups.stream().flatMap(RelayGroup::liveRecords))
+                .filter(record -> filter.test(record.entry()))
+                .limit(limit)
+                .toList();
+    }
+
     /// Cuts everything in flight, and returns how much that was.
     int cutAll(RejectionCause cause) {
         return httpState.cut(_ -> true, cause) + sumOverDevices(traffic -> traffic.cutAll(cause));
@@ -133,6 +167,13 @@ final class EventLoopState {
     ClusterConnectionPools cluster(Cluster cluster) {
         currentSnapshot();
         return clusters.get(cluster.name());
+    }
+
+    /// The service that an exchange is routed to; null when its cluster is gone, or no Director has it.
+    @Nullable
+    ServicePools service(RoutedExchange routed) {
+        var cluster = cluster(routed.cluster());
+        return cluster == null ? null : cluster.findService(routed.service());
     }
 
     TrafficLedger takeTrafficLedger(ClusterName name) {
@@ -178,8 +219,8 @@ final class EventLoopState {
         var service = endpoint.address().service();
         protocolFailures.log(suppressed -> LOG.log(
                 Level.WARNING,
-                "director {0} does not speak HTTP/2 at {1}:{2}: {3}; if the port expects TLS, set services.{4}.protocol of the"
-                        + " cluster to h2{5}",
+                "director {0} does not speak HTTP/2 at {1}:{2}: {3}; if the port expects TLS, set"
+                        + " services.{4}.protocol of the cluster to h2{5}",
                 endpoint.director(),
                 endpoint.address().host(),
                 Integer.toString(endpoint.address().port()),
@@ -234,6 +275,8 @@ final class EventLoopState {
                     new ClusterConnectionPools(
                             balancingState(cluster, previous),
                             previous == null ? new TrafficCounters() : previous.traffic,
+                            random,
+                            shared.ticker().nanos(),
                             (director, port, tls) -> pools.poolsOf(
                                     shared.directorStates().of(director), director.address(), port, tls)));
         }
@@ -265,6 +308,9 @@ final class EventLoopState {
         memory.addPendingBytes(httpState.takePendingBytesChange());
         long nowNanos = shared.ticker().nanos();
         relayGroups.forEach(traffic -> traffic.runPeriodicTasks(nowNanos));
+        relayGroups.removeIf(RelayGroup::hasEnded);
+        clusters.values().forEach(cluster -> cluster.updateShares(nowNanos));
+        lag.onRun(nowNanos, nowNanos + PERIOD.toNanos());
         periodicRuns++;
         if (periodicRuns % 5 == 0) {
             pools.closeExpired();
@@ -272,6 +318,9 @@ final class EventLoopState {
             httpState.cut(
                     exchange -> TokenAuthenticationStage.expired(exchange.authenticated(), now),
                     RejectionCause.TOKEN_EXPIRED);
+            httpState.cut(
+                    exchange -> HttpRequestPipeline.of(exchange.callbacks).hasInvalidCertificate(exchange, now),
+                    RejectionCause.CLIENT_CERTIFICATE_INVALID);
         }
     }
 }

@@ -3,10 +3,12 @@ package dev.usher.gateway.data.pipeline;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
 import dev.usher.gateway.data.tls.ClientHandshakeFailure;
+import dev.usher.gateway.data.tls.PresentedCertificate;
 import dev.usher.gateway.data.tls.UnencryptedAlertReader;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SniCompletionEvent;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.util.function.BiConsumer;
 
@@ -15,14 +17,20 @@ import java.util.function.BiConsumer;
 final class HandshakeResultHandler extends ChannelInboundHandlerAdapter {
     private final ListenerContext listener;
     private final UnencryptedAlertReader alerts;
+    private final PresentedCertificate certificate;
     private final BiConsumer<RejectionCause, String> onFailure;
 
     /// @param alerts the handler before that of TLS
+    /// @param certificate gets the client's
     /// @param onFailure gets the cause and an explanation
     HandshakeResultHandler(
-            ListenerContext listener, UnencryptedAlertReader alerts, BiConsumer<RejectionCause, String> onFailure) {
+            ListenerContext listener,
+            UnencryptedAlertReader alerts,
+            PresentedCertificate certificate,
+            BiConsumer<RejectionCause, String> onFailure) {
         this.listener = listener;
         this.alerts = alerts;
+        this.certificate = certificate;
         this.onFailure = onFailure;
     }
 
@@ -32,6 +40,9 @@ final class HandshakeResultHandler extends ChannelInboundHandlerAdapter {
             case SslHandshakeCompletionEvent handshake
             when handshake.isSuccess() -> {
                 listener.meters.handshakeFinished(true);
+                certificate.onHandshake(
+                        ctx.pipeline().get(SslHandler.class).engine().getSession());
+                ctx.pipeline().remove(HandshakeLimitHandler.class);
                 ctx.pipeline().remove(alerts);
                 ctx.pipeline().remove(this);
                 ctx.fireUserEventTriggered(event);

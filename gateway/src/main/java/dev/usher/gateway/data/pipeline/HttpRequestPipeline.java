@@ -1,6 +1,5 @@
 package dev.usher.gateway.data.pipeline;
 
-import dev.usher.gateway.core.config.ListenerSettings;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
@@ -10,33 +9,68 @@ import dev.usher.gateway.core.net.IpAllowList;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.data.acl.AclStage;
+import dev.usher.gateway.data.explain.DecisionRecord;
 import dev.usher.gateway.data.observability.ListenerMeters;
 import dev.usher.gateway.data.relay.http.AccessTokenExtractor;
 import dev.usher.gateway.data.relay.http.HttpExchange;
 import dev.usher.gateway.data.relay.http.HttpHead;
 import dev.usher.gateway.data.relay.http.HttpRelayCallbacks;
+import dev.usher.gateway.data.relay.http.TraceContextFields;
 import dev.usher.gateway.data.route.RouteStage;
 import dev.usher.gateway.data.state.InFlightSlot;
+import dev.usher.gateway.data.tls.PresentedCertificate;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Authorises requests (route, allow-list of the cluster, token), and counts and logs every ended exchange.
+/// Authorises the requests of one connection (client certificate, load, route, allow-list of the cluster, token),
+/// applies the rate limits, and counts and logs every ended exchange.
 ///
 /// *Confined to one event loop.*
-///
-/// @param peer the address at the other end of the connection
-record HttpRequestPipeline(
-        ListenerContext listener,
-        ListenerSettings settings,
-        EventLoopState state,
-        DataPlane dataPlane,
-        DataPlaneDependencies shared,
-        ListenerMeters meters,
-        IpAddress peer)
-        implements HttpRelayCallbacks {
-
+final class HttpRequestPipeline implements HttpRelayCallbacks {
     private static final IpAllowList NO_PROXIES = IpAllowList.of(List.of());
+    private static final byte[] NO_LINE = {};
+
+    /// Longer paths are cut, as `explain` keeps thousands of them. The access log shows less.
+    private static final int REMEMBERED_PATH_MAX = 2_100;
+
+    private final ListenerContext listener;
+    private final AppliedListenerSettings setup;
+    private final EventLoopState state;
+    private final DataPlane dataPlane;
+    private final DataPlaneDependencies shared;
+    private final ListenerMeters meters;
+    private final IpAddress peer;
+    private final PresentedCertificate certificate;
+    private byte @Nullable [] certificateLine;
+
+    /// @param peer the address at the other end of the connection
+    HttpRequestPipeline(
+            ListenerContext listener,
+            AppliedListenerSettings setup,
+            EventLoopState state,
+            IpAddress peer,
+            PresentedCertificate certificate) {
+        this.listener = listener;
+        this.setup = setup;
+        this.state = state;
+        this.dataPlane = listener.dataPlane;
+        this.shared = listener.shared;
+        this.meters = listener.meters;
+        this.peer = peer;
+        this.certificate = certificate;
+    }
+
+    /// The data plane gives its connections no other callbacks.
+    static HttpRequestPipeline of(HttpRelayCallbacks callbacks) {
+        return (HttpRequestPipeline) callbacks;
+    }
+
+    boolean belongsTo(ListenerContext other) {
+        return listener.equals(other);
+    }
 
     @Override
     public boolean accessLogEnabled() {
@@ -44,21 +78,64 @@ record HttpRequestPipeline(
     }
 
     @Override
+    public boolean recordsRequests() {
+        return shared.recordsExchanges();
+    }
+
+    @Override
+    public byte[] clientCertificateLine() {
+        if (certificateLine == null) {
+            var subject = certificate.subject();
+            certificateLine = subject == null
+                    ? NO_LINE
+                    : ("X-Usher-Client-Subject: " + escapeSubject(subject) + "\r\n")
+                            .getBytes(StandardCharsets.US_ASCII);
+        }
+        return certificateLine;
+    }
+
+    /// Writes each byte that is not printable ASCII as a backslash and two digits, which RFC 4514 allows.
+    private static String escapeSubject(String subject) {
+        var text = new StringBuilder();
+        for (byte each : subject.getBytes(StandardCharsets.UTF_8)) {
+            text.append(
+                    each >= ' ' && each <= '~'
+                            ? String.valueOf((char) each)
+                            : "\\" + HexFormat.of().withUpperCase().toHexDigits(each));
+        }
+        return text.toString();
+    }
+
+    boolean hasInvalidCertificate(HttpExchange exchange, long nowMillis) {
+        return listener.check(certificate, exchange.authenticated().routed().listener(), nowMillis) != null;
+    }
+
+    @Override
+    public boolean isConnectionOutdated() {
+        return listener.isClosed()
+                || listener.setup().generation() != setup.generation()
+                || certificate.problem() != null;
+    }
+
+    @Override
     public IpAllowList trustedProxies() {
-        var policy = state.currentSnapshot().listener(settings.name());
+        var policy = listener.policy(state.currentSnapshot());
         return policy == null ? NO_PROXIES : policy.trustedProxies();
     }
 
     @Override
     public StageResult<AuthenticatedExchange> authorise(
             IpAddress source, HttpHead request, AccessTokenExtractor credential) {
-        if (dataPlane.memory().scarce()) {
+        if (dataPlane.memory().scarce() || !dataPlane.overload.tryAdmitRequest(source)) {
             return new StageResult.Rejected<>(RejectionCause.OVERLOADED);
         }
         var snapshot = state.currentSnapshot();
-        var policy = snapshot.listener(settings.name());
+        var policy = listener.policy(snapshot);
         if (policy == null) {
             return new StageResult.Rejected<>(RejectionCause.NOT_READY);
+        }
+        if (listener.isClosed() && listener.isPastDeadline(shared.ticker().nanos())) {
+            return new StageResult.Rejected<>(RejectionCause.LISTENER_CHANGED);
         }
         var result = judge(snapshot, policy, source, request, credential);
         if (result instanceof StageResult.Passed(AuthenticatedExchange(var _, var token)) && token != null) {
@@ -74,7 +151,7 @@ record HttpRequestPipeline(
             AuthenticatedExchange previous, IpAddress source, HttpHead request, AccessTokenExtractor credential) {
         var snapshot = state.currentSnapshot();
         var before = previous.routed();
-        var policy = Objects.requireNonNullElse(snapshot.listener(settings.name()), before.listener());
+        var policy = Objects.requireNonNullElse(listener.policy(snapshot), before.listener());
         if (policy == before.listener() && snapshot.cluster(before.cluster().name()) == before.cluster()) {
             return new StageResult.Passed<>(previous);
         }
@@ -104,6 +181,10 @@ record HttpRequestPipeline(
             IpAddress source,
             HttpHead request,
             AccessTokenExtractor credential) {
+        long nowMillis = shared.ticker().epochMillis();
+        if (listener.check(certificate, policy, nowMillis) != null) {
+            return new StageResult.Rejected<>(RejectionCause.CLIENT_CERTIFICATE_INVALID);
+        }
         return switch (RouteStage.route(snapshot, policy, peer, source, request)) {
             case StageResult.Rejected(var cause, var routed) -> new StageResult.Rejected<>(cause, routed);
             case StageResult.Passed(var routed) -> {
@@ -111,11 +192,7 @@ record HttpRequestPipeline(
                 yield denied != null
                         ? new StageResult.Rejected<>(denied, routed)
                         : state.tokenStage.authenticate(
-                                routed,
-                                credential.bytes(),
-                                credential.start(),
-                                credential.length(),
-                                shared.ticker().epochMillis());
+                                routed, credential.bytes(), credential.start(), credential.length(), nowMillis);
             }
         };
     }
@@ -132,7 +209,38 @@ record HttpRequestPipeline(
 
     @Override
     public void connectUpstream(HttpExchange exchange) {
-        new UpstreamConnector(state, dataPlane.reconnectTargets, settings.timeouts(), exchange).tryNextDirector();
+        if (exchange.triedDirectors().all() == 0) {
+            var limit = reachedRateLimit(exchange);
+            if (limit != null) {
+                exchange.summary().setDetail(limit);
+                exchange.reject(RejectionCause.RATE_LIMITED);
+                return;
+            }
+            startSpan(exchange);
+        }
+        new UpstreamConnector(
+                        state, dataPlane.reconnectTargets, setup.settings().timeouts(), exchange)
+                .tryNextDirector();
+    }
+
+    private void startSpan(HttpExchange exchange) {
+        var tracer = shared.options().tracer();
+        if (tracer != null) {
+            var span = tracer.start(name -> TraceContextFields.value(exchange.requestHead(), name));
+            TraceContextFields.replace(exchange.requestHead(), span);
+            exchange.summary().setSpan(span);
+        }
+    }
+
+    /// Only authorised requests count, so that nobody uses up the allowance of an address or a token without one.
+    private @Nullable String reachedRateLimit(HttpExchange exchange) {
+        var token = exchange.authenticated().token();
+        return listener.setup()
+                .rates()
+                .countRequest(
+                        exchange.summary().source(),
+                        token == null ? certificate.id() : token.digest(),
+                        state.httpState.lastNanos());
     }
 
     @Override
@@ -164,20 +272,42 @@ record HttpRequestPipeline(
         for (int i = 0; i < summary.retries(); i++) {
             exchangeMeters.retried();
         }
-        if (shared.accessLogEnabled()) {
-            shared.accessLog().write(accessLogEntry(exchange));
+        if (shared.recordsExchanges()) {
+            var record = record(exchange, summary.timings());
+            listener.record(record, state);
+            var span = summary.span();
+            if (span != null && span.isSampled()) {
+                span.end(record.entry());
+            }
         }
     }
 
-    private AccessLogEntry accessLogEntry(HttpExchange exchange) {
+    DecisionRecord liveRecord(HttpExchange exchange) {
+        return record(
+                exchange,
+                new AccessLogEntry.Timings(
+                        -1, -1, -1, shared.ticker().nanos() - exchange.summary().startedNanos()));
+    }
+
+    private DecisionRecord record(HttpExchange exchange, AccessLogEntry.Timings timings) {
+        return DecisionRecord.of(
+                accessLogEntry(exchange, timings),
+                exchange.routed(),
+                exchange.authenticatedOrNull() != null,
+                exchange.summary().choice());
+    }
+
+    private AccessLogEntry accessLogEntry(HttpExchange exchange, AccessLogEntry.Timings timings) {
         var summary = exchange.summary();
         var authenticated = exchange.authenticatedOrNull();
         var routed = exchange.routed();
         var token = authenticated == null ? null : authenticated.token();
         var director = summary.director();
+        var path = summary.path();
+        var subject = certificate.subject();
         return new AccessLogEntry(
-                shared.ticker().epochMillis() - summary.totalNanos() / 1_000_000,
-                settings.name(),
+                shared.ticker().epochMillis() - timings.totalNanos() / 1_000_000,
+                listener.name,
                 summary.source(),
                 peer,
                 routed == null ? null : routed.cluster().name(),
@@ -186,22 +316,32 @@ record HttpRequestPipeline(
                 token == null ? null : token.name(),
                 summary.requestId(),
                 summary.method(),
-                summary.path(),
+                path == null || path.length() <= REMEMBERED_PATH_MAX ? path : path.substring(0, REMEMBERED_PATH_MAX),
                 summary.protocol(),
                 summary.status(),
                 summary.grpcStatus(),
                 summary.cause(),
-                summary.detail(),
+                summary.detail() == null ? detail(summary.cause()) : summary.detail(),
                 summary.bytesIn(),
                 summary.bytesOut(),
                 summary.retries(),
-                summary.timings(),
-                null);
+                timings,
+                subject == null ? null : new AccessLogEntry.DeviceConnection(null, 0, subject));
+    }
+
+    /// What only the pipeline knows about a cause.
+    private @Nullable String detail(@Nullable RejectionCause cause) {
+        if (cause == RejectionCause.OVERLOADED) {
+            return dataPlane.memory().scarce()
+                    ? ConnectionAdmission.MEMORY_SCARCE
+                    : dataPlane.overload.isShedding() ? dataPlane.overload.reason() : null;
+        }
+        return cause == RejectionCause.CLIENT_CERTIFICATE_INVALID ? certificate.problem() : null;
     }
 
     @Override
     public void onEnded(RejectionCause cause) {
-        listener.recordRejection(peer, cause, settings.tls() != null, null);
+        listener.recordRejection(peer, cause, setup.certificates() != null, null);
     }
 
     @Override
@@ -215,7 +355,7 @@ record HttpRequestPipeline(
     }
 
     @Override
-    public boolean shuttingDown() {
-        return dataPlane.shuttingDown();
+    public boolean closesAfterResponse() {
+        return dataPlane.shuttingDown() || isConnectionOutdated();
     }
 }

@@ -1,7 +1,9 @@
 package dev.usher.gateway.data.pipeline;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.explain.DecisionRecord;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
+import java.util.stream.Stream;
 
 /// The TCP connections of one event loop, or one UDP socket: what the event loop tells them. *Confined to one event
 /// loop.*
@@ -28,4 +30,10 @@ interface RelayGroup {
 
     /// How many connections or sessions a shutdown has to wait for.
     int inFlight();
+
+    /// What was decided about each connection or session.
+    Stream<DecisionRecord> liveRecords();
+
+    /// Whether it has finished for good, and needs no more calls.
+    boolean hasEnded();
 }

@@ -1,5 +1,7 @@
 package dev.usher.gateway.data.pipeline;
 
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.exchange.HashKeys;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.Cluster;
@@ -10,8 +12,9 @@ import dev.usher.gateway.data.balance.RebalancePlanner.StreamLoad;
 import dev.usher.gateway.data.observability.GatewayMeters;
 import dev.usher.gateway.data.relay.http.HttpExchange;
 import dev.usher.gateway.data.relay.http.LongLivedStreamCloser;
+import dev.usher.gateway.data.state.ClusterRotationReader;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
-import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.state.ServiceRotation;
 import dev.usher.membership.time.Timers;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,12 +48,20 @@ public final class StreamRebalancer {
     private final ReconnectTargets targets;
     private final Set<ClusterName> requests = ConcurrentHashMap.newKeySet();
     private Map<ServiceKey, RebalancePlanner<DirectorRuntimeState>> planners = Map.of();
+    private Map<ServiceKey, Map<DirectorRuntimeState, Integer>> lastWeights = Map.of();
     private @Nullable CompletableFuture<List<Census>> counting;
     private long periods;
 
     private record ServiceKey(ClusterName cluster, ServiceName service) {}
 
     private record EndpointKey(DirectorRuntimeState director, ServiceName service) {}
+
+    /// The Directors of one service.
+    ///
+    /// @param inRotation whether each is healthy and past its slow start
+    /// @param weights 0 for those that get nothing because of their weight or zone
+    private record ServiceState(
+            Map<DirectorRuntimeState, Boolean> inRotation, Map<DirectorRuntimeState, Integer> weights) {}
 
     /// An HTTP stream or a syslog connection.
     private interface MovableStream {
@@ -116,22 +127,35 @@ public final class StreamRebalancer {
     private Set<ServiceKey> observe(ConfigurationSnapshot snapshot, long now) {
         var due = new HashSet<ServiceKey>();
         var next = new HashMap<ServiceKey, RebalancePlanner<DirectorRuntimeState>>();
+        var weights = new HashMap<ServiceKey, Map<DirectorRuntimeState, Integer>>();
         for (var cluster : snapshot.clusters().values()) {
             boolean requested = requests.remove(cluster.name());
             boolean draining = cluster.directors().stream().anyMatch(director -> drains(director, now));
-            inRotation(cluster).forEach((key, directors) -> {
+            services(cluster, now).forEach((key, service) -> {
                 var planner = planners.getOrDefault(key, new RebalancePlanner<>());
                 next.put(key, planner);
+                weights.put(key, service.weights);
+                if (hasChanged(lastWeights.getOrDefault(key, Map.of()), service.weights)) {
+                    planner.onWeightsChanged(cluster.rebalance(), now);
+                }
                 if (requested) {
                     planner.request();
                 }
-                if (planner.observe(directors, draining, cluster.rebalance(), now)) {
+                if (planner.observe(service.inRotation, draining, cluster.rebalance(), now)) {
                     due.add(key);
                 }
             });
         }
         planners = next;
+        lastWeights = weights;
         return due;
+    }
+
+    private static boolean hasChanged(
+            Map<DirectorRuntimeState, Integer> before, Map<DirectorRuntimeState, Integer> after) {
+        return after.entrySet().stream()
+                .anyMatch(each ->
+                        !before.getOrDefault(each.getKey(), each.getValue()).equals(each.getValue()));
     }
 
     /// A Director may stay drained for days; after the deadline it is only out of rotation.
@@ -139,20 +163,32 @@ public final class StreamRebalancer {
         return director.eligibility() == Director.Eligibility.DRAINING && now - director.drainUntilNanos() < 0;
     }
 
-    private Map<ServiceKey, Map<DirectorRuntimeState, Boolean>> inRotation(Cluster cluster) {
-        var services = new HashMap<ServiceKey, Map<DirectorRuntimeState, Boolean>>();
-        for (var director : cluster.directors()) {
-            var state = shared.directorStates().of(director);
-            boolean up = director.eligibility() == Director.Eligibility.ELIGIBLE && state.passesHealthChecks();
-            director.services().forEach((service, port) -> {
-                var endpoint = state.endpoint(new EndpointHealth.Address(service, director.address(), port));
-                services.computeIfAbsent(new ServiceKey(cluster.name(), service), _ -> new HashMap<>())
-                        .put(state, up && endpoint.ejection() == null);
-            });
-        }
+    private Map<ServiceKey, ServiceState> services(Cluster cluster, long now) {
+        var services = new HashMap<ServiceKey, ServiceState>();
+        new ClusterRotationReader(cluster, shared.directorStates(), now)
+                .services()
+                .forEach(
+                        (name, rotation) -> services.put(new ServiceKey(cluster.name(), name), stateOf(rotation, now)));
         return services;
     }
 
+    private static ServiceState stateOf(ServiceRotation rotation, long now) {
+        var service = new ServiceState(new HashMap<>(), new HashMap<>());
+        long candidates = rotation.cluster().candidates();
+        long preferred = rotation.inRotation();
+        for (int i = 0; i < rotation.cluster().directorCount(); i++) {
+            if (rotation.hasService(i)) {
+                var director = rotation.cluster().directorState(i);
+                boolean healthy = (candidates & 1L << i) != 0
+                        && rotation.endpoints().endpoint(i).ejection() == null;
+                service.inRotation.put(director, healthy && rotation.slowStartLeftNanos(i, now) == 0);
+                service.weights.put(director, healthy && (preferred & 1L << i) == 0 ? 0 : rotation.fullWeight(i));
+            }
+        }
+        return service;
+    }
+
+    /// With `consistent_hash` a stream moves only to the Director that its key belongs to, and only if it is elsewhere.
     private List<Census> count(EventLoopState state) {
         var counts = new HashMap<EndpointKey, Census>();
         for (var exchange : state.httpState.liveExchanges()) {
@@ -162,8 +198,10 @@ public final class StreamRebalancer {
                         director, exchange.authenticated().routed().service());
                 var census = counts.computeIfAbsent(endpoint, key -> new Census(key, state.eventLoop));
                 census.streams++;
-                if (LongLivedStreamCloser.canMove(exchange)) {
-                    census.movable.add((target, now) -> move(exchange, target, now));
+                var home = home(
+                        state, exchange.authenticated(), HashKeys.of(exchange.authenticated(), exchange.requestHead()));
+                if (LongLivedStreamCloser.canMove(exchange) && !director.equals(home)) {
+                    census.movable.add((target, now) -> move(exchange, home == null ? target : null, now));
                 }
             }
         }
@@ -174,17 +212,27 @@ public final class StreamRebalancer {
                         director, exchange.authenticated().routed().service());
                 var census = counts.computeIfAbsent(endpoint, key -> new Census(key, state.eventLoop));
                 census.streams++;
-                if (exchange.relay.canMove()) {
-                    census.movable.add((target, _) -> exchange.relay.moveTo(target));
+                var home = home(state, exchange.authenticated(), exchange.hashKey());
+                if (exchange.relay.canMove() && !director.equals(home)) {
+                    census.movable.add((target, _) -> exchange.relay.moveTo(home == null ? target : home));
                 }
             }
         });
         return List.copyOf(counts.values());
     }
 
-    private void move(HttpExchange exchange, DirectorRuntimeState target, long now) {
+    private static @Nullable DirectorRuntimeState home(EventLoopState state, AuthenticatedExchange exchange, long key) {
+        var service = state.service(exchange.routed());
+        var endpoint = service == null ? null : service.home(key);
+        return endpoint == null ? null : endpoint.director();
+    }
+
+    /// @param target null to leave that to the balancing policy
+    private void move(HttpExchange exchange, @Nullable DirectorRuntimeState target, long now) {
         if (LongLivedStreamCloser.isStream(exchange) && LongLivedStreamCloser.canMove(exchange)) {
-            targets.add(exchange, target, now);
+            if (target != null) {
+                targets.add(exchange, target, now);
+            }
             LongLivedStreamCloser.move(exchange);
         }
     }
@@ -193,12 +241,13 @@ public final class StreamRebalancer {
         var byEndpoint = counts.stream().collect(Collectors.groupingBy(census -> census.endpoint));
         var imbalances = new ArrayList<GatewayMeters.StreamImbalance>();
         for (var cluster : snapshot.clusters().values()) {
-            inRotation(cluster).forEach((key, directors) -> {
+            services(cluster, now).forEach((key, service) -> {
                 Function<DirectorRuntimeState, List<Census>> streamsOf =
                         director -> byEndpoint.getOrDefault(new EndpointKey(director, key.service()), List.of());
-                var loads = streamsOf.andThen(StreamRebalancer::load);
-                imbalances.add(
-                        new GatewayMeters.StreamImbalance(key.cluster(), key.service(), imbalance(directors, loads)));
+                Function<DirectorRuntimeState, StreamLoad> loads =
+                        director -> load(streamsOf.apply(director), service.weights.getOrDefault(director, 0));
+                imbalances.add(new GatewayMeters.StreamImbalance(
+                        key.cluster(), key.service(), imbalance(service.inRotation, loads)));
                 if (due.contains(key)) {
                     var moves = Objects.requireNonNull(planners.get(key)).step(loads, cluster.rebalance(), now);
                     moves.forEach(move -> moveOne(streamsOf.apply(move.from()), move.to(), now));
@@ -208,19 +257,28 @@ public final class StreamRebalancer {
         shared.meters().streamImbalances(imbalances);
     }
 
-    private static StreamLoad load(List<Census> counts) {
+    private static StreamLoad load(List<Census> counts, int weight) {
         return new StreamLoad(
                 counts.stream().mapToInt(census -> census.streams).sum(),
-                counts.stream().mapToInt(census -> census.movable.size()).sum());
+                counts.stream().mapToInt(census -> census.movable.size()).sum(),
+                weight);
     }
 
     private static double imbalance(
             Map<DirectorRuntimeState, Boolean> inRotation, Function<DirectorRuntimeState, StreamLoad> loads) {
-        var streams = inRotation.entrySet().stream()
+        var weighted = inRotation.entrySet().stream()
                 .filter(Map.Entry::getValue)
-                .mapToInt(director -> loads.apply(director.getKey()).streams())
-                .summaryStatistics();
-        return streams.getSum() == 0 ? 1 : streams.getMax() / streams.getAverage();
+                .map(director -> loads.apply(director.getKey()))
+                .filter(load -> load.weight() > 0)
+                .toList();
+        double streams = weighted.stream().mapToInt(StreamLoad::streams).sum();
+        double weight = weighted.stream().mapToInt(StreamLoad::weight).sum();
+        return streams == 0
+                ? 1
+                : weighted.stream()
+                        .mapToDouble(load -> load.streams() / (streams * load.weight() / weight))
+                        .max()
+                        .orElse(1);
     }
 
     /// Takes the stream from the event loop that has most of them.

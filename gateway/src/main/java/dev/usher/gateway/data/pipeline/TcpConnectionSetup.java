@@ -8,9 +8,7 @@ import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.exchange.ServerName;
 import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.data.acl.AclStage;
 import dev.usher.gateway.data.auth.TokenAuthenticationStage;
-import dev.usher.gateway.data.ingress.AcceptedConnectionFilter;
 import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
 import dev.usher.gateway.data.relay.tcp.ClientIdentity;
 import dev.usher.gateway.data.relay.tcp.ProxyHeader;
@@ -18,6 +16,7 @@ import dev.usher.gateway.data.relay.tcp.ProxyHeaderDecoder;
 import dev.usher.gateway.data.relay.tcp.TcpPeer;
 import dev.usher.gateway.data.relay.tcp.TokenPreambleReader;
 import dev.usher.gateway.data.tls.ClientHandshakeFailure;
+import dev.usher.gateway.data.tls.PresentedCertificate;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
 import dev.usher.gateway.data.tls.ServerNameReader;
 import dev.usher.gateway.data.tls.UnencryptedAlertReader;
@@ -32,6 +31,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +44,7 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
     private final ListenerContext listener;
     private final ListenerSettings settings;
     private final @Nullable ReloadableCertificates certificates;
+    private final PresentedCertificate clientCertificate;
     private final Channel channel;
     private final EventLoopState state;
     private final IpAddress peer;
@@ -58,23 +59,24 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
     private ClientIdentity.@Nullable Tls tls;
     private @Nullable TokenPreambleReader preamble;
     private Timers.@Nullable ScheduledTask timeout;
+    private boolean tlsStarted;
     private boolean awaitsTls;
     private boolean done;
 
-    /// @param certificates null if the gateway does not terminate TLS
-    TcpConnectionSetup(ListenerContext listener, @Nullable ReloadableCertificates certificates, Channel channel) {
+    TcpConnectionSetup(ListenerContext listener, AppliedListenerSettings setup, Channel channel) {
         this.listener = listener;
-        this.settings = listener.settings;
-        this.certificates = certificates;
+        this.settings = setup.settings();
+        this.certificates = setup.certificates();
+        this.clientCertificate = new PresentedCertificate(setup.clientVerifier());
         this.channel = channel;
         this.state = listener.dataPlane.stateOf(channel.eventLoop());
-        this.peer = AcceptedConnectionFilter.peer(channel);
+        this.peer = ConnectionAdmission.peer(channel);
         this.source = (InetSocketAddress) channel.remoteAddress();
         this.destination = (InetSocketAddress) channel.localAddress();
     }
 
     void start() {
-        var policy = state.currentSnapshot().listener(settings.name());
+        var policy = listener.policy(state.currentSnapshot());
         boolean proxy = listener.sendsProxyHeaders(peer);
         if (policy != null && !policy.trustedProxies().ranges().isEmpty()) {
             channel.pipeline().addLast(new ProxyHeaderDecoder(proxy, this::onProxyHeader));
@@ -112,27 +114,27 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
 
     /// Checks the forwarded address as that of a direct client is checked at accept.
     private void admitForwarded() {
-        var address = sourceAddress();
-        var policy = state.currentSnapshot().listener(settings.name());
-        var cause = policy == null ? RejectionCause.NOT_READY : AclStage.checkConnection(policy, address);
-        if (cause == null) {
-            cause = listener.limiter.tryAddForwarded(address);
-        }
-        if (cause == null) {
-            channel.closeFuture().addListener(_ -> listener.limiter.removeForwarded(address));
+        var refusal = ConnectionAdmission.admitForwarded(listener, channel, sourceAddress());
+        if (refusal == null) {
             startTls();
         } else {
-            reject(new StageResult.Rejected<>(cause), null);
+            reject(new StageResult.Rejected<>(refusal.cause()), refusal.detail());
         }
     }
 
     private void startTls() {
         var limit = settings.timeouts().handshake();
         if (certificates != null) {
+            tlsStarted = true;
             var alerts = new UnencryptedAlertReader();
-            var result = new HandshakeResultHandler(
-                    listener, alerts, (cause, detail) -> reject(new StageResult.Rejected<>(cause), detail));
-            addHandlers(alerts, certificates.serverNameReportingHandler(limit), result, new TlsEvents());
+            BiConsumer<RejectionCause, String> onFailure =
+                    (cause, detail) -> reject(new StageResult.Rejected<>(cause), detail);
+            addHandlers(
+                    new HandshakeLimitHandler(listener, state, onFailure),
+                    alerts,
+                    certificates.serverNameReportingHandler(limit),
+                    new HandshakeResultHandler(listener, alerts, clientCertificate, onFailure),
+                    new TlsEvents());
         } else if (settings.tcp().passesTlsThrough()) {
             addHandlers(new ServerNameReader(limit), new TlsEvents());
         } else {
@@ -149,7 +151,7 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
 
     private void route() {
         awaitsTls = false;
-        switch (DeviceAuthoriser.route(state, settings.name(), peer, sourceAddress(), serverName)) {
+        switch (DeviceAuthoriser.route(state, listener, peer, sourceAddress(), serverName)) {
             case StageResult.Rejected<RoutedExchange> rejected -> reject(rejected, routeDetail(rejected.cause()));
             case StageResult.Passed(var routed)
             when !TokenAuthenticationStage.tokenRequired(routed) -> accept(new AuthenticatedExchange(routed, null));
@@ -198,7 +200,7 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
     /// Routes again, as the configuration may have changed while the token was on its way.
     private void authenticate(byte[] credential) {
         long nowMillis = listener.shared.ticker().epochMillis();
-        switch (DeviceAuthoriser.route(state, settings.name(), peer, sourceAddress(), serverName)) {
+        switch (DeviceAuthoriser.route(state, listener, peer, sourceAddress(), serverName)) {
             case StageResult.Rejected<RoutedExchange> rejected -> reject(rejected, null);
             case StageResult.Passed(var routed) -> {
                 switch (state.tokenStage.authenticate(routed, credential, 0, credential.length, nowMillis)) {
@@ -210,12 +212,21 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
     }
 
     private void accept(AuthenticatedExchange authenticated) {
+        var problem = listener.check(
+                clientCertificate,
+                authenticated.routed().listener(),
+                listener.shared.ticker().epochMillis());
+        if (problem != null) {
+            reject(new StageResult.Rejected<>(RejectionCause.CLIENT_CERTIFICATE_INVALID), problem);
+            return;
+        }
         done = true;
         cancelTimeout();
         var token = authenticated.token();
         var identity = new ClientIdentity(serverName, tls, token == null ? null : token.name());
-        var client = new AuthorisedTcpConnection(connection, source, destination, identity, awaitsConnectResponse());
-        new TcpExchange(listener, state, client, authenticated).start();
+        var client = new AuthorisedTcpConnection(
+                connection, source, destination, identity, clientCertificate, awaitsConnectResponse());
+        new TcpExchange(listener, settings, state, client, authenticated).start();
         while (!unread.isEmpty()) {
             connection.deliver(unread.removeFirst());
         }
@@ -250,7 +261,7 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
             return;
         }
         abandon();
-        listener.recordRejection(peer, sourceAddress(), rejected, certificates != null, detail);
+        listener.recordRejection(peer, sourceAddress(), rejected, tlsStarted, detail);
         if (awaitsConnectResponse()) {
             ConnectResponse.sendRefusal(connection, rejected.cause());
         } else if (rejected.cause() == RejectionCause.TLS_HANDSHAKE_FAILED) {

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.pipeline;
 
+import dev.usher.gateway.core.config.ListenerSettings;
 import dev.usher.gateway.core.config.SourceAddressMode;
 import dev.usher.gateway.core.config.TcpListenerSettings;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
@@ -9,6 +10,7 @@ import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.auth.TokenAuthenticationStage;
+import dev.usher.gateway.data.explain.DecisionRecord;
 import dev.usher.gateway.data.relay.device.DirectorSelector;
 import dev.usher.gateway.data.relay.device.MessageAccounting;
 import dev.usher.gateway.data.relay.device.ProxyHeaderWriter;
@@ -40,6 +42,10 @@ final class TcpExchange implements TcpRelayCallbacks {
     final TcpRelay relay;
 
     private final ListenerContext listener;
+
+    /// As they were when the connection was accepted.
+    private final ListenerSettings listenerSettings;
+
     private final TcpListenerSettings settings;
     private final EventLoopState state;
     private final Ticker ticker;
@@ -60,31 +66,33 @@ final class TcpExchange implements TcpRelayCallbacks {
 
     TcpExchange(
             ListenerContext listener,
+            ListenerSettings listenerSettings,
             EventLoopState state,
             AuthorisedTcpConnection client,
             AuthenticatedExchange authenticated) {
         this.listener = listener;
-        this.settings = listener.settings.tcp();
+        this.listenerSettings = listenerSettings;
+        this.settings = listenerSettings.tcp();
         this.state = state;
         this.client = client;
         this.authenticated = authenticated;
         this.ticker = listener.shared.ticker();
-        this.directors = new ServiceDirectorSelector(state, authenticated.routed());
+        this.directors = new ServiceDirectorSelector(state, authenticated, settings.syslog() != null);
         this.counters = listener.meters.messages();
-        this.account = listener.shared.meters().deviceAccounts().acquire(listener.settings.name(), source());
+        this.account = listener.shared.meters().deviceAccounts().acquire(listener.name, source());
         this.startedNanos = ticker.nanos();
         this.relay = createRelay();
     }
 
     private TcpRelay createRelay() {
         if (settings.syslog() == null) {
-            return new ByteRelay(client.connection(), this, listener.settings.timeouts());
+            return new ByteRelay(client.connection(), this, listenerSettings.timeouts());
         }
         var origin = settings.sourceAddress() == SourceAddressMode.SYSLOG_HEADER
                 ? new SyslogOriginInserter(source(), ticker::epochMillis)
                 : null;
         return new SyslogRelay(
-                client.connection(), this, listener.settings, new MessageAccounting(counters, directors), origin);
+                client.connection(), this, listenerSettings, new MessageAccounting(counters, directors), origin);
     }
 
     void start() {
@@ -121,7 +129,7 @@ final class TcpExchange implements TcpRelayCallbacks {
             var before = authenticated.routed();
             var routing = DeviceAuthoriser.route(
                     state,
-                    listener.settings.name(),
+                    listener,
                     before.peer(),
                     before.source(),
                     client.identity().serverName());
@@ -144,7 +152,7 @@ final class TcpExchange implements TcpRelayCallbacks {
             return;
         }
         authenticated = next;
-        directors.reroute(routed);
+        directors.reroute(next);
     }
 
     private boolean isRevoked(RejectionCause cause, @Nullable RoutedExchange routed) {
@@ -161,11 +169,33 @@ final class TcpExchange implements TcpRelayCallbacks {
     }
 
     void runPeriodicTasks(long nowNanos, long nowMillis) {
+        var certificateProblem =
+                listener.check(client.certificate(), authenticated.routed().listener(), nowMillis);
         if (!refused && TokenAuthenticationStage.expired(authenticated, nowMillis)) {
             refuse(RejectionCause.TOKEN_EXPIRED, null);
+        } else if (!refused && certificateProblem != null) {
+            refuse(RejectionCause.CLIENT_CERTIFICATE_INVALID, certificateProblem);
+        } else if (listener.isPastDeadline(nowNanos)) {
+            relay.abort(RejectionCause.LISTENER_CHANGED);
         } else {
             relay.runPeriodicTasks(nowNanos);
+            if (!ended && listener.isClosed()) {
+                relay.finish(RejectionCause.LISTENER_CHANGED);
+            }
         }
+    }
+
+    /// The key by which `consistent_hash` places it.
+    long hashKey() {
+        return directors.hashKey();
+    }
+
+    DecisionRecord liveRecord() {
+        return record(new TcpRelayResult(null, null, relay.director(), 0));
+    }
+
+    private DecisionRecord record(TcpRelayResult result) {
+        return DecisionRecord.of(accessLogEntry(result), authenticated.routed(), true, directors.lastChoice());
     }
 
     /// Closes the connection, as it is not allowed.
@@ -205,7 +235,7 @@ final class TcpExchange implements TcpRelayCallbacks {
         var foreignSource =
                 mode == SourceAddressMode.TRANSPARENT ? client.source().getAddress() : null;
         connector.openForRelay(
-                peer, header, foreignSource, listener.settings.timeouts().connect(), failure -> {
+                peer, header, foreignSource, listenerSettings.timeouts().connect(), failure -> {
                     // From a Device's address, a failure may be that of the route back to it: no reason to eject a
                     // Director.
                     if (failure != null
@@ -230,7 +260,7 @@ final class TcpExchange implements TcpRelayCallbacks {
                 "listener {0}: director {1} has not confirmed the messages from {2} within messages.confirm_timeout "
                         + "(expected: that it reads them and closes the connection; if it never closes, set "
                         + "resend: off){3}",
-                listener.settings.name(),
+                listener.name,
                 endpoint.director(),
                 source(),
                 suppressed));
@@ -264,7 +294,7 @@ final class TcpExchange implements TcpRelayCallbacks {
             listener.lossWarnings.log(suppressed -> LOG.log(
                     System.Logger.Level.WARNING,
                     "listener {0}: messages from {2} may be lost ({1}): {3}{4}",
-                    listener.settings.name(),
+                    listener.name,
                     Long.toString(count),
                     source(),
                     reason,
@@ -278,7 +308,7 @@ final class TcpExchange implements TcpRelayCallbacks {
                 System.Logger.Level.WARNING,
                 "listener {0}: a message from {1} was truncated (expected: the end that framing names, within "
                         + "messages.max_size and before the connection breaks){2}",
-                listener.settings.name(),
+                listener.name,
                 source(),
                 suppressed));
     }
@@ -325,8 +355,8 @@ final class TcpExchange implements TcpRelayCallbacks {
             listener.meters.rejected(cause);
         }
         directors.count(cause == null ? Count.HANDED_OVER : Count.FAILED, 1);
-        if (listener.shared.accessLogEnabled()) {
-            listener.shared.accessLog().write(accessLogEntry(result));
+        if (listener.shared.recordsExchanges()) {
+            listener.record(record(result), state);
         }
     }
 
@@ -348,7 +378,7 @@ final class TcpExchange implements TcpRelayCallbacks {
         long totalNanos = ticker.nanos() - startedNanos;
         return new AccessLogEntry(
                 ticker.epochMillis() - totalNanos / 1_000_000,
-                listener.settings.name(),
+                listener.name,
                 routed.source(),
                 routed.peer(),
                 routed.cluster().name(),

@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.pipeline;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.explain.DecisionRecord;
 import dev.usher.gateway.data.relay.tcp.TcpPeer;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.membership.time.Ticker;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The authorised TCP connections of one event loop. *Confined to that event loop.*
@@ -72,7 +74,7 @@ final class TcpExchangeRegistry implements RelayGroup {
     @Override
     public void finish() {
         finishing = true;
-        forEach(exchange -> exchange.relay.finish());
+        forEach(exchange -> exchange.relay.finish(RejectionCause.SHUTTING_DOWN));
     }
 
     @Override
@@ -85,5 +87,15 @@ final class TcpExchangeRegistry implements RelayGroup {
     @Override
     public int inFlight() {
         return byConnection.size();
+    }
+
+    @Override
+    public Stream<DecisionRecord> liveRecords() {
+        return byConnection.values().stream().map(TcpExchange::liveRecord);
+    }
+
+    @Override
+    public boolean hasEnded() {
+        return false;
     }
 }

@@ -1,6 +1,5 @@
 package dev.usher.gateway.data.pipeline;
 
-import dev.usher.gateway.core.config.ListenerSettings;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.AccessLogEntry.DeviceConnection;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
@@ -10,6 +9,7 @@ import dev.usher.gateway.core.exchange.ServerName;
 import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.explain.DecisionRecord;
 import dev.usher.gateway.data.ingress.ConnectionLimiter;
 import dev.usher.gateway.data.observability.ListenerMeters;
 import dev.usher.gateway.data.relay.datagram.DatagramCallbacks;
@@ -28,17 +28,29 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Joins one socket of a UDP listener to the data plane: decides who may send and to which Directors, and writes the
-/// access log. *Confined to one event loop,* except the constructor and [#stopListening].
+/// access log. *Confined to one event loop,* except the constructor and the methods that wait for it.
 final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     /// Stands in the access log for the sources of a shared queue.
     private static final IpAddress SEVERAL_SOURCES = IpAddress.v4(0);
 
-    private final UdpListenerBinder listener;
-    private final ListenerSettings settings;
+    /// The causes for which a datagram is not accepted at all.
+    private static final Set<RejectionCause> REFUSALS = Set.of(
+            RejectionCause.ACL_DENIED,
+            RejectionCause.TOKEN_MISSING,
+            RejectionCause.BAD_REQUEST,
+            RejectionCause.CONNECTION_LIMIT,
+            RejectionCause.SOURCE_LIMIT,
+            RejectionCause.UNKNOWN_CLUSTER,
+            RejectionCause.CLUSTER_DISABLED);
+
+    private final ListenerContext listener;
+    private final NettyResources netty;
     private final DataPlaneDependencies shared;
     private final EventLoopState state;
     private final ConnectionLimiter limiter;
@@ -47,23 +59,38 @@ final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     /// The latest route. Datagrams have nothing to be routed by, so it holds for all sources.
     private @Nullable RoutedExchange route;
     private @Nullable ServiceDirectorSelector selector;
+    private boolean finishing;
 
-    /// @param limiter counts the sessions of all sockets of the listener
-    UdpSocketPipeline(UdpListenerBinder listener, EventLoopState state, ConnectionLimiter limiter, UdpSocket socket)
+    UdpSocketPipeline(ListenerContext listener, NettyResources netty, EventLoopState state, UdpSocket socket)
             throws IOException {
         this.listener = listener;
-        this.settings = listener.settings();
-        this.shared = listener.shared();
+        this.netty = netty;
+        this.shared = listener.shared;
         this.state = state;
-        this.limiter = limiter;
-        this.meters = shared.meters().listener(settings.name());
+        this.limiter = listener.limiter;
+        this.meters = listener.meters;
         this.relay = new DatagramRelay(
                 new DatagramRelayContext(
-                        settings, state.eventLoop, shared.ticker(), this, meters.messages(), meters.datagrams()),
+                        listener.setup().settings(),
+                        state.eventLoop,
+                        shared.ticker(),
+                        this,
+                        meters.messages(),
+                        meters.datagrams()),
                 socket);
     }
 
-    void start() {
+    /// Waits until the socket is read. Not for an event loop.
+    void startListening() {
+        state.eventLoop.submit(this::start).syncUninterruptibly();
+    }
+
+    /// Waits until the socket is closed; what was read is still delivered. Not for an event loop.
+    void closeSocket() {
+        state.eventLoop.submit(relay::closeListeningSocket).awaitUninterruptibly();
+    }
+
+    private void start() {
         try {
             relay.start();
         } catch (IOException failure) {
@@ -81,16 +108,16 @@ final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
 
     @Override
     public @Nullable RejectionCause authorise(IpAddress source) {
-        var routing = DeviceAuthoriser.route(state, settings.name(), source, source, ServerName.NONE);
+        var routing = DeviceAuthoriser.route(state, listener, source, source, ServerName.NONE);
         return switch (DeviceAuthoriser.authenticate(
                 routing, null, shared.ticker().epochMillis())) {
             case StageResult.Rejected<AuthenticatedExchange> rejected -> rejected.cause();
             case StageResult.Passed(var authenticated) -> {
                 route = authenticated.routed();
                 if (selector == null) {
-                    selector = new ServiceDirectorSelector(state, route);
+                    selector = new ServiceDirectorSelector(state, authenticated, true);
                 }
-                selector.reroute(route);
+                selector.reroute(authenticated);
                 yield null;
             }
         };
@@ -123,7 +150,7 @@ final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
 
     @Override
     public DeviceAccount acquireAccount(IpAddress source) {
-        return shared.meters().deviceAccounts().acquire(settings.name(), source);
+        return shared.meters().deviceAccounts().acquire(listener.name, source);
     }
 
     @Override
@@ -138,8 +165,8 @@ final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
         if (literal != null) {
             return state.eventLoop.newSucceededFuture(new InetSocketAddress(literal, address.port()));
         }
-        var resolver = (AddressResolver<InetSocketAddress>)
-                listener.netty().addressResolver().getResolver(state.eventLoop);
+        var resolver =
+                (AddressResolver<InetSocketAddress>) netty.addressResolver().getResolver(state.eventLoop);
         return resolver.resolve(InetSocketAddress.createUnresolved(address.host(), address.port()));
     }
 
@@ -180,12 +207,22 @@ final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     }
 
     private void log(SessionSummary summary, @Nullable String detail, @Nullable DeviceConnection session) {
-        if (!shared.accessLogEnabled()) {
-            return;
+        if (shared.recordsExchanges()) {
+            listener.record(record(summary, detail, session), state);
         }
+    }
+
+    @Override
+    public Stream<DecisionRecord> liveRecords() {
+        return relay.sessionSummaries()
+                .map(summary -> record(
+                        summary, null, new DeviceConnection(summary.datagrams(), summary.lostDatagrams(), null)));
+    }
+
+    private DecisionRecord record(SessionSummary summary, @Nullable String detail, @Nullable DeviceConnection session) {
         var entry = new AccessLogEntry(
                 shared.ticker().epochMillis() - TimeUnit.NANOSECONDS.toMillis(summary.durationNanos()),
-                settings.name(),
+                listener.name,
                 summary.source(),
                 summary.source(),
                 route == null ? null : route.cluster().name(),
@@ -205,12 +242,13 @@ final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
                 summary.moves(),
                 new AccessLogEntry.Timings(-1, -1, -1, summary.durationNanos()),
                 session);
-        shared.accessLog().write(entry);
+        var cause = summary.cause();
+        return DecisionRecord.of(entry, route, session != null || cause == null || !REFUSALS.contains(cause), null);
     }
 
     @Override
     public void onInternalError(Throwable error) {
-        meters.rejected(listener.dataPlane().reportInternalError(error));
+        meters.rejected(listener.dataPlane.reportInternalError(error));
     }
 
     @Override
@@ -230,7 +268,13 @@ final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
 
     @Override
     public void finish() {
+        finishing = true;
         relay.finish();
+    }
+
+    @Override
+    public boolean hasEnded() {
+        return finishing && relay.inFlight() == 0;
     }
 
     @Override

@@ -1,13 +1,14 @@
 package dev.usher.gateway.data.pipeline;
 
 import dev.usher.gateway.core.config.ListenerTimeouts;
+import dev.usher.gateway.core.exchange.HashKeys;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.status.ExclusionReason;
 import dev.usher.gateway.data.pipeline.ClusterConnectionPools.ServicePools;
 import dev.usher.gateway.data.relay.http.DirectorStream;
 import dev.usher.gateway.data.relay.http.HttpExchange;
 import dev.usher.gateway.data.relay.http.UpstreamConnectionPool;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
-import dev.usher.gateway.data.state.ClusterBalancingState;
 import dev.usher.gateway.data.state.InFlightSlot;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -46,9 +47,9 @@ final class UpstreamConnector implements UpstreamConnectionPool.ConnectCallback 
             exchange.summary().countStart(cluster.traffic, exchange.requestHead());
         }
         var service = cluster.findService(routed.service());
-        int index = service == null ? -1 : pick(balancing, service);
+        int index = service == null ? -1 : pick(service);
         if (service == null || index < 0) {
-            exchange.reject(noDirectorCause(balancing.allUnchecked()));
+            exchange.reject(noDirectorCause(cluster));
             return;
         }
         if (exchange.triedDirectors().all() != 0) {
@@ -61,26 +62,40 @@ final class UpstreamConnector implements UpstreamConnectionPool.ConnectCallback 
     }
 
     /// A Director that did not fail, but could not take the request, is picked again only if there is no other.
-    private int pick(ClusterBalancingState balancing, ServicePools service) {
+    private int pick(ServicePools service) {
+        var rotation = service.rotation();
         var tried = exchange.triedDirectors();
-        long again = tried.selectableAgain();
-        long healthy = service.endpoints().selectable(balancing.candidates() & (~tried.all() | again));
-        long selectable = service.withProtocol(healthy, exchange);
-        if (selectable == 0 && healthy != 0) {
+        var choice = rotation.startChoice(tried.all() & ~tried.selectableAgain());
+        long healthy = choice.remaining();
+        choice.excludeAllBut(service.withProtocol(healthy, exchange), ExclusionReason.NO_HTTP2);
+        if (choice.remaining() == 0 && healthy != 0) {
             failure = RejectionCause.DIRECTOR_WITHOUT_HTTP2;
         }
-        long others = tried.all() == 0 ? reconnectTargets.narrow(selectable, balancing, exchange) : selectable & ~again;
-        return state.picker.pick(balancing, others == 0 ? selectable : others);
+        rotation.applyCircuitBreaker(choice);
+        rotation.applyPreferences(choice);
+        if (tried.all() == 0) {
+            choice.excludeAllBut(
+                    reconnectTargets.narrow(choice.remaining(), rotation.cluster(), exchange),
+                    ExclusionReason.REBALANCING);
+        } else {
+            choice.prefer(~tried.selectableAgain(), ExclusionReason.ALREADY_TRIED);
+        }
+        exchange.summary().setChoice(choice);
+        return service.picker().pick(choice, HashKeys.of(exchange.authenticated(), exchange.requestHead()));
     }
 
-    private RejectionCause noDirectorCause(boolean allUnchecked) {
+    private RejectionCause noDirectorCause(ClusterConnectionPools cluster) {
         if (failure != null) {
             return failure;
         }
         if (exchange.triedDirectors().all() != 0) {
             return RejectionCause.DIRECTOR_RESET;
         }
-        return allUnchecked ? RejectionCause.NOT_READY : RejectionCause.NO_HEALTHY_DIRECTOR;
+        var cause = cluster.noDirectorCause(exchange.summary().choice());
+        if (cause == RejectionCause.OVERLOADED) {
+            exchange.summary().setDetail("every available Director has circuit_breaker.max_in_flight exchanges");
+        }
+        return cause;
     }
 
     @Override

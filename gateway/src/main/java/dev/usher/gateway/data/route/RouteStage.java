@@ -1,7 +1,6 @@
 package dev.usher.gateway.data.route;
 
 import dev.usher.gateway.core.config.RouteMatch;
-import dev.usher.gateway.core.config.RoutingRule;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.RoutableRequest;
 import dev.usher.gateway.core.exchange.RoutedExchange;
@@ -33,10 +32,11 @@ public final class RouteStage {
         if (hasPathRoutes(listener) && request.pathHasParentSegment()) {
             return new StageResult.Rejected<>(RejectionCause.BAD_REQUEST);
         }
-        var route = firstMatch(listener, request);
-        if (route == null) {
+        int index = firstMatch(listener, request);
+        if (index < 0) {
             return new StageResult.Rejected<>(RejectionCause.NO_ROUTE);
         }
+        var route = listener.routes().get(index);
         var cluster = snapshot.cluster(route.cluster());
         if (cluster == null) {
             return new StageResult.Rejected<>(
@@ -45,7 +45,7 @@ public final class RouteStage {
         if (!cluster.enabled()) {
             return new StageResult.Rejected<>(RejectionCause.CLUSTER_DISABLED);
         }
-        return new StageResult.Passed<>(new RoutedExchange(peer, listener, source, cluster, route.service()));
+        return new StageResult.Passed<>(new RoutedExchange(peer, listener, source, cluster, route.service(), index));
     }
 
     private static boolean hasPathRoutes(ListenerPolicy listener) {
@@ -58,14 +58,15 @@ public final class RouteStage {
         return false;
     }
 
-    private static @Nullable RoutingRule firstMatch(ListenerPolicy listener, RoutableRequest request) {
+    /// -1 if none matches.
+    private static int firstMatch(ListenerPolicy listener, RoutableRequest request) {
         var routes = listener.routes();
         for (int i = 0; i < routes.size(); i++) {
             if (matches(routes.get(i).match(), request)) {
-                return routes.get(i);
+                return i;
             }
         }
-        return null;
+        return -1;
     }
 
     private static boolean matches(RouteMatch match, RoutableRequest request) {

@@ -3,6 +3,9 @@ package dev.usher.gateway.data.state;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
+import dev.usher.gateway.core.status.ExclusionReason;
+import java.util.Arrays;
+import java.util.function.Predicate;
 
 /// The balancer's view of one cluster of a snapshot: its Directors with their runtime state, and its retry
 /// budget.
@@ -23,13 +26,16 @@ public final class ClusterBalancingState {
         this.retryBudget = retryBudget;
         this.roundRobinPosition = roundRobinPosition;
         this.directorStates = cluster.directors().stream().map(registry::of).toArray(DirectorRuntimeState[]::new);
+        this.eligible = matching(director -> director.eligibility() == Eligibility.ELIGIBLE);
+    }
+
+    /// The Directors that pass `test`, as a bit set of their indexes.
+    long matching(Predicate<Director> test) {
         long bits = 0;
         for (int i = 0; i < directorStates.length; i++) {
-            if (cluster.directors().get(i).eligibility() == Eligibility.ELIGIBLE) {
-                bits |= 1L << i;
-            }
+            bits |= test.test(director(i)) ? 1L << i : 0;
         }
-        this.eligible = bits;
+        return bits;
     }
 
     public Cluster cluster() {
@@ -62,6 +68,25 @@ public final class ClusterBalancingState {
             }
         }
         return bits;
+    }
+
+    /// Why a Director that is not among the [#candidates] is not.
+    ExclusionReason reasonAgainst(int index) {
+        return switch (director(index).eligibility()) {
+            case DISABLED -> ExclusionReason.DISABLED;
+            case DRAINING -> ExclusionReason.DRAINING;
+            case WITHDRAWN_BY_SIDECAR -> ExclusionReason.WITHDRAWN;
+            case ELIGIBLE ->
+                directorStates[index].healthCheckStatus().health() == DirectorHealth.UNKNOWN
+                        ? ExclusionReason.NOT_CHECKED
+                        : ExclusionReason.UNHEALTHY;
+        };
+    }
+
+    boolean anyHealthySince(long nanos) {
+        return Arrays.stream(directorStates)
+                .map(DirectorRuntimeState::healthCheckStatus)
+                .anyMatch(status -> status.health() == DirectorHealth.UP && nanos - status.sinceNanos() >= 0);
     }
 
     /// Whether some Director has not been checked yet.

@@ -18,6 +18,14 @@ public final class EndpointHealth {
     private final AtomicReference<@Nullable Ejection> ejection = new AtomicReference<>();
     private final AtomicInteger failuresInARow = new AtomicInteger();
 
+    /// Changed by [InFlightSlot] only.
+    final AtomicInteger inFlight = new AtomicInteger();
+
+    /// When it was last seen out of rotation; null if it never was.
+    private volatile @Nullable Long slowStartNanos;
+
+    private volatile long ejectedUntilNanos;
+
     /// Since when the results of the other endpoints are compared with this one's.
     volatile long comparisonStartNanos;
 
@@ -66,6 +74,29 @@ public final class EndpointHealth {
         return ejection.get();
     }
 
+    /// The number of exchanges in flight for this service.
+    public int inFlight() {
+        return inFlight.get();
+    }
+
+    void restartSlowStart(long nowNanos) {
+        slowStartNanos = nowNanos;
+    }
+
+    long slowStartLeftNanos(long durationNanos, long nowNanos) {
+        var startNanos = slowStartNanos;
+        return startNanos == null ? 0 : Math.clamp(durationNanos - (nowNanos - startNanos), 0, durationNanos);
+    }
+
+    /// Notes when the current ejection ends at the earliest, for operators.
+    public void setEjectedUntil(long nanos) {
+        ejectedUntilNanos = nanos;
+    }
+
+    long ejectionLeftNanos(long nowNanos) {
+        return Math.max(0, ejectedUntilNanos - nowNanos);
+    }
+
     /// Records a request that did not fail.
     public void recordSuccess() {
         if (failuresInARow.get() != 0) {
@@ -100,7 +131,11 @@ public final class EndpointHealth {
 
     /// Ejects nothing while health checks find the whole Director down, or have not checked it yet.
     private boolean eject(@Nullable Ejection expected, Ejection next) {
-        return director.passesHealthChecks() && ejection.compareAndSet(expected, next);
+        boolean ejected = director.passesHealthChecks() && ejection.compareAndSet(expected, next);
+        if (ejected) {
+            ejectedUntilNanos = next.sinceNanos;
+        }
+        return ejected;
     }
 
     /// @return how many requests in a row have failed now

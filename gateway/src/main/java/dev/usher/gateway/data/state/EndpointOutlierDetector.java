@@ -13,9 +13,6 @@ import org.jspecify.annotations.Nullable;
 /// *Confined to one event loop.*
 public final class EndpointOutlierDetector {
 
-    /// This many failed requests in a row, without a success between them, eject an endpoint.
-    static final int FAILURES_IN_A_ROW = 5;
-
     private final ClusterBalancingState cluster;
     private final @Nullable EndpointHealth[] endpoints;
     private final int endpointCount;
@@ -78,7 +75,7 @@ public final class EndpointOutlierDetector {
         if (count == 1) {
             startComparison(endpoint, nowNanos);
         }
-        return count >= FAILURES_IN_A_ROW
+        return count >= cluster.cluster().balancing().circuitBreaker().failures()
                 && mayEject(endpoint, nowNanos)
                 && endpoint.ejectFailing(reason + ", " + count + " times in a row", nowNanos);
     }

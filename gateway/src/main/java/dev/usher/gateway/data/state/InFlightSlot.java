@@ -11,9 +11,10 @@ public final class InFlightSlot {
         this.endpoint = endpoint;
     }
 
-    /// Adds one to the in-flight count of the endpoint's Director.
+    /// Adds one to the in-flight counts of the endpoint and its Director.
     public static InFlightSlot acquire(EndpointHealth endpoint) {
         endpoint.director().inFlight.incrementAndGet();
+        endpoint.inFlight.incrementAndGet();
         return new InFlightSlot(endpoint);
     }
 
@@ -31,6 +32,7 @@ public final class InFlightSlot {
     public void release(boolean failed) {
         if (held) {
             held = false;
+            endpoint.inFlight.decrementAndGet();
             director().inFlight.decrementAndGet();
             (failed ? director().failures : director().successes).increment();
         }

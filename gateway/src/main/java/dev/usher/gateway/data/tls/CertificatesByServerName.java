@@ -1,16 +1,15 @@
 package dev.usher.gateway.data.tls;
 
+import dev.usher.gateway.core.config.CertificateFileSettings;
 import dev.usher.gateway.core.config.ListenerTlsSettings;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.ReferenceCountUtil;
 import java.nio.file.Path;
-import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// All certificates of a listener as loaded at one time, by server name.
@@ -21,7 +20,10 @@ final class CertificatesByServerName {
     private final List<SslContext> contexts = new ArrayList<>();
     private final Map<String, SslContext> byName = new HashMap<>();
     private final List<ServedCertificate> served = new ArrayList<>();
+    private final List<CertificateWithKey> certificates = new ArrayList<>();
     private final Map<Path, Instant> authorityExpiry = new HashMap<>();
+    private final Map<SslContext, StapledOcspResponse> ocspResponses = new HashMap<>();
+    private @Nullable ClientCertificateVerifier clientVerifier;
 
     private CertificatesByServerName() {}
 
@@ -29,23 +31,14 @@ final class CertificatesByServerName {
     static CertificatesByServerName load(ListenerTlsSettings options) throws CertificateLoadException {
         var loaded = new CertificatesByServerName();
         var problems = new ArrayList<String>();
-        List<X509Certificate> clientAuthorities = List.of();
-        var authoritiesFile = options.clientAuthorities();
         try {
-            clientAuthorities =
-                    authoritiesFile == null ? clientAuthorities : PemFileReader.readCertificates(authoritiesFile);
+            loaded.loadClientVerifier(options);
         } catch (CertificateLoadException e) {
             problems.addAll(e.problems());
         }
-        for (var authority : clientAuthorities) {
-            loaded.authorityExpiry.merge(
-                    authoritiesFile, authority.getNotAfter().toInstant(), BinaryOperator.maxBy(Instant::compareTo));
-        }
         for (var files : options.certificates()) {
             try {
-                var certificate = CertificateWithKey.load(files);
-                loaded.add(
-                        certificate.served(), ServerTlsContextFactory.create(certificate, options, clientAuthorities));
+                loaded.add(CertificateWithKey.load(files), files, options);
             } catch (CertificateLoadException e) {
                 problems.addAll(e.problems());
             }
@@ -57,10 +50,57 @@ final class CertificatesByServerName {
         return loaded;
     }
 
-    private void add(ServedCertificate certificate, SslContext context) {
+    /// The same certificates, with the client authorities and revocation lists that the files have now; null if those
+    /// are unusable.
+    @Nullable
+    CertificatesByServerName withCurrentClientVerifier(ListenerTlsSettings options) {
+        var loaded = new CertificatesByServerName();
+        try {
+            loaded.loadClientVerifier(options);
+            for (int i = 0; i < certificates.size(); i++) {
+                loaded.add(certificates.get(i), options.certificates().get(i), options);
+            }
+            return loaded;
+        } catch (CertificateLoadException _) {
+            loaded.release();
+            return null;
+        }
+    }
+
+    private void loadClientVerifier(ListenerTlsSettings options) throws CertificateLoadException {
+        var file = options.clientAuthorities();
+        if (file != null) {
+            clientVerifier = ClientCertificateVerifier.load(file, options.revocationLists());
+            authorityExpiry.put(file, clientVerifier.notAfter());
+        }
+    }
+
+    private void add(CertificateWithKey certificate, CertificateFileSettings files, ListenerTlsSettings options)
+            throws CertificateLoadException {
+        var ocspFile = files.ocspResponse();
+        var ocsp = ocspFile == null
+                ? null
+                : StapledOcspResponse.load(ocspFile, certificate.chain().getFirst());
+        var context = ServerTlsContextFactory.create(certificate, options, clientVerifier, ocsp != null);
         contexts.add(context);
-        served.add(certificate);
-        certificate.names().forEach(name -> byName.putIfAbsent(name, context));
+        certificates.add(certificate);
+        served.add(certificate.served());
+        certificate.served().names().forEach(name -> byName.putIfAbsent(name, context));
+        if (ocsp != null) {
+            ocspResponses.put(context, ocsp);
+        }
+    }
+
+    /// Null if clients are not asked for a certificate.
+    @Nullable
+    ClientCertificateVerifier clientVerifier() {
+        return clientVerifier;
+    }
+
+    /// What to staple to a handshake with `context`; null for nothing.
+    @Nullable
+    StapledOcspResponse ocspResponse(SslContext context) {
+        return ocspResponses.get(context);
     }
 
     boolean hasSingle() {

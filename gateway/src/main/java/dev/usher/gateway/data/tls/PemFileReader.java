@@ -70,16 +70,23 @@ final class PemFileReader {
     }
 
     private static String read(Path file) throws CertificateLoadException {
+        return new String(readBytes(file, BYTES_MAX, "PEM"), US_ASCII);
+    }
+
+    /// @param format names the kind of file in errors
+    static byte[] readBytes(Path file, int bytesMax, String format) throws CertificateLoadException {
         try (var in = Files.newInputStream(file)) {
-            var bytes = in.readNBytes(BYTES_MAX + 1);
-            if (bytes.length > BYTES_MAX) {
-                throw new CertificateLoadException(file + ": more than " + BYTES_MAX + " bytes (expected: a PEM file)");
+            var bytes = in.readNBytes(bytesMax + 1);
+            if (bytes.length > bytesMax) {
+                throw new CertificateLoadException(
+                        file + ": more than " + bytesMax + " bytes (expected: a " + format + " file)");
             }
-            return new String(bytes, US_ASCII);
+            return bytes;
         } catch (NoSuchFileException e) {
-            throw new CertificateLoadException(file + ": does not exist (expected: a readable PEM file)");
+            throw new CertificateLoadException(file + ": does not exist (expected: a readable " + format + " file)");
         } catch (IOException e) {
-            throw new CertificateLoadException(file + ": " + e.getMessage() + " (expected: a readable PEM file)");
+            throw new CertificateLoadException(
+                    file + ": " + e.getMessage() + " (expected: a readable " + format + " file)");
         }
     }
 }

@@ -4,6 +4,7 @@ import dev.usher.gateway.core.config.ListenerTlsSettings;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.IllegalReferenceCountException;
@@ -14,17 +15,20 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The certificates of one listener, which can be reloaded while they are in use.
 ///
 /// A reload loads and checks everything before anything changes: either all new connections get the new
-/// certificates, or nothing changes and the caller gets the error. Open connections keep the certificate
-/// they began with. An expired certificate is served nevertheless, with a warning: many Agents do not check
+/// certificates, or they keep the old ones and the caller gets the error. Usable client authorities and revocation
+/// lists apply in both cases. Open connections keep the certificate they began with.
+/// An expired certificate is served nevertheless, with a warning: many Agents do not check
 /// it, and those that do report it.
 ///
 /// *Thread-safe:* one volatile reference. If a reload releases a context just when a connection takes it,
@@ -36,12 +40,27 @@ public final class ReloadableCertificates implements CertificatesFromFiles, Auto
     private final ListenerTlsSettings options;
     private final InstantSource clock;
     private volatile @Nullable CertificatesByServerName current;
+    private volatile @Nullable ClientCertificateVerifier clientVerifier;
 
     private ReloadableCertificates(ListenerTlsSettings options, InstantSource clock, CertificatesByServerName initial) {
         this.options = options;
         this.clock = clock;
-        this.current = initial;
-        warnOfInvalidDates(initial.served(), clock.instant());
+        use(initial);
+    }
+
+    private void use(CertificatesByServerName loaded) {
+        var verifier = loaded.clientVerifier();
+        var earlier = clientVerifier;
+        if (verifier != null && earlier != null) {
+            verifier.warnOfListsOlderThan(earlier);
+        }
+        // First, so that a connection whose handshake used the old one is checked again.
+        current = loaded;
+        clientVerifier = verifier;
+        warnOfInvalidDates(loaded.served(), clock.instant());
+        if (verifier != null) {
+            verifier.warnOfOldLists(clock.instant());
+        }
     }
 
     /// Loads and checks all certificates of `options`.
@@ -63,17 +82,32 @@ public final class ReloadableCertificates implements CertificatesFromFiles, Auto
     @Override
     public synchronized void reload() throws CertificateLoadException {
         var previous = loaded();
-        var next = CertificatesByServerName.load(options);
-        current = next;
-        previous.release();
-        warnOfInvalidDates(next.served(), clock.instant());
+        try {
+            use(CertificatesByServerName.load(options));
+            previous.release();
+        } catch (CertificateLoadException problem) {
+            // A revocation must not wait for a renewal that is half done.
+            var partly = previous.clientVerifier() == null ? null : previous.withCurrentClientVerifier(options);
+            if (partly != null) {
+                use(partly);
+                previous.release();
+            }
+            throw problem;
+        }
+    }
+
+    /// Null if clients are not asked for a certificate. Also answers after [#close].
+    public @Nullable ClientCertificateVerifier clientVerifier() {
+        return clientVerifier;
     }
 
     @Override
     public List<Path> files() {
-        var own = options.certificates().stream().flatMap(files -> Stream.of(files.certificate(), files.key()));
-        return Stream.concat(own, Stream.ofNullable(options.clientAuthorities()))
-                .toList();
+        var all = new ArrayList<@Nullable Path>();
+        options.certificates()
+                .forEach(files -> Collections.addAll(all, files.certificate(), files.key(), files.ocspResponse()));
+        Collections.addAll(all, options.clientAuthorities(), options.revocationLists());
+        return all.stream().filter(Objects::nonNull).toList();
     }
 
     /// In the order of the options.
@@ -115,22 +149,23 @@ public final class ReloadableCertificates implements CertificatesFromFiles, Auto
     }
 
     SslHandler tlsHandler(@Nullable String host, ByteBufAllocator allocator, long timeoutMillis) {
-        var context = acquire(host);
+        CertificatesByServerName certificates;
+        SslContext context;
+        do {
+            certificates = loaded();
+            context = tryRetain(certificates.contextFor(host));
+        } while (context == null);
         try {
             var handler = context.newHandler(allocator);
             handler.setHandshakeTimeoutMillis(timeoutMillis);
+            var ocsp = certificates.ocspResponse(context);
+            if (ocsp != null && clock.instant().isBefore(ocsp.nextUpdate())) {
+                ((ReferenceCountedOpenSslEngine) handler.engine()).setOcspResponse(ocsp.encoded());
+            }
             return handler;
         } finally {
             ReferenceCountUtil.release(context);
         }
-    }
-
-    private SslContext acquire(@Nullable String host) {
-        SslContext context = null;
-        while (context == null) {
-            context = tryRetain(loaded().contextFor(host));
-        }
-        return context;
     }
 
     /// Adds a reference to the context and returns it; null when a reload has just released it.

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.tls;
 
+import dev.usher.gateway.core.config.CipherSuite;
 import dev.usher.gateway.core.config.ListenerTlsSettings;
 import dev.usher.gateway.core.config.ListenerTlsSettings.MinVersion;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
@@ -15,8 +16,10 @@ import io.netty.handler.ssl.SslProvider;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.X509TrustManager;
+import org.jspecify.annotations.Nullable;
 
 /// Creates BoringSSL contexts for listeners.
 ///
@@ -30,18 +33,9 @@ import javax.net.ssl.X509TrustManager;
 /// empty: 2,000 idle connections of TLS 1.3 were measured at 10 KiB each, heap and native together.
 final class ServerTlsContextFactory {
 
-    /// For TLS 1.2 only suites with forward secrecy and authenticated encryption; for 1.3 BoringSSL uses
-    /// its own, which are all secure.
-    private static final List<String> CIPHERS = List.of(
-            "TLS_AES_128_GCM_SHA256",
-            "TLS_AES_256_GCM_SHA384",
-            "TLS_CHACHA20_POLY1305_SHA256",
-            "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256",
-            "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
-            "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384",
-            "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384",
-            "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256",
-            "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256");
+    /// Netty leaves TLS 1.3 out unless one of its suites is named; BoringSSL offers all three in any case.
+    private static final List<String> TLS_1_3_CIPHERS =
+            List.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256");
 
     /// For TLS 1.2 clients without session tickets; with tickets the client keeps the state.
     private static final int SESSIONS_MAX = 4096;
@@ -57,23 +51,34 @@ final class ServerTlsContextFactory {
 
     private ServerTlsContextFactory() {}
 
-    /// @param clientAuthorities each client needs a certificate from one of them; empty if none is asked for
+    /// @param clientVerifier null if clients are not asked for a certificate
     static SslContext create(
-            CertificateWithKey certificate, ListenerTlsSettings settings, List<X509Certificate> clientAuthorities)
+            CertificateWithKey certificate,
+            ListenerTlsSettings settings,
+            @Nullable ClientCertificateVerifier clientVerifier,
+            boolean staplesOcsp)
             throws CertificateLoadException {
         var minVersion = settings.minVersion();
+        var algorithm = certificate.key().getAlgorithm();
+        if (settings.ciphers().stream().noneMatch(suite -> suite.suits(algorithm))) {
+            throw new CertificateLoadException(certificate.served().file() + ": an " + algorithm
+                    + " key (expected: one that a suite in tls.ciphers can use)");
+        }
+        var ciphers = Stream.concat(
+                TLS_1_3_CIPHERS.stream(), settings.ciphers().stream().map(CipherSuite::name));
         try {
             var builder = SslContextBuilder.forServer(certificate.key(), certificate.chain())
                     .sslProvider(SslProvider.OPENSSL_REFCNT)
                     .trustManager(new RejectAllCertificates())
                     .protocols(minVersion == MinVersion.TLS_1_3 ? List.of("TLSv1.3") : List.of("TLSv1.3", "TLSv1.2"))
-                    .ciphers(CIPHERS)
+                    .ciphers(ciphers.toList())
+                    .enableOcsp(staplesOcsp)
                     .applicationProtocolConfig(settings.servesHttp() ? ALPN : null)
                     .sessionCacheSize(SESSIONS_MAX)
                     .sessionTimeout(SESSION_SECONDS)
                     .option(OpenSslContextOption.USE_TASKS, false);
-            if (!clientAuthorities.isEmpty()) {
-                builder.trustManager(clientAuthorities).clientAuth(ClientAuth.REQUIRE);
+            if (clientVerifier != null) {
+                builder.trustManager(clientVerifier).clientAuth(ClientAuth.REQUIRE);
             }
             var context = builder.build();
             // Without given keys BoringSSL creates and rotates its own, new ones for each context.

@@ -47,6 +47,39 @@ paths:
               schema: {$ref: "#/components/schemas/Status"}
         "400": {$ref: "#/components/responses/BadRequest"}
         "401": {$ref: "#/components/responses/Unauthorized"}
+  /explain:
+    get:
+      operationId: explain
+      summary: Why exchanges are served or refused, and by which Director
+      description: About this gateway only. With `source` and without `request_id`, the default is one hypothetical exchange, which is taken through the stages now; it counts against no limit. Otherwise the newest exchanges that match, as they happened; of ended ones the gateway keeps `gateway.explain_history`. `directors` is empty without DIRECTOR_READ.
+      tags: [Gateway]
+      x-permissions: [DEVICE_READ]
+      parameters:
+        - {$ref: "#/components/parameters/ExplainScope"}
+        - {$ref: "#/components/parameters/ExplainRequestId"}
+        - {$ref: "#/components/parameters/ExplainListener"}
+        - {$ref: "#/components/parameters/ExplainSource"}
+        - {$ref: "#/components/parameters/ExplainHost"}
+        - {$ref: "#/components/parameters/ExplainPath"}
+        - {$ref: "#/components/parameters/ExplainHeaders"}
+        - {$ref: "#/components/parameters/ExplainToken"}
+        - {$ref: "#/components/parameters/Limit"}
+      responses:
+        "200":
+          description: The explanations, the newest first
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [gateway, items]
+                properties:
+                  gateway: {type: string}
+                  age_seconds: {type: integer, description: Only while the store is unreachable}
+                  items: {type: array, items: {$ref: "#/components/schemas/Explanation"}}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "503": {$ref: "#/components/responses/Unavailable"}
   /openapi.yaml:
     get:
       operationId: getOpenApi
@@ -1329,6 +1362,14 @@ components:
     ETag: {description: "The revision, as in \"7\"", schema: {type: string}}
     Location: {description: Path of the new object, schema: {type: string}}
   parameters:
+    ExplainScope: {name: scope, in: query, description: "recent is live and ended ones; refused is those that ended with a cause", schema: {enum: [hypothetical, live, recent, refused]}}
+    ExplainRequestId: {name: request_id, in: query, description: As in X-Request-Id and the access log, schema: {type: string}}
+    ExplainListener: {name: listener, in: query, description: Required for a hypothetical exchange if there are several, schema: {type: string}}
+    ExplainSource: {name: source, in: query, description: The IP address of the client, schema: {type: string}}
+    ExplainHost: {name: host, in: query, description: "Of a hypothetical exchange: its host, or its TLS server name", schema: {type: string}}
+    ExplainPath: {name: path, in: query, description: Of a hypothetical request, schema: {type: string, default: /}}
+    ExplainHeaders: {name: headers, in: query, description: "Of a hypothetical request: one line `name: value` for each", schema: {type: string}}
+    ExplainToken: {name: token, in: query, description: "The id or name of an access token, never its value", schema: {type: string}}
     Director: {name: name, in: path, required: true, schema: {$ref: "#/components/schemas/Name"}, example: director-4}
     Member: {name: name, in: path, required: true, schema: {$ref: "#/components/schemas/Name"}, description: A Director in a cluster, example: director-1}
     Cluster: {name: name, in: path, required: true, schema: {$ref: "#/components/schemas/Name"}, example: eu-north}
@@ -1449,6 +1490,16 @@ components:
               port: {type: integer}
               tls: {type: boolean}
               clusters: {type: array, items: {type: string}, description: Those that its routes name; empty without CLUSTER_READ}
+        certificates:
+          description: Those in this gateway's own files, the one that expires first at the top
+          type: array
+          items:
+            type: object
+            required: [file, not_after, expired]
+            properties:
+              file: {type: string}
+              not_after: {$ref: "#/components/schemas/Time"}
+              expired: {type: boolean}
         configuration:
           description: When the active configuration was loaded, and why a later reload failed
           type: object
@@ -1475,6 +1526,40 @@ components:
               type: [string, "null"]
               format: date-time
               description: When this gateway last noticed that a backup was restored; null if it has not since its start
+    ExclusionReason:
+      description: Why a Director does not get an exchange; null if it can
+      enum: [disabled, draining, withdrawn, not_checked, unhealthy, no_service, already_tried, ejected, no_http2, circuit_open, weight_zero, other_zone, rebalancing, hash_load_limit, null]
+    Explanation:
+      type: object
+      description: Its other keys are those of the access log
+      required: [kind, time, listener, source, protocol, cause, stages, directors]
+      properties:
+        kind: {enum: [hypothetical, live, ended]}
+        time: {$ref: "#/components/schemas/Time"}
+        cause: {type: [string, "null"], description: "The same code as in the response, the access log and usher_refused_total"}
+        stages:
+          type: array
+          items:
+            type: object
+            required: [stage, verdict, cause, detail]
+            properties:
+              stage: {enum: [connection, tls, request, route, allow_list, token, rate_limit, director, relay]}
+              verdict: {enum: [passed, refused, not_reached]}
+              cause: {type: [string, "null"]}
+              detail: {type: string}
+        directors:
+          type: array
+          description: Those of its last choice; empty if there was none
+          items:
+            type: object
+            required: [name, verdict, weight, reason, detail, until]
+            properties:
+              name: {$ref: "#/components/schemas/Name"}
+              verdict: {enum: [chosen, candidate, excluded]}
+              weight: {type: integer, description: The weight in force}
+              reason: {$ref: "#/components/schemas/ExclusionReason"}
+              detail: {type: string}
+              until: {$ref: "#/components/schemas/OptionalTime"}
     Login:
       type: object
       additionalProperties: false
@@ -1520,7 +1605,17 @@ components:
         name: {$ref: "#/components/schemas/Name"}
         address: {type: [string, "null"]}
         port: {type: [integer, "null"]}
-        weight: {type: [integer, "null"]}
+        weight: {type: [integer, "null"], description: As configured}
+        zone: {type: [string, "null"]}
+        rotation:
+          type: [object, "null"]
+          description: Whether this gateway gives it new exchanges now; null for a standalone Director
+          required: [weight, reason, detail, until]
+          properties:
+            weight: {type: integer, description: The weight in force; 0 while it gets none}
+            reason: {$ref: "#/components/schemas/ExclusionReason", description: "With a weight above 0, it is about the one service that detail names"}
+            detail: {type: string}
+            until: {$ref: "#/components/schemas/OptionalTime", description: "When an ejection ends at the earliest, or a slow start ends"}
         services: {$ref: "#/components/schemas/Services"}
         connection: {enum: [connected, not_connected]}
         state: {type: string}
@@ -1708,7 +1803,7 @@ components:
             private_key_set: {type: boolean}
         plaintext: {enum: [accepted, null]}
         access: {$ref: "#/components/schemas/Access"}
-        balancing: {type: object}
+        balancing: {type: object, description: "As in the configuration file; keys with their defaults are left out, except policy"}
         health: {type: object}
         retry: {type: object}
         services: {$ref: "#/components/schemas/ServiceSettings"}
@@ -1745,11 +1840,12 @@ components:
               name: {$ref: "#/components/schemas/Name"}
               address: {type: string}
               port: {$ref: "#/components/schemas/Port"}
-              weight: {type: integer}
+              weight: {type: integer, minimum: 0, maximum: 1000}
+              zone: {type: [string, "null"], description: Null removes it}
               services: {$ref: "#/components/schemas/Services"}
               enabled: {type: boolean, description: "Only for an existing cluster: true enables a Director that was disabled when it joined"}
         access: {$ref: "#/components/schemas/Access"}
-        balancing: {type: object}
+        balancing: {type: object, description: "As in the configuration file; keys with their defaults are left out, except policy"}
         health: {type: object}
         retry: {type: object}
         services: {$ref: "#/components/schemas/ServiceSettings"}

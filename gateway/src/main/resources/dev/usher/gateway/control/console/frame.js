@@ -104,8 +104,8 @@ function gatewayProblems({ store, configuration }) {
       ? notice(
           'warn',
           html`
-            <strong>The gateway's file was rejected.</strong> The one from ${time(configuration.loaded_at)} still
-            applies.
+            <strong>A changed file was rejected.</strong> What the gateway loaded before still applies; its
+            configuration is from ${time(configuration.loaded_at)}.
           `,
           html`<pre>${configuration.reload_problem}</pre>`,
         )

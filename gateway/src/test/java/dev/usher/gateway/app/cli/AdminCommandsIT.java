@@ -21,6 +21,7 @@ import dev.usher.gateway.core.model.Permission;
 import dev.usher.gateway.core.net.IpAllowList;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.DirectorRosterEntry.State;
+import dev.usher.gateway.core.status.DirectorRotationStatus;
 import dev.usher.gateway.core.status.DirectorStatus;
 import dev.usher.membership.time.FakeTicker;
 import io.vertx.core.Vertx;
@@ -200,10 +201,10 @@ class AdminCommandsIT {
         assertThat(usher("get", "directors")).isZero();
 
         assertThat(out.toString().replaceAll("  +", "|")).isEqualTo("""
-                NAME|CLUSTER|STATE|IN FLIGHT|VERSION|SIDECAR|ADDRESS|REQ/S|FAILED 15M|REASON
-                director-1|eu-west|healthy|0|-|not_connected|127.0.0.1|-|0
-                director-2|eu-west|drained|0|-|not_connected|127.0.0.1|-|0|Gets no traffic until the drain ends.
-                director-3|eu-west|healthy|0|-|not_connected|127.0.0.1|-|0
+                NAME|CLUSTER|STATE|WEIGHT|IN FLIGHT|VERSION|SIDECAR|ADDRESS|REQ/S|FAILED 15M|REASON
+                director-1|eu-west|healthy|100|0|-|not_connected|127.0.0.1|-|0
+                director-2|eu-west|drained|100|0|-|not_connected|127.0.0.1|-|0|Gets no traffic until the drain ends.
+                director-3|eu-west|healthy|100|0|-|not_connected|127.0.0.1|-|0
                 """);
     }
 
@@ -315,6 +316,7 @@ class AdminCommandsIT {
                 0,
                 0,
                 0,
-                0);
+                0,
+                new DirectorRotationStatus(100, null, "", null));
     }
 }

@@ -32,6 +32,7 @@ class AuthorisationIT {
             Map.entry("GET /status", ANY_USER),
             Map.entry("GET /openapi.yaml", ANY_USER),
             Map.entry("GET /events", ANY_USER),
+            Map.entry("GET /explain", "DEVICE_READ"),
             Map.entry("GET /clusters", "CLUSTER_READ"),
             Map.entry("POST /clusters", "CLUSTER_CREATE"),
             Map.entry("GET /clusters/{name}", "CLUSTER_READ"),

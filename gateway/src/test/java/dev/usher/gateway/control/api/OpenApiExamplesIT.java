@@ -28,6 +28,7 @@ class OpenApiExamplesIT {
     /// Ordered so that each finds the objects it needs. Without the event stream, which never ends.
     private static final List<String> CALLS = List.of(
             "getStatus",
+            "explain",
             "getOpenApi",
             "login",
             "getSession",

@@ -3,6 +3,7 @@ package dev.usher.gateway.control.api;
 import dev.usher.gateway.control.cluster.ClusterFixtures;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.DataPlaneDirectorStatuses;
+import dev.usher.gateway.core.status.DirectorRotationStatus;
 import dev.usher.gateway.core.status.DirectorStatus;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,7 @@ final class StubDataPlane implements DataPlaneDirectorStatuses {
                 10,
                 1,
                 0,
-                1_800_000_000_000L);
+                1_800_000_000_000L,
+                new DirectorRotationStatus(100, null, "", null));
     }
 }

@@ -5,12 +5,17 @@ import dev.usher.gateway.control.api.events.EventStreamDependencies;
 import dev.usher.gateway.control.authentication.AuthenticationDependencies;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
+import dev.usher.gateway.core.explain.ExchangeExplainer;
+import dev.usher.gateway.core.explain.ExplainQuery;
+import dev.usher.gateway.core.explain.Explanation;
+import dev.usher.gateway.core.explain.HypotheticalExchange;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.DataPlaneDirectorStatuses;
 import dev.usher.gateway.core.status.ListenerDevices;
 import dev.usher.gateway.core.status.TrafficHistory;
 import dev.usher.membership.time.Ticker;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +38,7 @@ public final class TestApiDependencies {
                 base.rebalance(),
                 base.traffic(),
                 devices,
+                base.explainer(),
                 base.metrics(),
                 base.readinessChecks(),
                 base.ticker(),
@@ -70,9 +76,23 @@ public final class TestApiDependencies {
                 _ -> {},
                 () -> TrafficHistory.empty(ticker.epochMillis()),
                 List::of,
+                new WithoutListeners(),
                 metrics,
                 readinessChecks,
                 ticker,
                 events);
+    }
+
+    /// A data plane without listeners has nothing to explain.
+    private static final class WithoutListeners implements ExchangeExplainer {
+        @Override
+        public CompletableFuture<Explanation> explain(HypotheticalExchange exchange) {
+            return CompletableFuture.failedFuture(new IllegalArgumentException("listener: none listens"));
+        }
+
+        @Override
+        public CompletableFuture<List<Explanation>> find(ExplainQuery filter, int limit) {
+            return CompletableFuture.completedFuture(List.of());
+        }
     }
 }

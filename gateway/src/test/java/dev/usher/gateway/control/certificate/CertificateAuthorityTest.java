@@ -248,7 +248,8 @@ class CertificateAuthorityTest {
                             ClusterFixtures.settings(
                                     stored,
                                     ManagementMode.MANAGED,
-                                    List.of(new DirectorSettings(DIRECTOR, "127.0.0.1", 9001, 100, Map.of(), true))),
+                                    List.of(new DirectorSettings(
+                                            DIRECTOR, "127.0.0.1", 9001, 100, "", Map.of(), true))),
                             1,
                             1));
                     changes.logActivity(

@@ -77,6 +77,7 @@ public final class ClusterFixtures {
                 "127.0.0.1",
                 8081 + 2 * number,
                 100,
+                "",
                 Map.of(new ServiceName("http"), 9000 + number),
                 true);
     }

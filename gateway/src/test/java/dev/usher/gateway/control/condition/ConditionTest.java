@@ -8,6 +8,7 @@ import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import dev.usher.gateway.core.status.DirectorRosterEntry;
+import dev.usher.gateway.core.status.DirectorRotationStatus;
 import dev.usher.gateway.core.status.DirectorStatus;
 import dev.usher.gateway.core.status.RolloutProgress;
 import java.util.EnumSet;
@@ -161,7 +162,8 @@ class ConditionTest {
                 0,
                 0,
                 0,
-                2);
+                2,
+                new DirectorRotationStatus(100, null, "", null));
         var step = new RolloutProgress.Step(name, words.contains("step"), "", 3);
         return new DirectorConditionRules(
                         named(words, Eligibility.ELIGIBLE),

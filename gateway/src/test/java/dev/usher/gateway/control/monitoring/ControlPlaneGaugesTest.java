@@ -19,6 +19,7 @@ import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
 import dev.usher.gateway.core.status.DeviceStatus;
+import dev.usher.gateway.core.status.DirectorRotationStatus;
 import dev.usher.gateway.core.status.DirectorStatus;
 import dev.usher.gateway.core.status.GaugeWriter;
 import dev.usher.gateway.core.status.ListenerDevices;
@@ -134,7 +135,17 @@ class ControlPlaneGaugesTest {
             """)
     void theCauseOfADirectorThatIsDownIsOneOfAFewWords(String health, String reason, String cause) {
         var status = new DirectorStatus(
-                WEST, new DirectorName("d"), health.equals("healthy"), health, reason, 0, 0, 0, 0, 0);
+                WEST,
+                new DirectorName("d"),
+                health.equals("healthy"),
+                health,
+                reason,
+                0,
+                0,
+                0,
+                0,
+                0,
+                new DirectorRotationStatus(100, null, "", null));
 
         assertThat(ConditionGauges.cause(status)).isEqualTo(cause);
     }
@@ -189,7 +200,7 @@ class ControlPlaneGaugesTest {
                 null,
                 true,
                 TokenDigestIndex.of(tokens),
-                sample.balancingPolicy(),
+                sample.balancing().policy(),
                 sample.health(),
                 sample.retries());
     }

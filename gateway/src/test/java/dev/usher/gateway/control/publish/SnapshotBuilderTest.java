@@ -21,7 +21,7 @@ class SnapshotBuilderTest {
     private static final ServiceName HTTP = new ServiceName("http");
     private static final ServiceName GRPC = new ServiceName("grpc");
 
-    private final SnapshotBuilder builder = new SnapshotBuilder();
+    private final SnapshotBuilder builder = new SnapshotBuilder("");
     private final String authority = new TestCertificates().caPem();
 
     @Test

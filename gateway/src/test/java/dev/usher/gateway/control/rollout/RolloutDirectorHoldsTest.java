@@ -12,6 +12,7 @@ import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.config.DirectorSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.DirectorRosterEntry;
+import dev.usher.gateway.core.status.DirectorRotationStatus;
 import dev.usher.gateway.core.status.DirectorStatus;
 import dev.usher.gateway.core.status.TrafficLedger;
 import dev.usher.membership.protocol.proto.Status;
@@ -124,7 +125,18 @@ class RolloutDirectorHoldsTest {
 
     private List<DirectorStatus> statuses() {
         return names.stream()
-                .map(name -> new DirectorStatus(cluster.name(), name, !dead.contains(name), "", "", 0, 0, 0, 0, 0))
+                .map(name -> new DirectorStatus(
+                        cluster.name(),
+                        name,
+                        !dead.contains(name),
+                        "",
+                        "",
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        new DirectorRotationStatus(100, null, "", null)))
                 .toList();
     }
 }

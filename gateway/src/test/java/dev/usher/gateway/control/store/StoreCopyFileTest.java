@@ -179,7 +179,13 @@ class StoreCopyFileTest {
                                 new ClusterTls(
                                         true, "chain", "ca", null, EncryptedSecret.of(new byte[] {1, 2, 3}), "former"),
                                 List.of(new DirectorSettings(
-                                        director, "10.0.0.1", 8081, 100, Map.of(new ServiceName("http"), 80), true)),
+                                        director,
+                                        "10.0.0.1",
+                                        8081,
+                                        100,
+                                        "",
+                                        Map.of(new ServiceName("http"), 80),
+                                        true)),
                                 new ClusterAccessSettings(
                                         new ClusterAccessSettings.Restriction(
                                                 true, List.of(IpRange.parse("10.0.0.0/8"))),

@@ -91,7 +91,10 @@ class GatewayConfigurationTest {
                         Duration.ofSeconds(30),
                         new CertificateFileSettings(
                                 folder.resolve("certs/gateway.crt"), folder.resolve("certs/gateway.key")),
-                        10_000));
+                        10_000,
+                        "eu-west-1a",
+                        LoadSheddingSettings.DEFAULT,
+                        1_000));
         assertThat(configuration.metricsAddress()).isEqualTo(new HostAndPort("127.0.0.1", 9464));
         assertThat(configuration.log())
                 .isEqualTo(
@@ -150,12 +153,15 @@ class GatewayConfigurationTest {
     @CsvSource(delimiter = '|', textBlock = """
                     version: 1                | version: 2                     | 1:10: version: 2 (expected: 1)
                     version: 1                | verion: 1                      | 1:1: verion: unknown key (did you mean version?)
-                    token: as_cluster         | token: client_certificate      | 5:12: listeners[0].token: client_certificate is not supported yet (expected: as_cluster, required, not_required)
+                    token: as_cluster         | token: client_certificate      | 5:12: listeners[0].token: client_certificate (expected: together with tls.client_ca_file)
                     token: as_cluster         | protocol: sctp                 | 5:15: listeners[0].protocol: sctp (expected: http, tcp, udp)
                     token: as_cluster         | proxy_protocol: {send: v2}     | 5:5: listeners[0].proxy_protocol: is not supported yet (expected: absent)
                     token: as_cluster         | tls: {}                        | 5:10: listeners[0].tls.certificates: missing (expected: at least one of {cert_file, key_file})
                     token: as_cluster         | tls: {certificates: [{cert_file: gone.crt, key_file: certs/gateway.key}]} | 5:38: listeners[0].tls.certificates[0].cert_file: gone.crt (expected: a readable file)
-                    token: as_cluster         | tls: {client_ca_file: a, certificates: [{cert_file: certs/gateway.crt, key_file: certs/gateway.key}]} | 5:11: listeners[0].tls.client_ca_file: is not supported yet (expected: absent)
+                    token: as_cluster         | tls: {client_ca_file: a, certificates: [{cert_file: certs/gateway.crt, key_file: certs/gateway.key}]} | 5:27: listeners[0].tls.client_ca_file: a (expected: a readable file)
+                    token: as_cluster         | tls: {crl_file: certs/gateway.crt, certificates: [{cert_file: certs/gateway.crt, key_file: certs/gateway.key}]} | 5:21: listeners[0].tls.crl_file: has no effect (expected: together with client_ca_file)
+                    token: as_cluster         | limits: {handshakes_per_second: 5} | 5:13: listeners[0].limits: handshakes_per_second has no effect (expected: together with tls)
+                    token: as_cluster         | limits: {connections_per_second: 0} | 5:38: listeners[0].limits.connections_per_second: 0 (expected: 1..10000000, or unlimited)
                     token: as_cluster         | tls: {min_version: 1.1, certificates: [{cert_file: certs/gateway.crt, key_file: certs/gateway.key}]} | 5:24: listeners[0].tls.min_version: 1.1 (expected: "1.2", "1.3")
                     token: as_cluster         | trusted_proxies: [10.0.0.0/33] | 5:23: listeners[0].trusted_proxies[0]: 10.0.0.0/33: prefix length is 33, expected 0..32
                     token: as_cluster         | limits: {connections: 0}       | 5:27: listeners[0].limits.connections: 0 (expected: 1..1000000)
@@ -170,8 +176,9 @@ class GatewayConfigurationTest {
                     address: 127.0.0.1:8480   | sessions: {idle: 13h}          | 7:26: admin.sessions.idle: 13h (expected: at most absolute, 12h)
                     port: 8081                | port: 70000                    | 10:11: clusters[0].port: 70000 (expected: 1..65534)
                     port: 8081                | tls: {enabled: true}           | 10:10: clusters[0].tls.certificate: missing (expected: ${file:path} or ${env:NAME})
-                    port: 8081                | balancing: {policy: weighted}  | 10:25: clusters[0].balancing.policy: weighted is not supported yet (expected: least_requests, round_robin)
-                    port: 8081                | balancing: {slow_start: 30s}   | 10:17: clusters[0].balancing.slow_start: is not supported yet (expected: absent)
+                    port: 8081                | balancing: {hash_load_limit: 50} | 10:34: clusters[0].balancing.hash_load_limit: 50 (expected: 100..1000, or 0 for no limit)
+                    port: 8081                | balancing: {hash_on: cookie}   | 10:26: clusters[0].balancing.hash_on: cookie (expected: source, token or header:NAME)
+                    port: 8081                | balancing: {panic_threshold: 5} | 10:17: clusters[0].balancing.panic_threshold: is not supported yet (expected: absent)
                     port: 8081                | health: {check: tls}           | 10:21: clusters[0].health.check: tls (expected: http, tcp, grpc)
                     port: 8081                | health: {service: grpc}        | 10:23: clusters[0].health.service: grpc (expected: a service of every Director of cluster local; d1 does not have it)
                     port: 8081                | access: {tokens: {list: [{name: a, digest: usher_secret, expires: unlimited}]}} | 10:48: clusters[0].access.tokens.list[0].digest: (not shown) (expected: sha256: and 64 lower-case hex digits, as `usher token new` prints them)
@@ -179,7 +186,7 @@ class GatewayConfigurationTest {
                     name: d2                  | name: D1                       | 13:16: clusters[0].directors[1].name: D1 (expected: a unique Director name, whatever its case; clusters[0].directors[0] has it already)
                     port: 8083                | port: 8081                     | 13:46: clusters[0].directors[1].port: 127.0.0.1:8081 (expected: a unique coordination address, as a sidecar without tls takes its port and the one after it; clusters[0].directors[0] has it already)
                     port: 8083                | port: 8082                     | 13:46: clusters[0].directors[1].port: 127.0.0.1:8082 (expected: a unique coordination address, as a sidecar without tls takes its port and the one after it; clusters[0].directors[0] has it already)
-                    port: 8083                | port: 8083, weight: 50         | 13:60: clusters[0].directors[1].weight: 50 is not supported yet (expected: 100)
+                    port: 8083                | port: 8083, weight: 1001       | 13:60: clusters[0].directors[1].weight: 1001 (expected: 0..1000)
                     d2, address: 127.0.0.1    | d2, address: 10.0.0.1          | 13:29: clusters[0].directors[1].address: 10.0.0.1 (expected: a loopback address, as coordination has no TLS; or tls, or plaintext: accepted in the cluster)
                     d2, address: 127.0.0.1    | d2, address: 10.0.0            | 13:29: clusters[0].directors[1].address: 10.0.0 (expected: an IP address or a host name)
                     """)

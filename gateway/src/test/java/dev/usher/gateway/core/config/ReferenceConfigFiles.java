@@ -6,9 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// The reference files in `config/`, and the files that they refer to.
-final class ReferenceConfigFiles {
+public final class ReferenceConfigFiles {
 
-    static final Path FOLDER = Path.of("..", "config");
+    public static final Path FOLDER = Path.of("..", "config");
 
     static final String COLLECTORS_AUTHORITY = new TestCertificates().caPem();
 
@@ -16,7 +16,7 @@ final class ReferenceConfigFiles {
 
     /// Creates the certificate and secret files that the reference configuration names. Certificates only
     /// have to exist, as reading it does not open them, except for those of certificate authorities.
-    static void fillCertificates(Path folder) throws IOException {
+    public static void fillCertificates(Path folder) throws IOException {
         var certs = Files.createDirectories(folder.resolve("certs"));
         Files.writeString(certs.resolve("gateway.crt"), "certificate");
         Files.writeString(certs.resolve("gateway.key"), "key");

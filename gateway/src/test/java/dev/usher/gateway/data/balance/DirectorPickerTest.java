@@ -11,8 +11,10 @@ import dev.usher.gateway.data.state.ClusterBalancingState;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.DirectorRuntimeState.HealthStatus;
 import dev.usher.gateway.data.state.DirectorStateRegistry;
+import dev.usher.gateway.data.state.EndpointOutlierDetector;
 import dev.usher.gateway.data.state.InFlightSlot;
 import dev.usher.gateway.data.state.RetryBudget;
+import dev.usher.gateway.data.state.ServiceRotation;
 import dev.usher.gateway.testkit.SampleClusters;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,10 +34,10 @@ class DirectorPickerTest {
         forAll(1_000, random -> {
             var cluster = anyCluster(policy, random);
             long excluded = random.nextLong();
-            var picker = new DirectorPicker(random);
+            var picker = new Picks(cluster, random);
 
             for (int i = 0; i < PICKS; i++) {
-                int pick = picker.pick(cluster, cluster.candidates() & ~excluded);
+                int pick = picker.next(excluded);
                 assertThat(pick >= 0).isEqualTo(hasCandidate(cluster, excluded));
                 assertThat(pick < 0 || isCandidate(cluster, excluded, pick)).isTrue();
             }
@@ -47,10 +49,10 @@ class DirectorPickerTest {
     void everyCandidateIsPickedSometimes(BalancingPolicy policy) {
         forAll(200, random -> {
             var cluster = healthyCluster(policy, 2 + random.nextInt(14));
-            var picker = new DirectorPicker(random);
+            var picker = new Picks(cluster, random);
             var picks = new int[cluster.directorCount()];
             for (int i = 0; i < 64 * cluster.directorCount(); i++) {
-                picks[picker.pick(cluster, cluster.candidates())]++;
+                picks[picker.next(0)]++;
             }
 
             assertThat(Arrays.stream(picks)).allMatch(count -> count > 0);
@@ -65,7 +67,7 @@ class DirectorPickerTest {
                 occupy(cluster, i, i);
             }
 
-            int pick = new DirectorPicker(random).pick(cluster, cluster.candidates());
+            int pick = new Picks(cluster, random).next(0);
 
             assertThat(pick).isNotEqualTo(cluster.directorCount() - 1);
         });
@@ -78,8 +80,7 @@ class DirectorPickerTest {
             int busy = random.nextInt(2);
             occupy(cluster, busy, 1 + random.nextInt(5));
 
-            assertThat(new DirectorPicker(random).pick(cluster, cluster.candidates()))
-                    .isEqualTo(1 - busy);
+            assertThat(new Picks(cluster, random).next(0)).isEqualTo(1 - busy);
         });
     }
 
@@ -87,9 +88,9 @@ class DirectorPickerTest {
     void leastRequestsKeepsTheLoadsEven() {
         forAll(20, random -> {
             var cluster = healthyCluster(BalancingPolicy.LEAST_REQUESTS, 9);
-            var picker = new DirectorPicker(random);
+            var picker = new Picks(cluster, random);
             for (int i = 0; i < 9_000; i++) {
-                occupy(cluster, picker.pick(cluster, cluster.candidates()), 1);
+                occupy(cluster, picker.next(0), 1);
             }
 
             var loads = new ArrayList<Integer>();
@@ -105,10 +106,10 @@ class DirectorPickerTest {
         forAll(200, random -> {
             int size = 1 + random.nextInt(15);
             var cluster = healthyCluster(BalancingPolicy.ROUND_ROBIN, size);
-            var picker = new DirectorPicker(random);
+            var picker = new Picks(cluster, random);
             var picks = new int[size];
             for (int i = 0; i < 7 * size; i++) {
-                picks[picker.pick(cluster, cluster.candidates())]++;
+                picks[picker.next(0)]++;
             }
 
             assertThat(picks).containsOnly(7);
@@ -117,13 +118,13 @@ class DirectorPickerTest {
 
     @Test
     void roundRobinStartsAtTheGivenPositionAndWrapsAround() {
-        var picker = new DirectorPicker(new Random(1));
         var directors = SampleClusters.directors(3);
         var directorStates = markAllUp(new DirectorStateRegistry(), directors);
         var state = balancingState(BalancingPolicy.ROUND_ROBIN, directors, directorStates, Integer.MAX_VALUE);
 
-        int first = picker.pick(state, state.candidates());
-        int second = picker.pick(state, state.candidates());
+        var picker = new Picks(state, new Random(1));
+        int first = picker.next(0);
+        int second = picker.next(0);
 
         assertThat(first).isEqualTo(Integer.MAX_VALUE % 3);
         assertThat(second).isZero();
@@ -175,11 +176,26 @@ class DirectorPickerTest {
 
     private static void occupy(ClusterBalancingState cluster, int index, int exchanges) {
         for (int i = 0; i < exchanges; i++) {
-            InFlightSlot.acquire(SampleClusters.endpoint(cluster.directorState(index)));
+            InFlightSlot.acquire(new EndpointOutlierDetector(cluster, SampleClusters.HTTP).endpoint(index));
         }
     }
 
     private static <T> T anyOf(T[] values, Random random) {
         return values[random.nextInt(values.length)];
+    }
+
+    /// Picks as the pipeline does, with a random key each time.
+    private record Picks(ServiceRotation service, DirectorPicker picker, Random random) {
+        Picks(ClusterBalancingState cluster, Random random) {
+            this(new ServiceRotation(cluster, SampleClusters.HTTP, 0), random);
+        }
+
+        Picks(ServiceRotation service, Random random) {
+            this(service, new DirectorPicker(service, random), random);
+        }
+
+        int next(long excluded) {
+            return picker.pick(service.startChoice(excluded), random.nextLong());
+        }
     }
 }

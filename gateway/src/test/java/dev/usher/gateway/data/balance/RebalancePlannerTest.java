@@ -88,10 +88,23 @@ class RebalancePlannerTest {
         assertThat(service.run(5)).isEqualTo(100);
     }
 
+    @Test
+    void streamsFollowAChangeOfTheWeights() {
+        var service = new SimulatedService(100, 100, 100);
+        assertThat(service.run(60)).isZero();
+
+        service.weights.putAll(Map.of(0, 200, 2, 0));
+        service.planner.onWeightsChanged(service.settings, service.time.nanos());
+
+        assertThat(service.run(60)).isEqualTo(100);
+        assertThat(service.streams).containsExactly(200, 100, 0);
+    }
+
     private static final class SimulatedService {
         final RebalancePlanner<Integer> planner = new RebalancePlanner<>();
         final FakeTicker time = new FakeTicker();
         final Map<Integer, Boolean> inRotation = new HashMap<>();
+        final Map<Integer, Integer> weights = new HashMap<>();
         RebalanceSettings settings = RebalanceSettings.DEFAULT;
         UnaryOperator<Integer> reconnect = target -> target;
         int[] streams;
@@ -111,7 +124,8 @@ class RebalancePlannerTest {
                 time.advance(Duration.ofMillis(250));
                 if (planner.observe(inRotation, draining, settings, time.nanos())) {
                     planner.step(
-                                    one -> new RebalancePlanner.StreamLoad(streams[one], movable ? streams[one] : 0),
+                                    one -> new RebalancePlanner.StreamLoad(
+                                            streams[one], movable ? streams[one] : 0, weights.getOrDefault(one, 100)),
                                     settings,
                                     time.nanos())
                             .forEach(this::apply);

@@ -2,7 +2,7 @@ package dev.usher.gateway.data.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
+import dev.usher.gateway.core.config.BalancingSettings;
 import dev.usher.gateway.core.config.HealthSettings;
 import dev.usher.gateway.core.config.HealthSettings.CheckKind;
 import dev.usher.gateway.core.config.RebalanceSettings;
@@ -64,7 +64,7 @@ class HealthCheckTargetAndScheduleTest {
                 null,
                 false,
                 TokenDigestIndex.EMPTY,
-                BalancingPolicy.LEAST_REQUESTS,
+                BalancingSettings.DEFAULT,
                 RebalanceSettings.DEFAULT,
                 health,
                 RetrySettings.DEFAULT,

@@ -270,7 +270,7 @@ class HealthMonitorTest {
                         null,
                         false,
                         cluster.tokens(),
-                        cluster.balancingPolicy(),
+                        cluster.balancing(),
                         RebalanceSettings.DEFAULT,
                         cluster.health(),
                         cluster.retries(),

@@ -413,7 +413,7 @@ class DirectorSelectionIT {
                 SampleExchanges.sources(sources),
                 cluster.tokensRequired(),
                 cluster.tokens(),
-                cluster.balancingPolicy(),
+                cluster.balancing().policy(),
                 cluster.health(),
                 cluster.retries());
     }
@@ -426,7 +426,7 @@ class DirectorSelectionIT {
                 like.allowList(),
                 like.tokensRequired(),
                 like.tokens(),
-                like.balancingPolicy(),
+                like.balancing().policy(),
                 like.health(),
                 like.retries());
     }

@@ -68,7 +68,7 @@ class EjectionIT {
 
     /// The failing Directors respond at once, so that `least_requests` would prefer them.
     @ParameterizedTest
-    @EnumSource(BalancingPolicy.class)
+    @EnumSource(value = BalancingPolicy.class, mode = EnumSource.Mode.EXCLUDE, names = "CONSISTENT_HASH")
     void directorsThatOnlyAnswer503AreEjectedThoughTheirHealthChecksPass(BalancingPolicy policy) throws Exception {
         var bad = answering("HTTP/1.1 503 No\r\nContent-Length: 0\r\n\r\n", "bad");
         var worse = answering("HTTP/1.1 503 No\r\nContent-Length: 0\r\n\r\n", "worse");

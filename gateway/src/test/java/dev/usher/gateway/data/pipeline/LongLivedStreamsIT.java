@@ -331,7 +331,7 @@ class LongLivedStreamsIT {
                 allowList,
                 cluster.tokensRequired(),
                 tokens,
-                cluster.balancingPolicy(),
+                cluster.balancing().policy(),
                 cluster.health(),
                 cluster.retries());
     }

@@ -255,7 +255,7 @@ class ReauthorisationIT {
                 cluster.allowList(),
                 tokensRequired,
                 tokens,
-                cluster.balancingPolicy(),
+                cluster.balancing().policy(),
                 cluster.health(),
                 cluster.retries());
     }

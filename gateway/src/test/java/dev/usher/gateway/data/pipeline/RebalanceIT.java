@@ -38,7 +38,9 @@ class RebalanceIT {
     private final StubDirector first = directors.getFirst();
 
     @ParameterizedTest
-    @EnumSource(BalancingPolicy.class)
+    @EnumSource(
+            value = BalancingPolicy.class,
+            names = {"LEAST_REQUESTS", "ROUND_ROBIN"})
     void twoThousandWebSocketsAreEvenAgainAfterADirectorReturns(BalancingPolicy policy) {
         try (var gateway = options(5).policy(policy).start()) {
             fleet.connect(gateway.port(), 2_000);

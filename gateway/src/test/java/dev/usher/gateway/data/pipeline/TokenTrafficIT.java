@@ -140,7 +140,7 @@ class TokenTrafficIT {
                 cluster.allowList(),
                 cluster.tokensRequired(),
                 TokenDigestIndex.of(tokens),
-                cluster.balancingPolicy(),
+                cluster.balancing().policy(),
                 cluster.health(),
                 cluster.retries());
     }

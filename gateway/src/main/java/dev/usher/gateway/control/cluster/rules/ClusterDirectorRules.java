@@ -65,7 +65,8 @@ final class ClusterDirectorRules {
                     entry.name(),
                     address,
                     Objects.requireNonNullElse(entry.coordinationPort(), defaultPort),
-                    Objects.requireNonNullElse(entry.weight(), DirectorSettings.SUPPORTED_WEIGHT),
+                    Objects.requireNonNullElse(entry.weight(), DirectorSettings.DEFAULT_WEIGHT),
+                    Objects.requireNonNullElse(entry.zone(), ""),
                     entry.services() != null ? entry.services() : row == null ? Map.of() : row.services(),
                     true));
         }
@@ -111,6 +112,7 @@ final class ClusterDirectorRules {
                 Objects.requireNonNullElse(edit.address(), before.address()),
                 Objects.requireNonNullElse(edit.coordinationPort(), before.coordinationPort()),
                 Objects.requireNonNullElse(edit.weight(), before.weight()),
+                Objects.requireNonNullElse(edit.zone(), before.zone()),
                 Objects.requireNonNullElse(edit.services(), before.services()),
                 before.enabled());
     }

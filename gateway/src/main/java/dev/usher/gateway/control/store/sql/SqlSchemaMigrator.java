@@ -16,7 +16,7 @@ import org.flywaydb.core.api.FlywayException;
 final class SqlSchemaMigrator {
 
     /// Number of the newest migration.
-    static final int LATEST_VERSION = 12;
+    static final int LATEST_VERSION = 13;
 
     static final String MIGRATIONS_FOLDER = "dev/usher/gateway/control/store/sql/";
 

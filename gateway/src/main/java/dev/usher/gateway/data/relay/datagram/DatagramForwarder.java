@@ -147,7 +147,7 @@ final class DatagramForwarder {
     /// A new exporter waits for the first health checks, as its Director may be among those that have had none.
     private @Nullable EndpointHealth pick(DirectorSelector directors) {
         if (session == null || !session.hasTemplates()) {
-            return directors.pick(Set.of());
+            return session == null ? directors.pick(Set.of()) : directors.pickFor(session.key.source());
         }
         long waitNanos =
                 Math.min(FIRST_CHECKS_NANOS, context.settings.queueTimeout().toNanos() / 2);

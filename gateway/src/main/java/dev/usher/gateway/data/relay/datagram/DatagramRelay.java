@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Relays what one socket of a UDP listener receives: reads a round of datagrams, queues each by its session, then
@@ -154,7 +155,7 @@ public final class DatagramRelay {
         if (context.nowNanos - lastRebalanceNanos >= REBALANCE_NANOS) {
             lastRebalanceNanos = context.nowNanos;
             if (context.settings.session() == SessionMode.SOURCE && context.callbacks.rebalances()) {
-                SessionRebalancer.step(sessions.all(), selectable);
+                SessionRebalancer.step(sessions.all(), selectable, context.callbacks.directors());
             }
         }
     }
@@ -213,6 +214,11 @@ public final class DatagramRelay {
         check();
     }
 
+    /// Frees the address after [#finish], without waiting for replies.
+    public void closeListeningSocket() {
+        listener.close();
+    }
+
     /// Ends everything at once.
     ///
     /// @return how many sessions had not finished
@@ -226,6 +232,13 @@ public final class DatagramRelay {
         context.retiring.clear();
         listener.close();
         return unfinished;
+    }
+
+    /// What the open sessions have relayed so far.
+    public Stream<DatagramCallbacks.SessionSummary> sessionSummaries() {
+        return sessions.all().stream()
+                .filter(session -> session.forwarder != null)
+                .map(session -> session.summary(null));
     }
 
     /// How many sessions, shared queues and sockets with awaited replies a shutdown has to wait for.

@@ -203,20 +203,24 @@ final class DatagramSession {
         count();
         if (forwarder != null) {
             forwarder.close(cause == null ? RejectionCause.IDLE_TIMEOUT : cause);
-            context.callbacks.onSessionEnded(new SessionSummary(
-                    key.source(),
-                    context.nowNanos - startNanos,
-                    director,
-                    datagrams,
-                    lostDatagrams,
-                    bytesIn,
-                    bytesOut,
-                    moves,
-                    cause));
+            context.callbacks.onSessionEnded(summary(cause));
         }
         if (templates != null) {
             templates.cache.clear();
         }
         account.release();
+    }
+
+    SessionSummary summary(@Nullable RejectionCause cause) {
+        return new SessionSummary(
+                key.source(),
+                context.nowNanos - startNanos,
+                director,
+                datagrams,
+                lostDatagrams,
+                bytesIn,
+                bytesOut,
+                moves,
+                cause);
     }
 }

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.relay.datagram;
 
+import dev.usher.gateway.core.exchange.HashKeys;
 import dev.usher.gateway.data.state.EndpointHealth;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,23 +15,16 @@ final class ExporterHashing {
 
     /// Ignores the exporter's port, as some change it.
     static @Nullable EndpointHealth choose(SessionKey exporter, List<EndpointHealth> selectable) {
-        long hash = mix(mix(mix(exporter.source().high()) ^ exporter.source().low()) ^ exporter.domain());
+        long hash = HashKeys.mix(HashKeys.of(exporter.source()) ^ exporter.domain());
         EndpointHealth chosen = null;
         long highest = Long.MIN_VALUE;
         for (var endpoint : selectable) {
-            long score = mix(hash ^ endpoint.director().name().value().hashCode());
+            long score = HashKeys.mix(hash ^ endpoint.director().name().value().hashCode());
             if (score >= highest) {
                 highest = score;
                 chosen = endpoint;
             }
         }
         return chosen;
-    }
-
-    /// The finaliser of SplitMix64.
-    private static long mix(long value) {
-        long bits = (value ^ value >>> 30) * 0xbf58476d1ce4e5b9L;
-        bits = (bits ^ bits >>> 27) * 0x94d049bb133111ebL;
-        return bits ^ bits >>> 31;
     }
 }

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.relay.datagram;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.state.WeightedTurns;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,17 +14,16 @@ final class SharedForwarders {
     /// Those of an earlier set of Directors, until they have sent what they hold.
     private final List<DatagramForwarder> replaced = new ArrayList<>();
     private List<EndpointHealth> endpoints = List.of();
-    private int position;
+    private final WeightedTurns turns = new WeightedTurns();
     private long lastUseNanos;
 
     SharedForwarders(DatagramRelayContext context) {
         this.context = context;
     }
 
-    /// Each in turn.
+    /// Each in turn, by their weights.
     DatagramForwarder next() {
-        position = position + 1 < active.size() ? position + 1 : 0;
-        return of(position);
+        return of(turns.next());
     }
 
     /// The same for the same `hash`, while the Directors stay the same.
@@ -50,6 +50,7 @@ final class SharedForwarders {
             replaced.addAll(active);
             active.clear();
         }
+        updateTurns();
         replaced.stream().filter(forwarder -> !forwarder.hasQueued()).forEach(DatagramForwarder::retire);
         replaced.removeIf(forwarder -> !forwarder.hasQueued());
     }
@@ -81,5 +82,10 @@ final class SharedForwarders {
         if (active.isEmpty()) {
             active.add(new DatagramForwarder(context, null));
         }
+        updateTurns();
+    }
+
+    private void updateTurns() {
+        turns.setReceivers(endpoints, context.callbacks.directors()::share);
     }
 }

@@ -11,6 +11,9 @@ import io.netty.channel.unix.FileDescriptor;
 import io.netty.channel.unix.Socket;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.ValueLayout;
 import java.net.Inet6Address;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -74,6 +77,25 @@ public final class UdpSocket extends Socket implements EpollIoHandle {
         var socket = new UdpSocket(descriptor);
         socket.prepareToListen(receiveBufferBytes);
         return socket;
+    }
+
+    /// Another descriptor for the same socket, which stays open when this one is closed.
+    @SuppressWarnings("restricted") // Neither Java nor Netty has this system call.
+    public UdpSocket duplicate(int receiveBufferBytes) throws IOException {
+        var linker = Linker.nativeLinker();
+        var dup = linker.downcallHandle(
+                linker.defaultLookup().findOrThrow("dup"),
+                FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
+        int descriptor;
+        try {
+            descriptor = (int) dup.invokeExact(intValue());
+        } catch (Throwable impossible) {
+            throw new IllegalStateException(impossible);
+        }
+        if (descriptor < 0) {
+            throw new IOException("too many open files");
+        }
+        return inherit(descriptor, receiveBufferBytes);
     }
 
     private void prepareToListen(int receiveBufferBytes) throws IOException {
@@ -197,6 +219,8 @@ public final class UdpSocket extends Socket implements EpollIoHandle {
             registration.cancel();
             registration = null;
         }
+        // The metrics keep a listener's socket, and must not keep its buffers.
+        onReady = () -> {};
         try {
             super.close();
         } catch (IOException _) {

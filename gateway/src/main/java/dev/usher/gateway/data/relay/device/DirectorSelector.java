@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.relay.device;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.TrafficCounters;
@@ -16,10 +17,22 @@ public interface DirectorSelector {
     @Nullable
     EndpointHealth pick(Set<DirectorRuntimeState> avoided);
 
+    /// The same for one of the many sources of a UDP socket.
+    @Nullable
+    EndpointHealth pickFor(IpAddress source);
+
+    /// The endpoint that `consistent_hash` gives `source`, whatever its load; null with another policy.
+    @Nullable
+    EndpointHealth home(IpAddress source);
+
+    /// The weight in force of `endpoint`, to be compared with those of the others; at least 1.
+    int share(@Nullable EndpointHealth endpoint);
+
     /// All endpoints that may be picked now.
     List<EndpointHealth> selectable();
 
-    /// Whether `endpoint` may be picked now: it belongs to the service, is healthy, and is not being drained.
+    /// Whether `endpoint` may be picked now: it belongs to the service, is healthy, is not being drained, and
+    /// neither its weight nor its zone speak against it.
     boolean isSelectable(EndpointHealth endpoint);
 
     /// Whether `endpoint` still belongs to the service, whatever its state.

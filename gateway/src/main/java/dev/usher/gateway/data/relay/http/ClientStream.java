@@ -3,6 +3,7 @@ package dev.usher.gateway.data.relay.http;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.relay.bytes.RelaySink;
 import io.netty.buffer.ByteBufAllocator;
+import org.jspecify.annotations.Nullable;
 
 /// The client's side of one exchange, in the protocol that the client speaks: passes the request to its
 /// [HttpExchange], which writes the response here.
@@ -28,7 +29,7 @@ interface ClientStream extends BodySink, RelaySink {
     /// Writes a complete error response.
     ///
     /// @return length of its body
-    int writeError(RejectionCause cause);
+    int writeError(RejectionCause cause, @Nullable String requestId);
 
     /// Called after the exchange has ended with a complete response.
     void onExchangeEnd();
@@ -49,6 +50,12 @@ interface ClientStream extends BodySink, RelaySink {
 
     /// Resumes or pauses reading what the client sends.
     void setReading(boolean enabled);
+
+    /// Whether what the client sends is being read.
+    boolean isReading();
+
+    /// Whether the client has read enough of the response for more to be written.
+    boolean isWritable();
 
     /// Bytes of the request's body that were received, with their framing.
     long receivedBytes();

@@ -7,6 +7,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// HTTP response to a rejected request: a problem document (RFC 9457), and Retry-After where another attempt may
 /// succeed. *Immutable.*
@@ -65,6 +66,12 @@ public record ErrorResponse(int status, String title, Map<String, String> fields
                     503,
                     "The route for this request leads to a cluster that does not exist."),
             problem(RejectionCause.ROUTE_CHANGED, 503, "The route for this request was changed."),
+            problem(RejectionCause.LISTENER_CHANGED, 503, "The listener was changed or removed; connect again."),
+            // Not 401: the client may have a new certificate by now.
+            problem(
+                    RejectionCause.CLIENT_CERTIFICATE_INVALID,
+                    503,
+                    "The client certificate of this connection is no longer accepted; connect again."),
             problem(RejectionCause.NO_HEALTHY_DIRECTOR, 503, "No Director of the cluster takes requests now."),
             problem(RejectionCause.OVERLOADED, 503, "The gateway or the Directors are at their limit."),
             problem(RejectionCause.NOT_READY, 503, "The gateway is not ready yet."),
@@ -84,7 +91,7 @@ public record ErrorResponse(int status, String title, Map<String, String> fields
     }
 
     /// Explains `cause` to a client.
-    static String detail(RejectionCause cause) {
+    public static String detail(RejectionCause cause) {
         var problem = PROBLEMS.get(cause);
         return problem == null ? "The gateway ended the request." : problem.detail;
     }
@@ -116,6 +123,15 @@ public record ErrorResponse(int status, String title, Map<String, String> fields
             default -> {}
         }
         return new ErrorResponse(status, title, fields, body);
+    }
+
+    /// The same with the id under which the access log and `explain` have the request; null for none.
+    ErrorResponse withRequestId(@Nullable String id) {
+        var all = new LinkedHashMap<>(fields);
+        if (id != null) {
+            all.put("X-Request-Id", id);
+        }
+        return new ErrorResponse(status, title, all, body);
     }
 
     /// Writes it for HTTP/1.1.

@@ -2,7 +2,9 @@ package dev.usher.gateway.data.relay.http;
 
 import dev.usher.gateway.core.exchange.AccessLogEntry.Timings;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.exchange.RequestSpan;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.state.DirectorChoice;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.LatencyHistogram;
 import dev.usher.gateway.data.state.TrafficCounters;
@@ -12,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// Timings, byte counts and outcome of one exchange, for metrics and the access log. [HttpExchange] fills in
 /// what its fields say. *Confined to one event loop.*
 public final class ExchangeSummary {
+    /// A method may be as long as the whole head, and thousands are kept for `explain` and in spans.
+    private static final int METHOD_LENGTH_MAX = 32;
 
     /// The client's address, as reported by trusted proxies.
     IpAddress source;
@@ -23,8 +27,9 @@ public final class ExchangeSummary {
     private final long headCompleteNanos;
     private final boolean grpc;
 
-    @Nullable
-    String requestId;
+    private final @Nullable String requestId;
+    private @Nullable DirectorChoice choice;
+    private @Nullable RequestSpan span;
 
     @Nullable
     RejectionCause cause;
@@ -66,12 +71,13 @@ public final class ExchangeSummary {
     /// Of the endpoint that was tried last.
     private @Nullable LatencyHistogram latency;
 
-    /// Starts the summary of `request`. Creates no strings for method and path when the access log is off.
+    /// Starts the summary of `request`. Creates no strings that nobody would read.
     ExchangeSummary(HttpHead request, ClientConnectionContext context, long startedNanos, long headCompleteNanos) {
-        boolean logged = context.callbacks().accessLogEnabled() && request.methodEnd > 0;
+        boolean logged = context.callbacks().recordsRequests() && request.methodEnd > 0;
         this.source = context.peer();
-        this.method = logged ? request.method() : null;
+        this.method = logged ? request.method(METHOD_LENGTH_MAX) : null;
         this.path = logged ? request.path() : null;
+        this.requestId = logged ? request.requestId() : null;
         this.protocol = protocol(request, context.settings().tls() != null);
         this.startedNanos = startedNanos;
         this.headCompleteNanos = headCompleteNanos;
@@ -92,6 +98,33 @@ public final class ExchangeSummary {
     public void connectFailed(DirectorRuntimeState newDirector, String reason) {
         director = newDirector;
         detail = reason;
+    }
+
+    /// Says more about the cause that the exchange is about to end with.
+    public void setDetail(String text) {
+        detail = text;
+    }
+
+    public void setChoice(DirectorChoice latest) {
+        choice = latest;
+    }
+
+    /// The latest choice of a Director; null before the first.
+    public @Nullable DirectorChoice choice() {
+        return choice;
+    }
+
+    public void setSpan(RequestSpan started) {
+        span = started;
+    }
+
+    /// Null unless the request is traced.
+    public @Nullable RequestSpan span() {
+        return span;
+    }
+
+    public long startedNanos() {
+        return startedNanos;
     }
 
     public void countRetry() {
@@ -154,7 +187,7 @@ public final class ExchangeSummary {
         return source;
     }
 
-    /// Null when the access log is off or the head could not be parsed.
+    /// Null when requests are not recorded, or the head could not be parsed.
     public @Nullable String method() {
         return method;
     }

@@ -3,6 +3,7 @@ package dev.usher.gateway.data.relay.http;
 import dev.usher.gateway.core.config.HttpListenerSettings.ForwardedHeader;
 import dev.usher.gateway.core.config.ListenerSettings;
 import dev.usher.gateway.core.net.IpAddress;
+import java.util.function.Supplier;
 
 /// Forwarding fields that describe one client connection, encoded once per connection.
 ///
@@ -11,15 +12,17 @@ import dev.usher.gateway.core.net.IpAddress;
 /// @param forwardedElement the peer as an element of `Forwarded` (RFC 7239, 4)
 /// @param protoLine the `X-Forwarded-Proto` line
 /// @param usesForwardedHeader whether trusted proxies send `Forwarded`; else `X-Forwarded-For`
+/// @param certificateLine gives the line with the client's certificate, which only the handshake shows; may be empty
 @SuppressWarnings("ArrayRecordComponent") // Never compared; only copied to buffers.
 record ForwardingHeaders(
         byte[] untrustedPeerLines,
         byte[] address,
         byte[] forwardedElement,
         byte[] protoLine,
-        boolean usesForwardedHeader) {
+        boolean usesForwardedHeader,
+        Supplier<byte[]> certificateLine) {
 
-    static ForwardingHeaders of(IpAddress address, ListenerSettings listener) {
+    static ForwardingHeaders of(IpAddress address, ListenerSettings listener, Supplier<byte[]> certificateLine) {
         var peer = address.toString();
         var proto = listener.tls() != null ? "https" : "http";
         var protoLine = "X-Forwarded-Proto: " + proto + "\r\n";
@@ -31,6 +34,7 @@ record ForwardingHeaders(
                 HttpCharacters.bytes(peer),
                 HttpCharacters.bytes("for=" + node + ";proto=" + proto),
                 HttpCharacters.bytes(protoLine),
-                listener.http().forwardedHeader() == ForwardedHeader.FORWARDED);
+                listener.http().forwardedHeader() == ForwardedHeader.FORWARDED,
+                certificateLine);
     }
 }

@@ -5,6 +5,7 @@ import dev.usher.gateway.data.relay.socket.ChannelReading;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
+import org.jspecify.annotations.Nullable;
 
 /// Writes the responses to one HTTP/1.1 or HTTP/1.0 client, one after the other, and decides whether its
 /// connection stays open after them. *Confined to one event loop.*
@@ -73,7 +74,7 @@ final class Http1ClientStream implements ClientStream {
     public void writeResponseHead(HttpHead response, boolean lengthKnown, int bodyBytesHere) {
         boolean chunked = !lengthKnown && !http10;
         endsWithConnection = !lengthKnown && http10;
-        keepAlive &= connection.requestComplete() && !context.callbacks().shuttingDown() && !endsWithConnection;
+        keepAlive &= connection.requestComplete() && !context.callbacks().closesAfterResponse() && !endsWithConnection;
         var out = output.startMessage(response.length + 128, bodyBytesHere);
         HttpHeadWriter.writeResponse(response, chunked, headEnd(), out);
         output.setChunked(chunked);
@@ -96,10 +97,12 @@ final class Http1ClientStream implements ClientStream {
     }
 
     @Override
-    public int writeError(RejectionCause cause) {
-        keepAlive &= !context.callbacks().shuttingDown() && connection.canDiscardRequest();
+    public int writeError(RejectionCause cause, @Nullable String requestId) {
+        keepAlive &= !context.callbacks().closesAfterResponse() && connection.canDiscardRequest();
         var out = output.startMessage(768, 0);
-        return ErrorResponse.of(cause, context.loop().random.nextInt()).write(!headRequest, !keepAlive, out);
+        return ErrorResponse.of(cause, context.loop().random.nextInt())
+                .withRequestId(requestId)
+                .write(!headRequest, !keepAlive, out);
     }
 
     @Override
@@ -131,6 +134,16 @@ final class Http1ClientStream implements ClientStream {
     @Override
     public void setReading(boolean enabled) {
         connection.setRequestReading(enabled);
+    }
+
+    @Override
+    public boolean isReading() {
+        return !reading.paused();
+    }
+
+    @Override
+    public boolean isWritable() {
+        return output.channel().isWritable();
     }
 
     @Override

@@ -28,7 +28,7 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
     private HttpEventLoopState.@Nullable Registration registration;
     private @Nullable Http1ClientStream stream;
     private DownstreamState state = DownstreamState.HEAD;
-    private final PendingInput pending = new PendingInput();
+    private final Http1Input input;
     private final IncrementalHeadParser headParser = new IncrementalHeadParser();
 
     /// The body of the current request.
@@ -40,13 +40,12 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
 
     private @Nullable HttpExchange exchange;
     private boolean hadRequest;
-    private boolean processing;
 
     public Http1DownstreamHandler(
             HttpEventLoopState loop, HttpRelayCallbacks callbacks, ListenerSettings settings, IpAddress peer) {
-        this.context =
-                new ClientConnectionContext(loop, callbacks, settings, peer, ForwardingHeaders.of(peer, settings));
+        this.context = new ClientConnectionContext(loop, callbacks, settings, peer);
         this.loop = loop;
+        this.input = new Http1Input(this, loop.unfinishedInput);
         this.timeout = new DownstreamTimeout(loop::lastNanos, settings.timeouts());
     }
 
@@ -54,14 +53,18 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
         return Objects.requireNonNull(stream, "not connected");
     }
 
-    private Channel channel() {
+    DownstreamState state() {
+        return state;
+    }
+
+    Channel channel() {
         return stream().output().channel();
     }
 
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         stream = new Http1ClientStream(this, context, ctx.channel());
-        registration = loop.add(this);
+        registration = loop.add(this, context.callbacks());
         timeout.startConnectionTimeout(context.settings().tls() != null);
     }
 
@@ -70,55 +73,28 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
         var in = (ByteBuf) message;
         loop.readClock();
         try {
-            if (pending.isEmpty()) {
-                process(in);
-                if (in.isReadable() && state.buffersInput()) {
-                    pending.hold(in, channel());
-                }
-            } else {
-                pending.append(in, channel());
-                processPending();
-            }
+            input.onRead(in);
         } finally {
             in.release();
         }
     }
 
-    private void processPending() {
-        var bytes = pending.bytes();
-        if (bytes == null || processing) {
-            return;
-        }
-        process(bytes);
-        if (!bytes.isReadable() || !state.buffersInput()) {
-            pending.release();
-        }
-        if (exchange != null) {
-            // These bytes were read earlier, so channelReadComplete will not flush them.
-            exchange.flushToDirector();
-        }
+    /// Takes the next part of `in`. False if nothing more can be taken now.
+    boolean processSome(ByteBuf in) {
+        return switch (state) {
+            case HEAD -> channel().isWritable() && input.tryStartRequest() ? readHead(in) : pauseReading();
+            case BODY, WEB_SOCKET, DISCARD_BODY -> relayBody(in);
+            case RESPONSE -> pauseReading();
+            case LINGER, CLOSED, REPLACED -> {
+                in.skipBytes(in.readableBytes());
+                yield false;
+            }
+        };
     }
 
-    private void process(ByteBuf in) {
-        if (processing) {
-            return;
-        }
-        processing = true;
-        try {
-            boolean more = true;
-            while (more && in.isReadable()) {
-                more = switch (state) {
-                    case HEAD -> channel().isWritable() ? readHead(in) : pauseReading();
-                    case BODY, WEB_SOCKET, DISCARD_BODY -> relayBody(in);
-                    case RESPONSE -> pauseReading();
-                    case LINGER, CLOSED, REPLACED -> {
-                        in.skipBytes(in.readableBytes());
-                        yield false;
-                    }
-                };
-            }
-        } finally {
-            processing = false;
+    void flushToDirector() {
+        if (exchange != null) {
+            exchange.flushToDirector();
         }
     }
 
@@ -149,7 +125,7 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
         }
         if (length < 0) {
             in.skipBytes(in.readableBytes());
-            rejectUnparsed(HttpHeadParser.causeOf(length));
+            rejectUnparsed(HttpHeadParser.causeOf(length), null);
             return false;
         }
         in.skipBytes(length);
@@ -158,10 +134,12 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
     }
 
     /// Rejects an incomplete or malformed head. The request's end is unknown, so the connection closes.
-    private void rejectUnparsed(RejectionCause cause) {
+    void rejectUnparsed(RejectionCause cause, @Nullable String detail) {
         loop.requestHead.resetAsUnparsed();
         body = ProxiedMessageBody.untilClose();
-        createExchange(headStartedNanos).reject(cause);
+        var refused = createExchange(headStartedNanos);
+        refused.summary().detail = detail;
+        refused.reject(cause);
     }
 
     private HttpExchange createExchange(long headCompleteNanos) {
@@ -240,8 +218,8 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
             timeout.startResponseTimeout(exchange.responseStarted);
         }
         onProgress();
-        stream().reading().set(state == DownstreamState.BODY ? directorWritable : pending.isEmpty());
-        if (!processing && exchange != null) {
+        stream().reading().set(state == DownstreamState.BODY ? directorWritable : input.isEmpty());
+        if (!input.isProcessing() && exchange != null) {
             exchange.flushToDirector();
         }
     }
@@ -279,11 +257,11 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
         resumeReading();
     }
 
-    private void resumeReading() {
+    void resumeReading() {
         stream().reading().set(true);
-        if (!processing) {
+        if (!input.isProcessing()) {
             try {
-                processPending();
+                input.processPending();
             } catch (RuntimeException | OutOfMemoryError error) {
                 // The caller may be the handler of another connection.
                 onError(error);
@@ -295,7 +273,7 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
     private void lingerIfInputEnded() {
         if (stream().reading().inputClosed()
                 && state == DownstreamState.HEAD
-                && (pending.isEmpty() || channel().isWritable())) {
+                && (input.isEmpty() || channel().isWritable() && !input.isPausing())) {
             linger();
         }
     }
@@ -303,8 +281,8 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
     /// Half-closes after the last write, and reads on for a while: a reset could destroy the response.
     private void linger() {
         state = DownstreamState.LINGER;
-        if (!processing) {
-            pending.release();
+        if (!input.isProcessing()) {
+            input.release();
         }
         timeout.startIdleTimeout();
         stream().reading().set(true);
@@ -347,7 +325,7 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
 
     @Override
     public void closeWhenIdle() {
-        if (state == DownstreamState.HEAD && pending.isEmpty()) {
+        if (state == DownstreamState.HEAD && input.isEmpty()) {
             linger();
         }
     }
@@ -369,7 +347,7 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
 
     @Override
     public long pendingBytes() {
-        long buffered = pending.readableBytes() + stream().output().pendingBytes();
+        long buffered = input.pendingBytes() + stream().output().pendingBytes();
         return exchange == null ? buffered : buffered + exchange.pendingBytes();
     }
 
@@ -385,7 +363,7 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
         switch (state) {
             case HEAD -> {
                 if (expired == RejectionCause.HEADER_TIMEOUT) {
-                    rejectUnparsed(RejectionCause.HEADER_TIMEOUT);
+                    rejectUnparsed(RejectionCause.HEADER_TIMEOUT, null);
                     return;
                 }
                 if (!hadRequest) {
@@ -406,9 +384,7 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
 
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {
-        if (exchange != null) {
-            exchange.flushToDirector();
-        }
+        flushToDirector();
         ctx.fireChannelReadComplete();
     }
 
@@ -489,7 +465,7 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
     @Override
     public void handlerRemoved(ChannelHandlerContext ctx) {
         loop.remove(Objects.requireNonNull(registration));
-        pending.release();
+        input.release();
         if (state != DownstreamState.REPLACED) {
             context.callbacks().onDisconnected();
         }

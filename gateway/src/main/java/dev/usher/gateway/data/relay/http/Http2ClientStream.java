@@ -335,15 +335,15 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
     }
 
     @Override
-    public int writeError(RejectionCause cause) {
+    public int writeError(RejectionCause cause, @Nullable String requestId) {
         if (closed()) {
             return 0;
         }
         if (grpc) {
-            endWithGrpcStatus(cause);
+            endWithGrpcStatus(cause, requestId);
             return 0;
         }
-        var error = ErrorResponse.of(cause, context.loop().random.nextInt());
+        var error = ErrorResponse.of(cause, context.loop().random.nextInt()).withRequestId(requestId);
         var block = context.loop().hpackWriter.reset();
         block.writeStatus(error.status());
         error.fields().forEach(block::writeField);
@@ -357,7 +357,7 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
     }
 
     /// Without a response's head, the trailer is all of the response.
-    private void endWithGrpcStatus(RejectionCause cause) {
+    private void endWithGrpcStatus(RejectionCause cause, @Nullable String requestId) {
         var trailer = GrpcErrorResponse.trailer(cause, context.loop().random.nextInt());
         if (headSent) {
             sendEnd(trailer);
@@ -366,6 +366,9 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
         var block = context.loop().hpackWriter.reset();
         block.writeStatus(200);
         block.writeLines(GrpcErrorResponse.CONTENT_TYPE);
+        if (requestId != null) {
+            block.writeField("x-request-id", requestId);
+        }
         block.writeLines(trailer);
         client.writer().writeHeaders(id, block, false);
         sendEnd(HttpOutputBuffer.NO_TRAILER);
@@ -415,6 +418,11 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
     }
 
     @Override
+    public boolean isReading() {
+        return !paused() && client.channel().config().isAutoRead();
+    }
+
+    @Override
     public long receivedBytes() {
         return receivedBytes;
     }
@@ -446,7 +454,7 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
     public void abort(RejectionCause cause) {
         exchange = null;
         if (grpc && !closed() && !localEnded()) {
-            endWithGrpcStatus(cause);
+            endWithGrpcStatus(cause, null);
             return;
         }
         client.reset(this, Http2Error.INTERNAL_ERROR);

@@ -49,8 +49,8 @@ abstract class Http2Connection extends ChannelInboundHandlerAdapter implements H
 
     final HttpEventLoopState loop;
     final IntObjectHashMap<Http2Stream> streams = new IntObjectHashMap<>(4);
-    private final Http2FrameReader reader;
-    private final PendingInput pending = new PendingInput();
+    final Http2FrameReader reader;
+    final PendingInput pending = new PendingInput();
     private @Nullable Http2FrameWriter writer;
     private @Nullable ChannelReading input;
 

@@ -57,6 +57,7 @@ final class Http2DownstreamHandler extends Http2Connection implements ClientConn
     private final DownstreamTimeout timeout;
     private final FrameBudget earlyResets;
     private final FrameBudget rejections;
+    private final UnfinishedInputBudget.Share share;
     private HttpEventLoopState.@Nullable Registration registration;
     private long lastProgressNanos;
     private int prefaceBytes;
@@ -83,6 +84,7 @@ final class Http2DownstreamHandler extends Http2Connection implements ClientConn
                 context.loop()::lastNanos, context.settings().timeouts());
         this.earlyResets = new FrameBudget(context.loop().ticker, EARLY_RESETS_MAX, EARLY_RESET_NANOS);
         this.rejections = new FrameBudget(context.loop().ticker, REJECTIONS_MAX, REJECTION_NANOS);
+        this.share = context.loop().unfinishedInput.new Share();
         this.lastProgressNanos = context.loop().lastNanos();
     }
 
@@ -107,7 +109,7 @@ final class Http2DownstreamHandler extends Http2Connection implements ClientConn
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         super.handlerAdded(ctx);
-        registration = context.loop().add(this);
+        registration = context.loop().add(this, context.callbacks());
         timeout.startIdleTimeout();
         sendSettings(
                 Http2CodecUtil.SETTINGS_MAX_CONCURRENT_STREAMS,
@@ -128,6 +130,12 @@ final class Http2DownstreamHandler extends Http2Connection implements ClientConn
             }
         }
         super.read(in);
+        if (!closing() && !share.tryResize(pending.capacity() + reader.heldBytes())) {
+            context.callbacks().onEnded(RejectionCause.OVERLOADED);
+            closeWithError(Http2Error.ENHANCE_YOUR_CALM, UnfinishedInputBudget.EXHAUSTED);
+            pending.release();
+            reader.release();
+        }
     }
 
     @Override
@@ -382,6 +390,9 @@ final class Http2DownstreamHandler extends Http2Connection implements ClientConn
             }
             return;
         }
+        if (context.callbacks().isConnectionOutdated()) {
+            closeWhenIdle();
+        }
         if (goAwayNanos != 0 && now - goAwayNanos >= GOAWAY_NANOS) {
             sendLastGoAway();
         }
@@ -428,6 +439,7 @@ final class Http2DownstreamHandler extends Http2Connection implements ClientConn
     @Override
     public void handlerRemoved(ChannelHandlerContext ctx) {
         super.handlerRemoved(ctx);
+        share.release();
         uncountRequests(1);
         context.loop().remove(Objects.requireNonNull(registration));
         context.callbacks().onDisconnected();

@@ -87,6 +87,11 @@ final class Http2FrameReader {
         this.headerBytesMax = headerBytesMax;
     }
 
+    /// The memory that an incomplete header block takes.
+    int heldBytes() {
+        return headerFragments == null ? 0 : headerFragments.capacity();
+    }
+
     /// Whether a header block has begun that is not complete.
     boolean withinHeaders() {
         return headersStream != 0;

@@ -21,6 +21,9 @@ final class Http2RequestHeadWriter {
             }
         }
         block.writeField(REQUEST_ID, head.bytes, head.requestIdStart, head.requestIdEnd);
+        if (head.traceparent != null) {
+            block.writeField("traceparent", head.traceparent);
+        }
         return block;
     }
 

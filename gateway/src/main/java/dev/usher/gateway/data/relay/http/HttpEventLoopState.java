@@ -43,6 +43,7 @@ public final class HttpEventLoopState {
     final Http2FlushQueue http2FlushQueue = new Http2FlushQueue();
     final UnusualRequestDetector unusualRequests = new UnusualRequestDetector();
     final AccessTokenExtractor credential = new AccessTokenExtractor();
+    public final UnfinishedInputBudget unfinishedInput;
     final RandomGenerator random;
     final Ticker ticker;
 
@@ -60,6 +61,7 @@ public final class HttpEventLoopState {
         this.ticker = ticker;
         this.random = random;
         this.heldBytesMax = heldBytesMax;
+        this.unfinishedInput = new UnfinishedInputBudget(heldBytesMax);
         this.headBuilder = new Http2HeadBuilder(random);
         this.lastNanos = ticker.nanos();
     }
@@ -73,7 +75,7 @@ public final class HttpEventLoopState {
 
     /// When the clock was read last: at the beginning of the current event, or for a rare one up to 100 ms ago, when
     /// timeouts were checked. Reading it a dozen times for each request would take 5 % of the CPU time.
-    long lastNanos() {
+    public long lastNanos() {
         return lastNanos;
     }
 
@@ -115,6 +117,14 @@ public final class HttpEventLoopState {
 
     public void closeIdle() {
         forEachConnection(ClientConnection::closeWhenIdle);
+    }
+
+    /// The same for the connections whose callbacks pass `filter`.
+    public void closeIdle(Predicate<HttpRelayCallbacks> filter) {
+        connections.stream()
+                .filter(registration -> filter.test(registration.callbacks))
+                .toList()
+                .forEach(registration -> registration.connection.closeWhenIdle());
     }
 
     /// Calls `action` with each connection; it may close that one.
@@ -172,16 +182,18 @@ public final class HttpEventLoopState {
     static final class Registration {
 
         private final ClientConnection connection;
+        private final HttpRelayCallbacks callbacks;
         private int index;
 
-        private Registration(ClientConnection connection, int index) {
+        private Registration(ClientConnection connection, HttpRelayCallbacks callbacks, int index) {
+            this.callbacks = callbacks;
             this.connection = connection;
             this.index = index;
         }
     }
 
-    Registration add(ClientConnection connection) {
-        var registration = new Registration(connection, connections.size());
+    Registration add(ClientConnection connection, HttpRelayCallbacks callbacks) {
+        var registration = new Registration(connection, callbacks, connections.size());
         connections.add(registration);
         return registration;
     }

@@ -26,7 +26,7 @@ public final class HttpExchange {
     private final ClientStream client;
     private final ClientConnectionContext context;
     final HttpEventLoopState loop;
-    private final HttpRelayCallbacks callbacks;
+    public final HttpRelayCallbacks callbacks;
     final boolean headRequest;
     private final RelayedRequest request;
     private final TriedDirectors triedDirectors = new TriedDirectors();
@@ -50,6 +50,7 @@ public final class HttpExchange {
     private @Nullable String failureReason;
 
     private final ScheduledCut scheduledCut = new ScheduledCut();
+    private @Nullable SlowClientDetector slowClient;
 
     /// Takes over the head that was parsed last.
     HttpExchange(ClientStream client, ClientConnectionContext context, long startedNanos, long headCompleteNanos) {
@@ -125,10 +126,6 @@ public final class HttpExchange {
                 if (!context.settings().http().forwardsCredentials()) {
                     loop.credential.hideFromDirector(request.head(), result.token() != null);
                 }
-                request.head().ensureRequestId(loop.random);
-                if (callbacks.accessLogEnabled()) {
-                    summary.requestId = request.head().requestId();
-                }
                 client.onAuthorised();
                 callbacks.connectUpstream(this);
             }
@@ -144,13 +141,9 @@ public final class HttpExchange {
     ///
     /// @param again whether the request was allowed before
     private StageResult<AuthenticatedExchange> judge(boolean again) {
-        var peer = context.peer();
         var proxies = callbacks.trustedProxies();
-        fromTrustedProxy = proxies.contains(peer);
-        var source = fromTrustedProxy
-                ? ForwardedAddressParser.clientAddress(
-                        request.head(), context.forwardingHeaders().usesForwardedHeader(), peer, proxies)
-                : peer;
+        fromTrustedProxy = proxies.contains(context.peer());
+        var source = fromTrustedProxy ? context.forwardedAddress(request.head(), proxies) : context.peer();
         if (source == null) {
             return new StageResult.Rejected<>(RejectionCause.BAD_REQUEST);
         }
@@ -372,6 +365,7 @@ public final class HttpExchange {
     /// Cuts the exchange if its time is up; not while it only waits for its response, as the client would repeat a
     /// request that the Director is processing.
     void checkCut(long now) {
+        checkClientSpeed(now);
         if (ended || request.complete() && !responseStarted) {
             return;
         }
@@ -382,6 +376,17 @@ public final class HttpExchange {
             webSocket.drain(cause);
         } else if (cause != null) {
             cut(cause);
+        }
+    }
+
+    private void checkClientSpeed(long now) {
+        if (director != null && webSocket == null) {
+            slowClient = slowClient == null ? new SlowClientDetector(context.settings(), client, now) : slowClient;
+            var problem = slowClient.check(request, director, now);
+            if (problem != null) {
+                summary.detail = problem;
+                reject(RejectionCause.SLOW_CLIENT);
+            }
         }
     }
 
@@ -450,7 +455,7 @@ public final class HttpExchange {
     /// @return false when there is no memory for the response
     private boolean writeErrorResponse(RejectionCause cause) {
         try {
-            summary.bytesOut = client.writeError(cause);
+            summary.bytesOut = client.writeError(cause, request.id());
         } catch (OutOfMemoryError error) {
             return false;
         }

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.relay.http;
 
+import dev.usher.gateway.core.exchange.HashKeys;
 import dev.usher.gateway.core.exchange.RoutableRequest;
 import dev.usher.gateway.core.net.UrlPathNormaliser;
 import io.netty.buffer.ByteBuf;
@@ -95,6 +96,10 @@ public final class HttpHead implements RoutableRequest {
     int requestIdStart;
     int requestIdEnd;
 
+    /// What the Director gets in place of the request's own `traceparent`; null without tracing.
+    @Nullable
+    String traceparent;
+
     /// The WebSocket subprotocols that remain when the access token is taken from their list; both 0 when
     /// none was taken.
     int otherSubprotocolsStart;
@@ -188,6 +193,7 @@ public final class HttpHead implements RoutableRequest {
         normalisedPath = other.normalisedPath;
         pathNormalised = other.pathNormalised;
         encoded = other.encoded;
+        traceparent = other.traceparent;
     }
 
     private void copyFields(HttpHead other) {
@@ -246,6 +252,7 @@ public final class HttpHead implements RoutableRequest {
         normalisedPath = null;
         pathNormalised = false;
         encoded = null;
+        traceparent = null;
     }
 
     /// Resets to a request that could not be parsed: no method, and the last one on its connection.
@@ -339,8 +346,9 @@ public final class HttpHead implements RoutableRequest {
         return new String(bytes, start, end - start, StandardCharsets.ISO_8859_1);
     }
 
-    String method() {
-        return text(methodStart, methodEnd);
+    /// The method, or its beginning.
+    String method(int lengthMax) {
+        return text(methodStart, methodStart + Math.min(methodEnd - methodStart, lengthMax));
     }
 
     public String path() {
@@ -375,12 +383,23 @@ public final class HttpHead implements RoutableRequest {
 
     /// Whether there is a field of that name (lower case).
     boolean hasField(String name) {
-        for (int i = 0; i < fieldCount; i++) {
+        return indexOf(name, 0) >= 0;
+    }
+
+    /// The index of the first field of that name (lower case) from index `from` on; -1 if there is none.
+    int indexOf(String name, int from) {
+        for (int i = from; i < fieldCount; i++) {
             if (HttpCharacters.equalsIgnoreCase(bytes, lineStart[i], nameEnd[i], name)) {
-                return true;
+                return i;
             }
         }
-        return false;
+        return -1;
+    }
+
+    @Override
+    public long hashOfField(String name) {
+        int i = indexOf(name, 0);
+        return i < 0 || isListedInConnection(i) ? 0 : HashKeys.of(bytes, valueStart[i], valueEnd[i]);
     }
 
     /// A field that is listed in Connection does not count, as the Director does not get it.

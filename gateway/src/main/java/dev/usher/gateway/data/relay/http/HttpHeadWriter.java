@@ -51,15 +51,19 @@ final class HttpHeadWriter {
         copyFields(head, fromTrustedProxy, out);
         writeAddedFields(head, forwarding, fromTrustedProxy, out);
         writeLine(REQUEST_ID, head, head.requestIdStart, head.requestIdEnd, out);
+        if (head.traceparent != null) {
+            out.writeBytes(HttpCharacters.bytes("traceparent: " + head.traceparent + "\r\n"));
+        }
         if (head.chunked) {
             out.writeBytes(CHUNKED);
         }
         out.writeBytes(head.isWebSocketUpgrade() ? WEB_SOCKET_END : END);
     }
 
-    /// Writes the lines of a request that are not copied: those that the gateway adds or writes anew, except the id.
+    /// Writes the lines of a request that are not copied: those that the gateway adds or writes anew, except the ids.
     static void writeAddedFields(HttpHead head, ForwardingHeaders forwarding, boolean fromTrustedProxy, ByteBuf out) {
         writeForwardingFields(head, forwarding, fromTrustedProxy, out);
+        out.writeBytes(forwarding.certificateLine().get());
         if (head.otherSubprotocolsEnd > head.otherSubprotocolsStart) {
             writeLine(SUBPROTOCOL, head, head.otherSubprotocolsStart, head.otherSubprotocolsEnd, out);
         }

@@ -12,8 +12,18 @@ import org.jspecify.annotations.Nullable;
 /// connection; all calls come on its event loop.
 public interface HttpRelayCallbacks {
 
-    /// Whether method, path and request id are recorded for the access log.
+    /// Whether the access log is on, which needs exact times.
     boolean accessLogEnabled();
+
+    /// Whether method, path and request id are needed when an exchange ends.
+    boolean recordsRequests();
+
+    /// The header line that tells Directors of the client's certificate; empty if it has none.
+    byte[] clientCertificateLine();
+
+    /// Whether the connection began with settings or a certificate that no longer hold, so that the client should
+    /// open another.
+    boolean isConnectionOutdated();
 
     /// The proxies whose forwarding fields are believed on this listener.
     IpAllowList trustedProxies();
@@ -66,6 +76,6 @@ public interface HttpRelayCallbacks {
     /// Counts a closed connection.
     void onDisconnected();
 
-    /// Whether the gateway is shutting down, so that connections close after their response.
-    boolean shuttingDown();
+    /// Whether the connection is outdated, or the gateway is shutting down.
+    boolean closesAfterResponse();
 }

@@ -47,6 +47,10 @@ final class PendingInput {
         }
     }
 
+    int capacity() {
+        return bytes == null ? 0 : bytes.capacity();
+    }
+
     int readableBytes() {
         return bytes == null ? 0 : bytes.readableBytes();
     }

@@ -33,10 +33,19 @@ final class RelayedRequest implements BodySink {
         this.allocator = allocator;
         this.head = loop.takeRequestHead();
         this.idempotent = head.isIdempotent();
+        if (head.methodEnd > 0) {
+            head.ensureRequestId(loop.random);
+        }
     }
 
     HttpHead head() {
         return head;
+    }
+
+    /// Null if its head could not be parsed.
+    @Nullable
+    String id() {
+        return head.methodEnd > 0 ? head.requestId() : null;
     }
 
     /// Whether the client has sent all of it.

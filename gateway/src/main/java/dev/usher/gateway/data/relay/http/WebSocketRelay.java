@@ -218,7 +218,7 @@ final class WebSocketRelay {
         sendCloseFrameToDirector();
         // Half-closes only if the client has left within a frame: some servers drop unread messages then.
         toDirector.onEnd();
-        withoutClient = context.loop().add(new DepartedClient());
+        withoutClient = context.loop().add(new DepartedClient(), context.callbacks());
         director.setReading(true);
     }
 
@@ -246,8 +246,13 @@ final class WebSocketRelay {
 
     private static short closeCode(RejectionCause cause) {
         return switch (cause) {
-            case TOKEN_MISSING, TOKEN_UNKNOWN, TOKEN_EXPIRED, TOKEN_REVOKED, TOKEN_SCOPE, ACL_DENIED ->
-                POLICY_VIOLATION;
+            case TOKEN_MISSING,
+                    TOKEN_UNKNOWN,
+                    TOKEN_EXPIRED,
+                    TOKEN_REVOKED,
+                    TOKEN_SCOPE,
+                    ACL_DENIED,
+                    CLIENT_CERTIFICATE_INVALID -> POLICY_VIOLATION;
             case OVERLOADED, RATE_LIMITED -> TRY_AGAIN_LATER;
             case IDLE_TIMEOUT -> GOING_AWAY;
             case INTERNAL_ERROR -> INTERNAL_ERROR;

@@ -12,6 +12,7 @@ import dev.usher.gateway.data.relay.tcp.TcpRelayCallbacks;
 import dev.usher.gateway.data.relay.tcp.TcpRelayResult;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import dev.usher.gateway.data.state.WeightedTurns;
 import io.netty.buffer.ByteBuf;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,6 +57,7 @@ public final class SyslogRelay implements TcpRelay, SyslogForwarder.Observer {
     /// The forwarders that get the messages of the current read.
     private final List<SyslogForwarder> receiving = new ArrayList<>();
 
+    private final WeightedTurns turns = new WeightedTurns();
     private Input input = Input.OPEN;
     private long askedToCloseNanos;
     private long lastReadNanos;
@@ -65,7 +67,6 @@ public final class SyslogRelay implements TcpRelay, SyslogForwarder.Observer {
     private long lastProgressNanos;
 
     private long waitingBytesBeforeRead;
-    private int nextReceiver;
     private int uncountedMessages;
     private int uncountedDrops;
     private int reportedHeldBytes;
@@ -160,6 +161,7 @@ public final class SyslogRelay implements TcpRelay, SyslogForwarder.Observer {
         if (receiving.isEmpty()) {
             forwarders.stream().filter(forwarder -> !forwarder.isFinishing()).forEach(receiving::add);
         }
+        turns.setReceivers(receiving, forwarder -> callbacks.directors().share(forwarder.endpoint()));
     }
 
     private void onMessage(ByteBuf in, int start, int length, boolean truncated) {
@@ -171,12 +173,11 @@ public final class SyslogRelay implements TcpRelay, SyslogForwarder.Observer {
             uncountedDrops++;
             return;
         }
-        nextReceiver = nextReceiver + 1 < receiving.size() ? nextReceiver + 1 : 0;
         int followingBytes = in.writerIndex() - start - length;
         boolean shortened = writer.write(
                 new SyslogFrameWriter.Message(in, start, length),
                 framer.countsOctets(),
-                receiving.get(nextReceiver).queue,
+                receiving.get(turns.next()).queue,
                 receiving.size() == 1 ? followingBytes : followingBytes / receiving.size());
         if (truncated || shortened) {
             accounting.count(Outcome.TRUNCATED, 1);
@@ -419,8 +420,8 @@ public final class SyslogRelay implements TcpRelay, SyslogForwarder.Observer {
     }
 
     @Override
-    public void finish() {
-        askDeviceToClose(RejectionCause.SHUTTING_DOWN, null);
+    public void finish(RejectionCause reason) {
+        askDeviceToClose(reason, null);
     }
 
     @Override

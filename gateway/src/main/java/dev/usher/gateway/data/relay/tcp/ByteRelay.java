@@ -225,7 +225,7 @@ public final class ByteRelay implements TcpRelay {
 
     /// There is no point in the bytes at which ending is safe, so the relay goes on until the deadline.
     @Override
-    public void finish() {}
+    public void finish(RejectionCause cause) {}
 
     @Override
     public void abort(RejectionCause cause) {

@@ -25,8 +25,8 @@ public interface TcpRelay extends TcpPeer.Listener {
     /// the relay can do that.
     void refuse(RejectionCause cause);
 
-    /// Ends as soon as that loses nothing, as the gateway shuts down.
-    void finish();
+    /// Ends as soon as that loses nothing, as the gateway shuts down or the listener is gone.
+    void finish(RejectionCause cause);
 
     /// Ends at once.
     void abort(RejectionCause cause);

@@ -19,7 +19,12 @@ const PACE = {
 };
 const CANARY = { canary: ['Canaries', 'Pauses after this many Directors; 0 for no pause', '0'] };
 const METHODS = { '': 'Only by hand', immediate: 'Immediately', schedule: 'By schedule' };
-const POLICIES = { least_requests: 'Least requests', round_robin: 'Round robin' };
+const POLICIES = {
+  least_requests: 'Least requests',
+  weighted: 'Weighted',
+  round_robin: 'Round robin',
+  consistent_hash: 'Consistent hash',
+};
 
 export function clusterConfiguration(name) {
   const form = new ClusterForm(name, read, write);
@@ -60,11 +65,14 @@ function read({ port, tls, plaintext, update, health, balancing, directors }) {
     '/health/timeout': ['Check timeout', health.timeout],
     '/port': ['Cluster port', port],
     '/balancing/policy': ['Balancing', balancing.policy],
+    '/balancing/hash_on': ['Hash on', balancing.hash_on],
+    '/balancing/slow_start': ['Slow start', balancing.slow_start],
     ...Object.fromEntries(
-      directors.flatMap(({ name, address, port, services, enabled }, index) => [
+      directors.flatMap(({ name, address, port, weight, services, enabled }, index) => [
         [`/directors/${index}/enabled`, [name, enabled]],
         [`/directors/${index}/address`, [`Address of ${name}`, address]],
         [`/directors/${index}/port`, [`Port of ${name}`, port]],
+        [`/directors/${index}/weight`, [`Weight of ${name}`, weight]],
         [`/directors/${index}/services`, [`Services of ${name}`, servicesText(services)]],
       ]),
     ),
@@ -89,12 +97,13 @@ function write(form, cluster) {
   }
   if (form.edited('/health'))
     body.health = { ...cluster.health, ...healthBody(form), ...texts('health', ['interval', 'timeout']) };
-  if (form.edited('/balancing')) body.balancing = { ...cluster.balancing, ...texts('balancing', ['policy']) };
+  if (form.edited('/balancing'))
+    body.balancing = { ...cluster.balancing, ...texts('balancing', ['policy', 'hash_on', 'slow_start']) };
   if (form.edited('/port')) body.port = form.integer('/port') ?? '';
   if (form.edited('/directors')) {
-    body.directors = cluster.directors.map(({ name, weight }, index) => ({
+    body.directors = cluster.directors.map(({ name }, index) => ({
       name,
-      weight,
+      weight: form.integer(`/directors/${index}/weight`) ?? '',
       address: form.text(`/directors/${index}/address`) ?? '',
       port: form.edited(`/directors/${index}/port`) ? (form.integer(`/directors/${index}/port`) ?? '') : undefined,
       enabled: form.edited(`/directors/${index}/enabled`) || undefined,
@@ -155,6 +164,7 @@ function sections(form, cluster) {
             ['Name', (director) => director.name],
             column('Address', 'address', 'line'),
             column('Port', 'port', 'line port'),
+            column('Weight', 'weight', 'line port'),
             column('Services', 'services', 'line'),
           ],
           'inputs',
@@ -163,6 +173,10 @@ function sections(form, cluster) {
         <div class="fields">
           ${field(form, '/port', 'Cluster port', { inputmode: 'numeric', hint: 'Directors with this port follow it' })}
           ${field(form, '/balancing/policy', 'Balancing', { options: POLICIES })}
+          ${form.get('/balancing/policy') === 'consistent_hash'
+            ? field(form, '/balancing/hash_on', 'Hash on', { hint: 'source, token or header:NAME', placeholder: 'source' })
+            : nothing}
+          ${field(form, '/balancing/slow_start', 'Slow start', { hint: 'Until a returning Director has its weight', placeholder: '0s' })}
         </div>
       `,
     )}

@@ -68,10 +68,23 @@ function directorTable(cluster, traffic, rollout) {
     ],
     cluster.drift && ['Configuration', revision, 'line labelled'],
     updating && ['Update: drain, install, soak', (director) => stepCell(rollout, director), 'grow'],
+    cluster.directors.some(hasOwnWeight) && ['Weight', weight, 'line labelled'],
     ['Requests/s', rate, 'number rate'],
     !updating && ['Failures', (director) => number(sum(series(director)?.failures ?? [])), 'number widest-only'],
     !updating && ['Latency p99', (director) => duration(series(director)?.latency_p99_ms.at(-1)), 'number widest-only'],
     ['In flight', (director) => number(director.in_flight), 'number widest-only'],
     ['Actions', (director) => actionsMenu(actions(director), director.name), 'menu'],
   ]);
+}
+
+/** Whether its weight, zone, slow start or circuit breaker matters now; its state says the rest. */
+function hasOwnWeight({ weight: configured, rotation }) {
+  return configured !== 100 || Boolean(rotation.until) || ['other_zone', 'circuit_open'].includes(rotation.reason);
+}
+
+function weight(director) {
+  const { weight: inForce, detail, until } = director.rotation;
+  const end = until ? `, until ${new Date(until).toLocaleTimeString()}` : '';
+  const text = inForce === director.weight ? inForce : `${inForce} of ${director.weight}`;
+  return html`${text}${hasOwnWeight(director) && detail ? html`<p class="why">${detail}${end}</p>` : nothing}`;
 }

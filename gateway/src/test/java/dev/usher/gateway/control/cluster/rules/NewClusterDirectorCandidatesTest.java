@@ -93,8 +93,8 @@ class NewClusterDirectorCandidatesTest {
                         new ClusterName("eu-west"),
                         ManagementMode.MANAGED,
                         List.of(
-                                new DirectorSettings(FREE, "127.0.0.1", 8081, 100, Map.of(), true),
-                                new DirectorSettings(OTHER, "127.0.0.2", 8081, 100, Map.of(), true))),
+                                new DirectorSettings(FREE, "127.0.0.1", 8081, 100, "", Map.of(), true),
+                                new DirectorSettings(OTHER, "127.0.0.2", 8081, 100, "", Map.of(), true))),
                 1,
                 0);
     }

@@ -242,7 +242,7 @@ class QueryPlansIT {
         run(
                 connection,
                 "insert into member " + numbers.formatted(900)
-                        + "select 'c' || (1 + i % 60), i, 'd' || i, '10.0.0.1', 8081, 100, '{}' from n");
+                        + "select 'c' || (1 + i % 60), i, 'd' || i, '10.0.0.1', 8081, 100, '{}', '' from n");
         run(
                 connection,
                 "insert into token " + numbers.formatted(20_000)

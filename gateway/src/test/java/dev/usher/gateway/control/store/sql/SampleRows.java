@@ -81,7 +81,7 @@ public final class SampleRows {
 
     private static DirectorSettings clusterDirector(String director) {
         return new DirectorSettings(
-                new DirectorName(director), "10.0.0.1", 8081, 100, Map.of(new ServiceName("http"), 9000), true);
+                new DirectorName(director), "10.0.0.1", 8081, 100, "", Map.of(new ServiceName("http"), 9000), true);
     }
 
     static TokenRow token(String id, String cluster, String name, int digest) {

@@ -130,7 +130,7 @@ class UdpLimitsIT extends UdpFixture {
                 SampleExchanges.sources(source),
                 false,
                 cluster.tokens(),
-                cluster.balancingPolicy(),
+                cluster.balancing(),
                 cluster.rebalance(),
                 cluster.health(),
                 cluster.retries(),

@@ -14,7 +14,8 @@ class ErrorResponseTest {
 
     @Test
     void everyCauseHasAResponseUnlessTheClientCouldNotReadIt() {
-        var withoutResponse = EnumSet.of(RejectionCause.TLS_HANDSHAKE_FAILED, RejectionCause.IDLE_TIMEOUT);
+        var withoutResponse = EnumSet.of(
+                RejectionCause.TLS_HANDSHAKE_FAILED, RejectionCause.IDLE_TIMEOUT, RejectionCause.SLOW_CLIENT);
 
         for (var cause : EnumSet.complementOf(withoutResponse)) {
             var out = Unpooled.buffer();

@@ -127,7 +127,7 @@ class Http2HeadersDecoderTest {
 
     private static List<String> fields(HttpHead head) {
         var fields = new ArrayList<String>();
-        fields.add(head.method() + " " + head.path());
+        fields.add(head.method(Integer.MAX_VALUE) + " " + head.path());
         for (int i = 0; i < head.fieldCount; i++) {
             fields.add(head.text(head.lineStart[i], head.nameEnd[i]) + ": " + head.value(i));
         }

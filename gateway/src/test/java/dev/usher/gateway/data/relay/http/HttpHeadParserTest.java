@@ -25,7 +25,7 @@ class HttpHeadParserTest {
         var text = "POST /a/b?c=d HTTP/1.1\r\nHost: a.example:80\r\nX-One:  1 \r\nContent-Length: 12\r\n\r\n";
 
         assertThat(parseRequest(text + "body")).isEqualTo(text.length());
-        assertThat(head.method()).isEqualTo("POST");
+        assertThat(head.method(Integer.MAX_VALUE)).isEqualTo("POST");
         assertThat(head.path()).isEqualTo("/a/b");
         assertThat(head.value(head.hostField)).isEqualTo("a.example:80");
         assertThat(head.value(1)).isEqualTo("1");

@@ -81,7 +81,22 @@ class RejectingCallbacks implements HttpRelayCallbacks {
     public void onDisconnected() {}
 
     @Override
-    public boolean shuttingDown() {
+    public boolean closesAfterResponse() {
         return false;
+    }
+
+    @Override
+    public boolean isConnectionOutdated() {
+        return false;
+    }
+
+    @Override
+    public boolean recordsRequests() {
+        return false;
+    }
+
+    @Override
+    public byte[] clientCertificateLine() {
+        return new byte[0];
     }
 }

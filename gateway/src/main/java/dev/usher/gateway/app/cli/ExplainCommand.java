@@ -1,0 +1,180 @@
+package dev.usher.gateway.app.cli;
+
+import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.gateway.app.client.ControlCharacterEscaper;
+import dev.usher.gateway.core.model.TokenValue;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `usher explain`: prints why an exchange was, is or would be served or refused, and by which Director.
+@Command(
+        name = "explain",
+        description = {
+            "Tells why a request or connection is served or refused, and by which Director.",
+            "With --source it is a hypothetical one; otherwise those that this gateway has seen lately."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  usher explain --source 10.1.2.3 --listener agents --token branch-office",
+            "  usher explain 4bf92f3577b34da6a3ce929d0e0e4736",
+            "  usher explain --refused --source 10.1.2.3"
+        },
+        mixinStandardHelpOptions = true)
+final class ExplainCommand extends ApiCommand {
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "REQUEST_ID",
+            description = "From the header X-Request-Id, or the access log.")
+    private String requestId = "";
+
+    @Option(names = "--live", description = "Those in flight: requests, streams, connections and UDP sessions.")
+    private boolean live;
+
+    @Option(names = "--recent", description = "Those in flight and those that have ended lately.")
+    private boolean recent;
+
+    @Option(names = "--refused", description = "Those that were refused or cut lately.")
+    private boolean refused;
+
+    @Option(names = "--source", paramLabel = "IP", description = "The client's address.")
+    private String source = "";
+
+    @Option(
+            names = "--listener",
+            paramLabel = "NAME",
+            description = "Needed for a hypothetical one if there are several.")
+    private String listener = "";
+
+    @Option(names = "--token", paramLabel = "ID", description = "A token's id or name, never its value.")
+    private String token = "";
+
+    @Option(
+            names = "--host",
+            paramLabel = "HOST",
+            description = "The host of a hypothetical one, or its TLS server name.")
+    private String host = "";
+
+    @Option(names = "--path", paramLabel = "PATH", description = "Its path. Default: /.")
+    private String path = "";
+
+    @Option(
+            names = {"-H", "--header"},
+            paramLabel = "'NAME: VALUE'",
+            description = "One of its headers; may be repeated.")
+    private List<String> headers = new ArrayList<>();
+
+    @Option(names = "--limit", paramLabel = "COUNT", description = "How many of the newest. Default: 5.")
+    private int limit = 5;
+
+    @Override
+    public Integer call() throws IOException {
+        if (Stream.of(live, recent, refused).filter(set -> set).count() > 1) {
+            throw wrongUsage("--live, --recent and --refused (expected: only one of them)");
+        }
+        if (TokenValue.wellFormed(token)) {
+            throw wrongUsage("--token: (not shown) (expected: the id or name of a token, never its value)");
+        }
+        var response = apiClient().get("/explain?" + query());
+        var items = AdminApiClient.items(response);
+        if (items.isEmpty()) {
+            note("Gateway " + response.getString("gateway") + " has nothing that matches. It remembers only its own"
+                    + " last exchanges (gateway.explain_history); the access log has the others.");
+        }
+        if (response.getValue("age_seconds") != null) {
+            note("The store is unreachable: this gateway decides by its content of " + response.getValue("age_seconds")
+                    + " s ago.");
+        }
+        print(response, _ -> items.stream().map(ExplainCommand::describe).collect(Collectors.joining("\n")));
+        return items.isEmpty() && !requestId.isEmpty() ? 1 : 0;
+    }
+
+    private String query() {
+        var values = new LinkedHashMap<String, String>();
+        values.put("scope", live ? "live" : recent ? "recent" : refused ? "refused" : "");
+        values.put("request_id", requestId);
+        values.put("source", source);
+        values.put("listener", listener);
+        values.put("token", token);
+        values.put("host", host);
+        values.put("path", path);
+        values.put("headers", String.join("\n", headers));
+        values.put("limit", Integer.toString(limit));
+        return values.entrySet().stream()
+                .filter(each -> !each.getValue().isEmpty())
+                .map(each -> each.getKey() + "=" + URLEncoder.encode(each.getValue(), StandardCharsets.UTF_8))
+                .collect(Collectors.joining("&"));
+    }
+
+    private static String describe(JsonObject item) {
+        var text = ControlCharacterEscaper.escapeLine(subject(item) + ": " + outcome(item)) + "\n\n"
+                + TextTable.format(
+                                List.of("STAGE", "VERDICT", "WHY"),
+                                item.getJsonArray("stages"),
+                                stage -> Arrays.asList(
+                                        stage.getValue("stage"), verdict(stage, "cause"), stage.getValue("detail")))
+                        .indent(2);
+        var directors = item.getJsonArray("directors");
+        return directors.isEmpty()
+                ? text
+                : text + "\n"
+                        + TextTable.format(
+                                        List.of("DIRECTOR", "VERDICT", "WEIGHT", "WHY"),
+                                        directors,
+                                        ExplainCommand::directorRow)
+                                .indent(2);
+    }
+
+    private static List<@Nullable Object> directorRow(JsonObject director) {
+        var until = director.getValue("until") == null ? "" : ", until " + director.getValue("until");
+        return Arrays.asList(
+                director.getValue("name"),
+                verdict(director, "reason"),
+                director.getValue("weight"),
+                director.getValue("detail") + until);
+    }
+
+    private static String verdict(JsonObject row, String codeKey) {
+        var code = row.getString(codeKey);
+        return row.getString("verdict").replace('_', ' ') + (code == null ? "" : ": " + code);
+    }
+
+    private static String subject(JsonObject item) {
+        var from = " from " + item.getString("source") + " at " + item.getString("listener");
+        if (item.getString("kind").equals("hypothetical")) {
+            return (item.getValue("path") == null ? "Traffic" : "A request for " + item.getString("path")) + from;
+        }
+        var what = item.getValue("method") == null
+                ? item.getString("protocol")
+                : item.getString("method") + " " + item.getString("path");
+        var id = item.getValue("request_id") == null ? "" : " (" + item.getString("request_id") + ")";
+        return item.getString("time") + " " + what + from + id;
+    }
+
+    private static String outcome(JsonObject item) {
+        var kind = item.getString("kind");
+        var status = item.getValue("status") == null ? "" : item.getValue("status") + " ";
+        if (item.getValue("cause") != null) {
+            return (kind.equals("hypothetical") ? "would be refused with " : "ended with ")
+                    + status
+                    + item.getString("cause");
+        }
+        var by = item.getValue("director") == null ? "" : " by " + item.getString("director");
+        return switch (kind) {
+            case "hypothetical" -> "would be served" + by;
+            case "live" -> "is being served" + by;
+            default -> "was served" + by;
+        };
+    }
+}

@@ -1,0 +1,47 @@
+package dev.usher.gateway.core.exchange;
+
+import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
+import dev.usher.gateway.core.net.IpAddress;
+
+/// The keys by which exchanges are hashed to Directors. Gateways of different versions must agree, so these functions
+/// must never change. *Stateless.*
+public final class HashKeys {
+    private static final long FNV_OFFSET = 0xcbf29ce484222325L;
+    private static final long FNV_PRIME = 0x100000001b3L;
+
+    private HashKeys() {}
+
+    /// The key of an exchange by its cluster's `hash_on`; 0 if the cluster does not hash.
+    public static long of(AuthenticatedExchange exchange, RoutableRequest request) {
+        var balancing = exchange.routed().cluster().balancing();
+        if (balancing.policy() != BalancingPolicy.CONSISTENT_HASH) {
+            return 0;
+        }
+        var token = exchange.token();
+        long key = switch (balancing.hashOn().kind()) {
+            case SOURCE -> 0;
+            case TOKEN -> token == null ? 0 : token.digest().first();
+            case HEADER -> request.hashOfField(balancing.hashOn().header());
+        };
+        return key == 0 ? of(exchange.routed().source()) : key;
+    }
+
+    public static long of(IpAddress source) {
+        return mix(mix(source.high()) ^ source.low());
+    }
+
+    public static long of(byte[] bytes, int start, int end) {
+        long hash = FNV_OFFSET;
+        for (int i = start; i < end; i++) {
+            hash = (hash ^ bytes[i]) * FNV_PRIME;
+        }
+        return mix(hash);
+    }
+
+    /// The finaliser of SplitMix64.
+    public static long mix(long value) {
+        long bits = (value ^ value >>> 30) * 0xbf58476d1ce4e5b9L;
+        bits = (bits ^ bits >>> 27) * 0x94d049bb133111ebL;
+        return bits ^ bits >>> 31;
+    }
+}

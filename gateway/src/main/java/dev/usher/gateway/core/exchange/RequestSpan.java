@@ -1,0 +1,15 @@
+package dev.usher.gateway.core.exchange;
+
+/// The gateway's span in the trace of one request. *Confined to one event loop.*
+public interface RequestSpan {
+    /// The value of the `traceparent` header that names this span.
+    String traceparent();
+
+    /// Whether the request came with a valid `traceparent`.
+    boolean continuesTrace();
+
+    /// Whether it is exported, and so must be ended.
+    boolean isSampled();
+
+    void end(AccessLogEntry exchange);
+}

@@ -1,0 +1,29 @@
+package dev.usher.gateway.core.explain;
+
+import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.gateway.core.model.TokenName;
+import dev.usher.gateway.core.net.IpAddress;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A request, connection or datagram that is only asked about.
+///
+/// @param host the request's host, or the server name of TLS; may be empty
+/// @param headers lines such as `x-tenant: acme`
+/// @param token null for none
+public record HypotheticalExchange(
+        ListenerName listener,
+        IpAddress source,
+        String host,
+        String path,
+        List<String> headers,
+        @Nullable SentToken token) {
+
+    /// @param digest null to take the token of that name from the cluster that the exchange is routed to
+    public record SentToken(TokenName name, @Nullable TokenDigest digest) {}
+
+    public HypotheticalExchange {
+        headers = List.copyOf(headers);
+    }
+}

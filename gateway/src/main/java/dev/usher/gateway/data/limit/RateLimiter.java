@@ -1,0 +1,47 @@
+package dev.usher.gateway.data.limit;
+
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// Allows something so many times a second, and a second's worth at once.
+///
+/// This is the generic cell rate algorithm: its whole state is the time until which the allowance is used up, so a
+/// decision is one compare-and-set. *Thread-safe.*
+final class RateLimiter {
+    private static final long BURST_NANOS = Duration.ofSeconds(1).toNanos();
+
+    private final long costNanos;
+    private final AtomicLong usedUntilNanos;
+
+    RateLimiter(int perSecond, long nowNanos) {
+        this.costNanos = BURST_NANOS / perSecond;
+        this.usedUntilNanos = new AtomicLong(nowNanos);
+    }
+
+    boolean tryAcquire(long nowNanos) {
+        while (true) {
+            long before = usedUntilNanos.get();
+            long usedNanos = Math.max(0, before - nowNanos) + costNanos;
+            if (usedNanos > BURST_NANOS) {
+                return false;
+            }
+            if (usedUntilNanos.compareAndSet(before, nowNanos + usedNanos)) {
+                return true;
+            }
+        }
+    }
+
+    /// Undoes a [#tryAcquire].
+    void release() {
+        usedUntilNanos.addAndGet(-costNanos);
+    }
+
+    boolean isExhausted(long nowNanos) {
+        return usedUntilNanos.get() - nowNanos + costNanos > BURST_NANOS;
+    }
+
+    /// Whether a new one would behave the same.
+    boolean isUnused(long nowNanos) {
+        return usedUntilNanos.get() - nowNanos <= 0;
+    }
+}

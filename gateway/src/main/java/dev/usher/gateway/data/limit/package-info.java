@@ -1,0 +1,6 @@
+/// Rate limits, and the shedding of load while the gateway is overloaded. Called by the pipeline, for each connection
+/// and request; imports only `core` and the clock.
+@NullMarked
+package dev.usher.gateway.data.limit;
+
+import org.jspecify.annotations.NullMarked;

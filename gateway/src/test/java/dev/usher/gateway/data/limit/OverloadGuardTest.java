@@ -1,0 +1,70 @@
+package dev.usher.gateway.data.limit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.gateway.core.config.LoadSheddingSettings;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.membership.time.FakeTicker;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class OverloadGuardTest {
+    private static final IpAddress HEAVY = IpAddress.v4(-1);
+    private static final long PERIOD_NANOS = Duration.ofMillis(100).toNanos();
+
+    private final FakeTicker time = new FakeTicker();
+    private final AtomicBoolean heapFull = new AtomicBoolean();
+    private final OverloadGuard monitor =
+            new OverloadGuard(LoadSheddingSettings.DEFAULT, _ -> heapFull.get(), new Random(1));
+
+    @Test
+    void onlyTheHeavySourceIsShedAndAllOfItReturnsAfterwards() {
+        heapFull.set(true);
+        var admitted = new ArrayList<Long>();
+        for (int second = 0; second < 20; second++) {
+            heapFull.set(second < 10);
+            monitor.check();
+            admitted.add(send(HEAVY, 1_000));
+            assertThat(IntStream.range(0, 200)
+                            .mapToLong(light -> send(IpAddress.v4(light), 5))
+                            .sum())
+                    .isEqualTo(1_000);
+        }
+
+        assertThat(admitted)
+                .startsWith(1000L, 500L, 250L, 125L, 62L, 31L, 15L, 10L, 10L, 10L, 20L, 40L)
+                .endsWith(1000L);
+        assertThat(monitor.isShedding()).isFalse();
+    }
+
+    @Test
+    void aPauseIsNoOverloadButThreeLateRunsAre() {
+        var lag = monitor.addEventLoop(time.nanos());
+
+        runAfter(lag, 60_000);
+        runAfter(lag, 100);
+        runAfter(lag, 700);
+        runAfter(lag, 700);
+        assertThat(monitor.isShedding()).isFalse();
+
+        runAfter(lag, 700);
+        assertThat(monitor.isShedding()).isTrue();
+        assertThat(monitor.reason()).isEqualTo("an event loop is late by more than 500 ms");
+    }
+
+    private void runAfter(OverloadGuard.EventLoopLag lag, int millis) {
+        time.advance(Duration.ofMillis(millis));
+        lag.onRun(time.nanos(), time.nanos() + PERIOD_NANOS);
+        monitor.check();
+    }
+
+    private long send(IpAddress source, int requests) {
+        return IntStream.range(0, requests)
+                .filter(_ -> monitor.tryAdmitRequest(source))
+                .count();
+    }
+}
