@@ -205,6 +205,19 @@ class ExplainIT {
                 .isEqualTo(100);
     }
 
+    @Test
+    void theVerdictsOnDirectorsNeedThePermissionToReadDirectors() throws IOException {
+        start();
+        var query = "source=127.0.0.1&listener=agents&path=/v1/logs&token=good";
+        assertThat(gateway.explain(query).getFirst().getJsonArray("directors")).hasSize(3);
+
+        assertThat(gateway.edit("DIRECTOR_READ, ", "")).isEmpty();
+
+        var explanation = gateway.explain(query).getFirst();
+        assertThat(explanation.getJsonArray("directors")).isEmpty();
+        assertThat(explanation.getJsonArray("stages")).isNotEmpty();
+    }
+
     private String usher(String... arguments) throws IOException {
         int exitCode = gateway.process()
                 .runCommand(Stream.concat(Stream.of("explain"), Stream.of(arguments))

@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.api;
 
+import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.explain.Explanation;
 import io.vertx.core.json.JsonObject;
 import java.util.Locale;
@@ -28,7 +29,7 @@ final class ExplanationJsonWriter {
                 .put("token", text(exchange.token()))
                 .put("certificate", connection == null ? null : connection.certificate())
                 .put("status", exchange.status() == 0 ? null : exchange.status())
-                .put("cause", label(exchange.cause()))
+                .put("cause", code(exchange.cause()))
                 .put("retries", exchange.retries())
                 .put(
                         "stages",
@@ -46,7 +47,7 @@ final class ExplanationJsonWriter {
         return new JsonObject()
                 .put("stage", label(stage.stage()))
                 .put("verdict", label(stage.verdict()))
-                .put("cause", label(stage.cause()))
+                .put("cause", code(stage.cause()))
                 .put("detail", stage.detail());
     }
 
@@ -62,8 +63,12 @@ final class ExplanationJsonWriter {
                 .put("until", until == null ? null : ClusterStatusJsonWriter.isoTime(until));
     }
 
-    private static @Nullable String label(@Nullable Enum<?> constant) {
-        return constant == null ? null : constant.name().toLowerCase(Locale.ROOT);
+    private static @Nullable String code(@Nullable RejectionCause cause) {
+        return cause == null ? null : cause.code();
+    }
+
+    private static String label(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
     }
 
     private static @Nullable String text(@Nullable Object name) {

@@ -21,12 +21,9 @@ public record ExplainQuery(
 
     public boolean matches(AccessLogEntry entry) {
         var used = entry.token();
-        return matchesClient(entry.listener(), entry.source())
+        return (listener == null || listener.equals(entry.listener()))
+                && (source == null || source.equals(entry.source()))
                 && (requestId == null || requestId.equals(entry.requestId()))
                 && (token == null || used != null && token.equals(used.value()));
-    }
-
-    private boolean matchesClient(ListenerName at, IpAddress from) {
-        return (listener == null || listener.equals(at)) && (source == null || source.equals(from));
     }
 }

@@ -38,12 +38,12 @@ public final class DirectorPicker {
     public int pick(DirectorChoice choice, long key) {
         long candidates = choice.remaining();
         if (Long.bitCount(candidates) == 1) {
-            choice.setPicked(Long.numberOfTrailingZeros(candidates), -1, key);
+            choice.setPicked(Long.numberOfTrailingZeros(candidates), -1);
         } else if (candidates != 0) {
             switch (settings.policy()) {
-                case ROUND_ROBIN, WEIGHTED -> choice.setPicked(nextInTurn(candidates), -1, key);
+                case ROUND_ROBIN, WEIGHTED -> choice.setPicked(nextInTurn(candidates), -1);
                 case LEAST_REQUESTS -> pickLessBusyOfTwo(choice);
-                case CONSISTENT_HASH -> choice.setPicked(firstBelowLoadLimit(choice, key), -1, key);
+                case CONSISTENT_HASH -> choice.setPicked(firstBelowLoadLimit(choice, key), -1);
             }
         }
         return choice.picked();
@@ -70,7 +70,7 @@ public final class DirectorPicker {
         var shares = service.shares();
         boolean secondIsLessBusy = (long) cluster.directorState(second).inFlight() * shares[first]
                 < (long) cluster.directorState(first).inFlight() * shares[second];
-        choice.setPicked(secondIsLessBusy ? second : first, secondIsLessBusy ? first : second, 0);
+        choice.setPicked(secondIsLessBusy ? second : first, secondIsLessBusy ? first : second);
     }
 
     private int draw(long candidates) {

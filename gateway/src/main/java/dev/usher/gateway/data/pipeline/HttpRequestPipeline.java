@@ -107,7 +107,9 @@ final class HttpRequestPipeline implements HttpRelayCallbacks {
     }
 
     boolean hasInvalidCertificate(HttpExchange exchange, long nowMillis) {
-        return listener.check(certificate, exchange.authenticated().routed().listener(), nowMillis) != null;
+        return listener.certificateProblem(
+                        certificate, exchange.authenticated().routed().listener(), nowMillis)
+                != null;
     }
 
     @Override
@@ -182,7 +184,7 @@ final class HttpRequestPipeline implements HttpRelayCallbacks {
             HttpHead request,
             AccessTokenExtractor credential) {
         long nowMillis = shared.ticker().epochMillis();
-        if (listener.check(certificate, policy, nowMillis) != null) {
+        if (listener.certificateProblem(certificate, policy, nowMillis) != null) {
             return new StageResult.Rejected<>(RejectionCause.CLIENT_CERTIFICATE_INVALID);
         }
         return switch (RouteStage.route(snapshot, policy, peer, source, request)) {

@@ -93,7 +93,7 @@ final class ListenerContext {
 
     /// Why the certificate of a connection is not accepted now; null if it is.
     @Nullable
-    String check(PresentedCertificate certificate, ListenerPolicy policy, long nowMillis) {
+    String certificateProblem(PresentedCertificate certificate, ListenerPolicy policy, long nowMillis) {
         boolean required = policy.tokenRequirement() == TokenRequirement.CLIENT_CERTIFICATE;
         // A listener that was replaced follows its successor's access rules, and so its authorities too.
         var owner = isClosed() && lastPolicy == null ? dataPlane.listeners.getOrDefault(name, this) : this;

@@ -212,7 +212,7 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
     }
 
     private void accept(AuthenticatedExchange authenticated) {
-        var problem = listener.check(
+        var problem = listener.certificateProblem(
                 clientCertificate,
                 authenticated.routed().listener(),
                 listener.shared.ticker().epochMillis());

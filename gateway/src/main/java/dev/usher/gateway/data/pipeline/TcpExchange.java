@@ -169,8 +169,8 @@ final class TcpExchange implements TcpRelayCallbacks {
     }
 
     void runPeriodicTasks(long nowNanos, long nowMillis) {
-        var certificateProblem =
-                listener.check(client.certificate(), authenticated.routed().listener(), nowMillis);
+        var certificateProblem = listener.certificateProblem(
+                client.certificate(), authenticated.routed().listener(), nowMillis);
         if (!refused && TokenAuthenticationStage.expired(authenticated, nowMillis)) {
             refuse(RejectionCause.TOKEN_EXPIRED, null);
         } else if (!refused && certificateProblem != null) {

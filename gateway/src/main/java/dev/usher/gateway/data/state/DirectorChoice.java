@@ -29,7 +29,6 @@ public final class DirectorChoice {
 
     private int picked = -1;
     private int runnerUp = -1;
-    private long hashKey;
 
     DirectorChoice(Cluster cluster, int[] shares) {
         this.directors = cluster.directors();
@@ -63,10 +62,9 @@ public final class DirectorChoice {
     }
 
     /// @param comparedWith the Director that `least_requests` has compared it with; -1 for none
-    public void setPicked(int index, int comparedWith, long key) {
+    public void setPicked(int index, int comparedWith) {
         picked = index;
         runnerUp = comparedWith;
-        hashKey = key;
     }
 
     /// -1 if none was.
@@ -77,10 +75,6 @@ public final class DirectorChoice {
     /// -1 if there was no comparison.
     public int runnerUp() {
         return runnerUp;
-    }
-
-    public long hashKey() {
-        return hashKey;
     }
 
     /// Null if the Director was not excluded.
