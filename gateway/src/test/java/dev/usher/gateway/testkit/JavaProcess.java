@@ -51,6 +51,11 @@ public final class JavaProcess implements AutoCloseable {
         return start(log, Map.of(), command);
     }
 
+    /// Starts a JVM by its whole command line.
+    static JavaProcess startCommand(Path log, List<String> command) {
+        return start(log, Map.of(), command);
+    }
+
     /// The command line that [#start] runs.
     public static List<String> command(List<String> flags, Class<?> main, String... arguments) {
         var command = new ArrayList<String>();
