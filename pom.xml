@@ -65,8 +65,6 @@
     <!-- Tests tagged "full" need root, Debian packages or minutes; "soak" needs hours. -->
     <tests.excluded>full | soak</tests.excluded>
     <tests.included />
-    <!-- .ci/run continues after failed integration tests and repeats them at the end. -->
-    <tests.integration.failures.ignored>false</tests.integration.failures.ignored>
     <tests.jvm />
   </properties>
 
@@ -387,7 +385,6 @@
             <excludedGroups>${tests.excluded}</excludedGroups>
             <argLine>@${maven.multiModuleProjectDirectory}/gateway/bin/jvm.options -Dio.netty.leakDetection.level=paranoid ${tests.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
-            <testFailureIgnore>${tests.integration.failures.ignored}</testFailureIgnore>
             <properties>
               <!-- Two classes at a time, as most tests mostly wait. Those that load the machine, assert times or inspect the
                    whole JVM are @Isolated. -->

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 /// only those in flight at that Director. The calls come from gRPC's own case `rpc_soak` and from [GrpcLoad], whose
 /// endless stream ends at the deadline of a drain.
 @Isolated
-@Tag("no-retry")
 class GrpcSoakIT {
 
     private static final Duration CALL_INTERVAL = Duration.ofMillis(100);

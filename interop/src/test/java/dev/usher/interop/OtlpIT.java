@@ -31,7 +31,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -39,7 +38,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 /// The exporters of the OpenTelemetry SDK lose no record while access tokens are renewed, Directors are killed and
 /// drained, and the gateway is restarted.
 @Isolated
-@Tag("no-retry")
 class OtlpIT {
 
     private static final int RECORDS_PER_PROTOCOL = 100_000;

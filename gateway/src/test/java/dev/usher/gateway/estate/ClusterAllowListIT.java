@@ -23,13 +23,11 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the allow-lists of two clusters, behind one listener for both and one for the first cluster only.
-@Tag("no-retry")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ClusterAllowListIT {
 

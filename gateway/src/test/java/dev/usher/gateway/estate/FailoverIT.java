@@ -16,7 +16,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 /// Kills, stops and drains Directors under load for half a minute, and checks that no answered event is
 /// lost or doubled. Logs, received events and access log stay in `target/failover`.
 @Isolated("loads the machine")
-@Tag("no-retry")
 class FailoverIT {
 
     private static final int AGENT_COUNT = 32;

@@ -24,7 +24,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Tests a gateway that finds a web server or an attacker at a sidecar's port. Hazelcast reads the first
 /// bytes as a length, for which the gateway does not have enough memory.
 @Tag("full")
-@Tag("no-retry")
 class FakeHazelcastMemberIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests gateways that start while their store is unreachable: they serve the store copy.
-@Tag("no-retry")
 class StoreOutageIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -39,7 +39,6 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests creation, revocation and expiry of tokens on two gateways that share a PostgreSQL store.
-@Tag("no-retry")
 @Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TokenRevocationIT {

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Writes the state file to a full and to a read-only file system, which only root can mount.
-@Tag("no-retry")
 @Tag("full")
 class SidecarOnFullDiskIT {
 

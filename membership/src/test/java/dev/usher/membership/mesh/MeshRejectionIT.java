@@ -13,13 +13,11 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Peers that the mesh rejects, as a server and as a client.
-@Tag("no-retry")
 class MeshRejectionIT extends MeshTestCase {
 
     private static final int ATTEMPTS_MAX = 10;

@@ -11,14 +11,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Compares the permissions that each operation requires with a list written out here, and tries them.
-@Tag("no-retry")
 class AuthorisationIT {
 
     private static final String ANONYMOUS = "anonymous";

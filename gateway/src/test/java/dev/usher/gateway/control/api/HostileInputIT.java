@@ -24,7 +24,6 @@ import java.util.logging.SimpleFormatter;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +35,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Sends hostile names, query values, cursors, paths and headers: they must find nothing else, change
 /// nothing, and be rejected or matched literally.
 @Isolated("captures the log of the whole JVM")
-@Tag("no-retry")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class HostileInputIT {
 

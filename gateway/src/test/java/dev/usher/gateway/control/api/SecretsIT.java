@@ -25,7 +25,6 @@ import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 /// Checks that a secret appears once, in the response to whoever created it, and nowhere else: no log at
 /// any level, other response, error, export, store file or store copy.
 @Isolated("captures the log of the whole JVM")
-@Tag("no-retry")
 class SecretsIT {
 
     private static final Logger USHER_LOGGER = Logger.getLogger("dev.usher");

@@ -37,7 +37,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /// 225 sidecars lose their connections at the same moment and reconnect, while Agents send requests through
 /// the gateway's data plane.
-@Tag("no-retry")
 @Isolated("loads the machine")
 @Tag("full")
 class SidecarReconnectStormIT {

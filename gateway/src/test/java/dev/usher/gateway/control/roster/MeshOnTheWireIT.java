@@ -36,7 +36,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Runs three sidecars in a network namespace of their own, captures their traffic, and checks from outside
 /// which ports are reachable. Needs root, iproute2 and tshark.
-@Tag("no-retry")
 @Tag("full")
 class MeshOnTheWireIT {
 

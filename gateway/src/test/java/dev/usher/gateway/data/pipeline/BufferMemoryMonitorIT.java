@@ -11,13 +11,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Many uploads with little buffer memory: those that do not fit are rejected, and no Director counts as
 /// failed.
-@Tag("no-retry")
 @Timeout(60)
 class BufferMemoryMonitorIT {
 

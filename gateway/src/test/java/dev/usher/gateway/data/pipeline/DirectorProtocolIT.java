@@ -13,12 +13,10 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Directors that do not speak the protocol of a request, or answer gRPC calls with failures.
-@Tag("no-retry")
 @Timeout(20)
 class DirectorProtocolIT {
 

@@ -14,7 +14,6 @@ import dev.usher.gateway.testkit.TestGatewayOptions;
 import dev.usher.membership.time.Ticker;
 import java.util.HashMap;
 import java.util.concurrent.CountDownLatch;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -25,7 +24,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Balancing, retries on other Directors, and exchanges that are cut by failed health checks or new
 /// snapshots.
 @Isolated("asserts durations")
-@Tag("no-retry")
 @Timeout(20)
 class DirectorSelectionIT {
 

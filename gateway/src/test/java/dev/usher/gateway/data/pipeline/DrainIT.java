@@ -11,14 +11,12 @@ import dev.usher.gateway.testkit.TestGatewayOptions;
 import dev.usher.membership.time.Ticker;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /// Exchanges in flight while their Director drains, or while the gateway shuts down.
 @Isolated("asserts durations")
-@Tag("no-retry")
 @Timeout(20)
 class DrainIT {
 

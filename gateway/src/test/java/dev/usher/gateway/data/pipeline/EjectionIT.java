@@ -11,7 +11,6 @@ import dev.usher.gateway.testkit.TestGatewayOptions;
 import java.io.EOFException;
 import java.io.IOException;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +18,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Directors are ejected for their own failures, not for requests that make every Director fail.
-@Tag("no-retry")
 @Timeout(60)
 class EjectionIT {
 

@@ -24,7 +24,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Tests that syslog-ng as a Director confirms messages by closing, and understands the origin that the gateway adds.
 /// The sender uses the other framing than the one that syslog-ng expects.
 @Tag("full")
-@Tag("no-retry")
 class SyslogNgPeerIT {
     /// About 40 resend windows.
     private static final int MESSAGES = 10_000;

@@ -28,13 +28,11 @@ import java.util.stream.IntStream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// TLS to Directors, which are Vert.x servers.
-@Tag("no-retry")
 @Timeout(20)
 class DirectorTlsIT {
 

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /// Tests the permanent loss of two of three Directors.
 @Isolated("loads the machine")
-@Tag("no-retry")
 @Tag("full")
 class LostMajorityIT {
 

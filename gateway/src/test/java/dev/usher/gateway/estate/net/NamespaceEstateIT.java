@@ -19,7 +19,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Runs [FailureScenarios] under traffic and checks that each has only its expected effects. The logs of
 /// all processes stay in `target/namespace-estate`. Needs root.
 @Isolated("loads the machine")
-@Tag("no-retry")
 class NamespaceEstateIT {
 
     private static final Duration START_LIMIT = Duration.ofMinutes(2);

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 /// Tests a change of the Hazelcast version: its open-source edition has no rolling upgrade, so all sidecars
 /// of a cluster must be stopped before the first one starts with the new version.
 @Isolated("loads the machine")
-@Tag("no-retry")
 @Tag("full")
 class NewVersionIT {
 

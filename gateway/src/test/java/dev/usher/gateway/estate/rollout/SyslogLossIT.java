@@ -21,7 +21,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 /// Sends up to 50,000 numbered syslog messages a second through a gateway process while its Directors are killed,
 /// frozen, drained and updated, and compares what the Directors recorded with what was sent.
 @Tag("full")
-@Tag("no-retry")
 @Isolated
 class SyslogLossIT {
     private static final String CLUSTER = "west";

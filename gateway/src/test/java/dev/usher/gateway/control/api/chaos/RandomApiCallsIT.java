@@ -14,7 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Sends random calls to the management API and kills its process at random: no rule is ever broken, and
 /// each change is in the activity log exactly once. A failure shows the seed and the number of the call.
-@Tag("no-retry")
 class RandomApiCallsIT {
 
     private static final Logger LOG = System.getLogger(RandomApiCallsIT.class.getName());

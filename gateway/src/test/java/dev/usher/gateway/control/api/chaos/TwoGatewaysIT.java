@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Sends conflicting changes at the same moment to two gateways that share a PostgreSQL database.
-@Tag("no-retry")
 @Tag("full")
 class TwoGatewaysIT {
 

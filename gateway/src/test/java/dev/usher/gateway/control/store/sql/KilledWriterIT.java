@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Kills a writing process with SIGKILL, many times; the store must then contain all acknowledged rows.
-@Tag("no-retry")
 class KilledWriterIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Fills the disk below the store: a small file system, which only root can mount.
-@Tag("no-retry")
 @Tag("full")
 class StoreOnFullDiskIT {
 

@@ -9,12 +9,10 @@ import dev.usher.gateway.testkit.TestGatewayOptions;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.io.IOException;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// How gRPC clients learn that the gateway rejects a call.
-@Tag("no-retry")
 @Timeout(20)
 class GrpcRejectionIT {
 

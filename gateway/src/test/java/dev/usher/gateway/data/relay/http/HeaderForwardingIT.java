@@ -10,7 +10,6 @@ import dev.usher.gateway.testkit.TestGatewayOptions;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +17,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Which header fields are forwarded, dropped and added.
-@Tag("no-retry")
 @Timeout(20)
 class HeaderForwardingIT {
 

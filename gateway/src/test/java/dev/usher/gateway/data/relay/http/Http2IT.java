@@ -20,12 +20,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// HTTP/2 from clients, on the port that also takes HTTP/1.1.
-@Tag("no-retry")
 @Timeout(20)
 class Http2IT {
 

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -23,7 +22,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// HTTP/2 allows any byte in names, values and paths, and frames bodies itself. None of that may reach an HTTP/1.1
 /// Director as a second request.
-@Tag("no-retry")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(20)
 class Http2SmugglingIT {

@@ -13,12 +13,10 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Timeouts of request heads, idle connections, bodies and responses.
-@Tag("no-retry")
 @Timeout(120)
 class HttpTimeoutIT {
 

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -22,7 +21,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Requests on which two parsers could disagree are rejected before a Director receives them, and no
 /// Director ever receives two requests where one was sent.
-@Tag("no-retry")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(20)
 class RequestSmugglingIT {

@@ -27,7 +27,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Back-pressure: bodies larger than any buffer, and readers slower than their senders.
-@Tag("no-retry")
 @Timeout(120)
 class StreamingIT {
 

@@ -26,11 +26,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What happens to messages when their Director fails or leaves. The gateway takes the Directors in turn.
-@Tag("no-retry")
 class SyslogFailoverIT {
     private final SocketDirector first = new SocketDirector("director-1");
     private final SocketDirector second = new SocketDirector("director-2");

@@ -28,11 +28,9 @@ import java.util.ArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The Device's side of a syslog connection: its queue, its end, and what is done to its messages.
-@Tag("no-retry")
 class SyslogRelayIT {
     private final SocketDirector director = new SocketDirector("director-1");
 

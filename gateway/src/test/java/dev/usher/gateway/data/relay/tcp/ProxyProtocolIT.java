@@ -17,10 +17,8 @@ import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("no-retry")
 class ProxyProtocolIT {
     private static final String FROM_OFFICE = "PROXY TCP4 192.0.2.1 198.51.100.1 4000 514\r\n";
 

@@ -16,13 +16,11 @@ import dev.usher.membership.time.Ticker;
 import java.io.IOException;
 import java.net.SocketException;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("no-retry")
 class TcpTokenIT {
     private static final String CONNECT = "CONNECT anything:514 HTTP/1.1\r\nHost: anything\r\n";
 
