@@ -18,7 +18,7 @@ tests:
           - exp_labels: {severity: critical, listener: syslog, outcome: dropped}
             exp_annotations:
               summary: "About 18 messages of the listener syslog were counted as dropped in 10 minutes."
-              runbook_url: gateway/GUIDE.md#ushermessageslost
+              runbook_url: docs/operate/runbooks.md#ushermessageslost
       - {eval_time: 30m, alertname: UsherMessagesLost, exp_alerts: []}
 
   - name: a loss before the first scrape of a gateway counts
@@ -36,28 +36,28 @@ tests:
           - exp_labels: {severity: critical, listener: syslog, outcome: possibly_lost}
             exp_annotations:
               summary: "About 7 messages of the listener syslog were counted as possibly_lost in 10 minutes."
-              runbook_url: gateway/GUIDE.md#ushermessageslost
+              runbook_url: docs/operate/runbooks.md#ushermessageslost
       - eval_time: 16m
         alertname: UsherDatagramsDropped
         exp_alerts:
           - exp_labels: {severity: critical, instance: a, listener: syslog}
             exp_annotations:
               summary: "The kernel of a dropped about 5 datagrams of the listener syslog in 10 minutes."
-              runbook_url: gateway/GUIDE.md#usherdatagramsdropped
+              runbook_url: docs/operate/runbooks.md#usherdatagramsdropped
       - eval_time: 16m
         alertname: UsherMessagesTruncated
         exp_alerts:
           - exp_labels: {severity: warning, listener: syslog}
             exp_annotations:
               summary: "About 3 messages of the listener syslog lost their end in 10 minutes."
-              runbook_url: gateway/GUIDE.md#ushermessagestruncated
+              runbook_url: docs/operate/runbooks.md#ushermessagestruncated
       - eval_time: 16m
         alertname: UsherAccessLogIncomplete
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
               summary: "a dropped about 2 lines of its access log in 10 minutes."
-              runbook_url: gateway/GUIDE.md#usheraccesslogincomplete
+              runbook_url: docs/operate/runbooks.md#usheraccesslogincomplete
       - {eval_time: 30m, alertname: UsherMessagesLost, exp_alerts: []}
       - {eval_time: 30m, alertname: UsherDatagramsDropped, exp_alerts: []}
       - {eval_time: 30m, alertname: UsherMessagesTruncated, exp_alerts: []}
@@ -95,7 +95,7 @@ tests:
           - exp_labels: {severity: critical, listener: agents, cluster: west}
             exp_annotations:
               summary: "10% of the requests for west at the listener agents fail."
-              runbook_url: gateway/GUIDE.md#usherrequestsfailing
+              runbook_url: docs/operate/runbooks.md#usherrequestsfailing
       - {eval_time: 25m, alertname: UsherRequestsFailing, exp_alerts: []}
 
   - name: expired tokens are refused for long, port scanners do not count
@@ -113,7 +113,7 @@ tests:
           - exp_labels: {severity: warning, listener: agents, reason: token_expired}
             exp_annotations:
               summary: "The listener agents keeps refusing senders with token_expired."
-              runbook_url: gateway/GUIDE.md#ushersendersrefused
+              runbook_url: docs/operate/runbooks.md#ushersendersrefused
 
   - name: a route leads nowhere
     interval: 1m
@@ -129,7 +129,7 @@ tests:
           - exp_labels: {severity: critical, cluster: wets}
             exp_annotations:
               summary: "A route leads to the cluster wets, which does not exist or lacks the service."
-              runbook_url: gateway/GUIDE.md#usherroutebroken
+              runbook_url: docs/operate/runbooks.md#usherroutebroken
       - {eval_time: 15m, alertname: UsherRouteBroken, exp_alerts: []}
       - eval_time: 26m
         alertname: UsherRouteBroken
@@ -137,7 +137,7 @@ tests:
           - exp_labels: {severity: critical, cluster: west}
             exp_annotations:
               summary: "A route leads to the cluster west, which does not exist or lacks the service."
-              runbook_url: gateway/GUIDE.md#usherroutebroken
+              runbook_url: docs/operate/runbooks.md#usherroutebroken
 
   - name: one gateway is gone, then the other is not ready
     interval: 1m
@@ -154,7 +154,7 @@ tests:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
               summary: "The gateway a does not answer or is not ready; another one serves."
-              runbook_url: gateway/GUIDE.md#ushergatewaydown
+              runbook_url: docs/operate/runbooks.md#ushergatewaydown
       - {eval_time: 21m, alertname: UsherNoGateway, exp_alerts: []}
       - eval_time: 22m
         alertname: UsherNoGateway
@@ -162,7 +162,7 @@ tests:
           - exp_labels: {severity: critical}
             exp_annotations:
               summary: "No gateway is ready, or Prometheus reaches none."
-              runbook_url: gateway/GUIDE.md#ushernogateway
+              runbook_url: docs/operate/runbooks.md#ushernogateway
       - {eval_time: 30m, alertname: UsherGatewayDown, exp_alerts: []}
 
   - name: a gateway answers and is not ready
@@ -177,7 +177,7 @@ tests:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
               summary: "The gateway a does not answer or is not ready; another one serves."
-              runbook_url: gateway/GUIDE.md#ushergatewaydown
+              runbook_url: docs/operate/runbooks.md#ushergatewaydown
 
   - name: a cluster is down at one gateway, then at both
     interval: 1m
@@ -194,7 +194,7 @@ tests:
           - exp_labels: {severity: critical, cluster: west}
             exp_annotations:
               summary: "No Director of west takes traffic from any gateway."
-              runbook_url: gateway/GUIDE.md#usherclusterdown
+              runbook_url: docs/operate/runbooks.md#usherclusterdown
 
   - name: a Director that is down is one alert, with its cause
     interval: 1m
@@ -209,7 +209,7 @@ tests:
           - exp_labels: {severity: warning, cluster: west, director: d1}
             exp_annotations:
               summary: "d1 of west is down: refused."
-              runbook_url: gateway/GUIDE.md#usherdirectordown
+              runbook_url: docs/operate/runbooks.md#usherdirectordown
       - {eval_time: 9m, alertname: UsherDirectorUnreachable, exp_alerts: []}
 
   - name: the alert outlasts a restart of the only gateway
@@ -225,14 +225,14 @@ tests:
           - exp_labels: {severity: warning, cluster: west, director: d1}
             exp_annotations:
               summary: "d1 of west is down: timeout."
-              runbook_url: gateway/GUIDE.md#usherdirectordown
+              runbook_url: docs/operate/runbooks.md#usherdirectordown
       - eval_time: 8m
         alertname: UsherDirectorDown
         exp_alerts:
           - exp_labels: {severity: warning, cluster: west, director: d1}
             exp_annotations:
               summary: "d1 of west is down: timeout."
-              runbook_url: gateway/GUIDE.md#usherdirectordown
+              runbook_url: docs/operate/runbooks.md#usherdirectordown
       - {eval_time: 18m, alertname: UsherDirectorDown, exp_alerts: []}
 
   - name: only one gateway cannot reach a Director
@@ -248,7 +248,7 @@ tests:
           - exp_labels: {severity: warning, instance: a, cluster: west}
             exp_annotations:
               summary: "a cannot use 1 of the Directors of west that another gateway finds healthy."
-              runbook_url: gateway/GUIDE.md#usherdirectorunreachable
+              runbook_url: docs/operate/runbooks.md#usherdirectorunreachable
 
   - name: a drain is forgotten
     interval: 1m
@@ -262,7 +262,7 @@ tests:
           - exp_labels: {severity: info, cluster: west, director: d1}
             exp_annotations:
               summary: "d1 of west has been drained for more than a day."
-              runbook_url: gateway/GUIDE.md#usherdirectorleftdrained
+              runbook_url: docs/operate/runbooks.md#usherdirectorleftdrained
 
   - name: a rollout fails, and another waits for too long
     interval: 1m
@@ -279,7 +279,7 @@ tests:
           - exp_labels: {severity: warning, cluster: west, condition: update_failed}
             exp_annotations:
               summary: "The rollout of west needs you: update_failed."
-              runbook_url: gateway/GUIDE.md#usherrolloutstopped
+              runbook_url: docs/operate/runbooks.md#usherrolloutstopped
       - {eval_time: 14m, alertname: UsherRolloutStopped, exp_alerts: []}
       - eval_time: 18m
         alertname: UsherRolloutStopped
@@ -287,7 +287,7 @@ tests:
           - exp_labels: {severity: warning, cluster: east, condition: update_waiting}
             exp_annotations:
               summary: "The rollout of east needs you: update_waiting."
-              runbook_url: gateway/GUIDE.md#usherrolloutstopped
+              runbook_url: docs/operate/runbooks.md#usherrolloutstopped
 
   - name: a file is refused, then corrected
     interval: 1m
@@ -301,7 +301,7 @@ tests:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
               summary: "a has refused a changed file, and runs with the old configuration."
-              runbook_url: gateway/GUIDE.md#usherconfigurationrefused
+              runbook_url: docs/operate/runbooks.md#usherconfigurationrefused
       - {eval_time: 12m, alertname: UsherConfigurationRefused, exp_alerts: []}
 
   - name: a sidecar leaves, then the quorum is lost
@@ -320,14 +320,14 @@ tests:
           - exp_labels: {severity: warning, cluster: west, director: d1}
             exp_annotations:
               summary: "The sidecar of d1 in west is not connected to 2 of the gateways."
-              runbook_url: gateway/GUIDE.md#ushersidecardisconnected
+              runbook_url: docs/operate/runbooks.md#ushersidecardisconnected
       - eval_time: 14m
         alertname: UsherQuorumLost
         exp_alerts:
           - exp_labels: {severity: critical, cluster: west}
             exp_annotations:
               summary: "No gateway sees a majority of the sidecars of west."
-              runbook_url: gateway/GUIDE.md#usherquorumlost
+              runbook_url: docs/operate/runbooks.md#usherquorumlost
       - {eval_time: 14m, alertname: UsherSidecarDisconnected, exp_alerts: []}
 
   - name: the store restarts, and later stays away
@@ -343,7 +343,7 @@ tests:
           - exp_labels: {severity: critical}
             exp_annotations:
               summary: "2 of the gateways cannot reach the store, and serve what they last read."
-              runbook_url: gateway/GUIDE.md#usherstoreunreachable
+              runbook_url: docs/operate/runbooks.md#usherstoreunreachable
 
   - name: a certificate nears its end at one of two gateways
     interval: 1m
@@ -358,7 +358,7 @@ tests:
           - exp_labels: {severity: warning, certificate: /etc/usher/a.crt}
             exp_annotations:
               summary: "The certificate /etc/usher/a.crt expires in 20 days."
-              runbook_url: gateway/GUIDE.md#ushercertificateexpiring
+              runbook_url: docs/operate/runbooks.md#ushercertificateexpiring
       - {eval_time: 19m, alertname: UsherCertificateAboutToExpire, exp_alerts: []}
       - eval_time: 29m
         alertname: UsherCertificateAboutToExpire
@@ -366,7 +366,7 @@ tests:
           - exp_labels: {severity: critical, certificate: /etc/usher/a.crt}
             exp_annotations:
               summary: "The certificate /etc/usher/a.crt has 1.0 days left."
-              runbook_url: gateway/GUIDE.md#ushercertificateabouttoexpire
+              runbook_url: docs/operate/runbooks.md#ushercertificateabouttoexpire
       - {eval_time: 29m, alertname: UsherCertificateExpiring, exp_alerts: []}
       - {eval_time: 39m, alertname: UsherCertificateAboutToExpire, exp_alerts: []}
 
@@ -382,7 +382,7 @@ tests:
           - exp_labels: {severity: warning, director: d1}
             exp_annotations:
               summary: "The sidecar of d1 has not renewed its certificate, which has 50 days left."
-              runbook_url: gateway/GUIDE.md#ushersidecarcertificateexpiring
+              runbook_url: docs/operate/runbooks.md#ushersidecarcertificateexpiring
       - {eval_time: 80m, alertname: UsherSidecarCertificateExpiring, exp_alerts: []}
 
   - name: tokens near their end, until none is valid
@@ -399,7 +399,7 @@ tests:
           - exp_labels: {severity: warning, cluster: west}
             exp_annotations:
               summary: "2 of the tokens of west will expire within 7 days."
-              runbook_url: gateway/GUIDE.md#ushertokenexpiring
+              runbook_url: docs/operate/runbooks.md#ushertokenexpiring
       - {eval_time: 20m, alertname: UsherTokenExpiring, exp_alerts: []}
       - {eval_time: 25m, alertname: UsherNoValidToken, exp_alerts: []}
       - eval_time: 31m
@@ -408,7 +408,7 @@ tests:
           - exp_labels: {severity: critical, cluster: west}
             exp_annotations:
               summary: "west requires a token, and none is valid."
-              runbook_url: gateway/GUIDE.md#ushernovalidtoken
+              runbook_url: docs/operate/runbooks.md#ushernovalidtoken
 
   - name: a token is silent across a restart until it is revoked; one that moved or was never used is not
     interval: 1m
@@ -425,14 +425,14 @@ tests:
           - exp_labels: {severity: warning, cluster: west}
             exp_annotations:
               summary: "At least 1 of the tokens of west had no use at any gateway for an hour."
-              runbook_url: gateway/GUIDE.md#ushertokensilent
+              runbook_url: docs/operate/runbooks.md#ushertokensilent
       - eval_time: 95m
         alertname: UsherTokenSilent
         exp_alerts:
           - exp_labels: {severity: warning, cluster: west}
             exp_annotations:
               summary: "At least 1 of the tokens of west had no use at any gateway for an hour."
-              runbook_url: gateway/GUIDE.md#ushertokensilent
+              runbook_url: docs/operate/runbooks.md#ushertokensilent
       - {eval_time: 110m, alertname: UsherTokenSilent, exp_alerts: []}
 
   - name: a Device moves to another gateway, and later stops
@@ -453,14 +453,14 @@ tests:
           - exp_labels: {severity: warning, device: fw-1}
             exp_annotations:
               summary: "The Device fw-1 is silent at every gateway that knows it."
-              runbook_url: gateway/GUIDE.md#usherdevicesilent
+              runbook_url: docs/operate/runbooks.md#usherdevicesilent
       - eval_time: 50m
         alertname: UsherSourcesSilent
         exp_alerts:
           - exp_labels: {severity: info, listener: syslog}
             exp_annotations:
               summary: "At least 1 of the sources of the listener syslog sent nothing for much longer than usual."
-              runbook_url: gateway/GUIDE.md#ushersourcessilent
+              runbook_url: docs/operate/runbooks.md#ushersourcessilent
 
   - name: a rollout with a canary, a drain and the restart of a gateway fire nothing
     interval: 1m

@@ -1,4 +1,4 @@
-# Alerts for Usher's gateways, scraped as the job `usher`. Needs Prometheus 2.42. README.md explains the metrics, and
+# Alerts for Usher's gateways, scraped as the job `usher`. Needs Prometheus 2.42. See docs/operate/monitoring.md.
 # alerts.test.yaml fires each alert. `critical`: data is being lost, or the next failure cannot be handled.
 # `warning`: for the next working day. `info`: may be intended.
 #
@@ -19,7 +19,7 @@ groups:
           summary: >-
             About {{ $value | printf "%.0f" }} messages of the listener {{ $labels.listener }} were counted as
             {{ $labels.outcome }} in 10 minutes.
-          runbook_url: gateway/GUIDE.md#ushermessageslost
+          runbook_url: docs/operate/runbooks.md#ushermessageslost
 
       - alert: UsherDatagramsDropped
         expr: |
@@ -33,7 +33,7 @@ groups:
           summary: >-
             The kernel of {{ $labels.instance }} dropped about {{ $value | printf "%.0f" }} datagrams of the listener
             {{ $labels.listener }} in 10 minutes.
-          runbook_url: gateway/GUIDE.md#usherdatagramsdropped
+          runbook_url: docs/operate/runbooks.md#usherdatagramsdropped
 
       - alert: UsherMessagesTruncated
         expr: |
@@ -46,7 +46,7 @@ groups:
         annotations:
           summary: >-
             About {{ $value | printf "%.0f" }} messages of the listener {{ $labels.listener }} lost their end in 10 minutes.
-          runbook_url: gateway/GUIDE.md#ushermessagestruncated
+          runbook_url: docs/operate/runbooks.md#ushermessagestruncated
 
       # Most gRPC calls that fail have the HTTP status 200. Streams that the gateway ends on purpose are no failures.
       # Refused requests and calls (4xx) are not in the total, or anybody could silence the alert with them. A call that
@@ -70,7 +70,7 @@ groups:
           summary: >-
             {{ $value | humanizePercentage }} of the requests for {{ $labels.cluster }} at the listener
             {{ $labels.listener }} fail.
-          runbook_url: gateway/GUIDE.md#usherrequestsfailing
+          runbook_url: docs/operate/runbooks.md#usherrequestsfailing
 
       # Without the reasons that any port scanner causes, such as acl_denied and token_unknown; the board shows those.
       - alert: UsherSendersRefused
@@ -84,7 +84,7 @@ groups:
         annotations:
           summary: >-
             The listener {{ $labels.listener }} keeps refusing senders with {{ $labels.reason }}.
-          runbook_url: gateway/GUIDE.md#ushersendersrefused
+          runbook_url: docs/operate/runbooks.md#ushersendersrefused
 
       - alert: UsherRouteBroken
         expr: |
@@ -97,7 +97,7 @@ groups:
         annotations:
           summary: >-
             A route leads to the cluster {{ $labels.cluster }}, which does not exist or lacks the service.
-          runbook_url: gateway/GUIDE.md#usherroutebroken
+          runbook_url: docs/operate/runbooks.md#usherroutebroken
 
       - alert: UsherAccessLogIncomplete
         expr: |
@@ -110,7 +110,7 @@ groups:
         annotations:
           summary: >-
             {{ $labels.instance }} dropped about {{ $value | printf "%.0f" }} lines of its access log in 10 minutes.
-          runbook_url: gateway/GUIDE.md#usheraccesslogincomplete
+          runbook_url: docs/operate/runbooks.md#usheraccesslogincomplete
 
   - name: usher-2-who-is-out
     rules:
@@ -121,7 +121,7 @@ groups:
         annotations:
           summary: >-
             No gateway is ready, or Prometheus reaches none.
-          runbook_url: gateway/GUIDE.md#ushernogateway
+          runbook_url: docs/operate/runbooks.md#ushernogateway
 
       - alert: UsherGatewayDown
         expr: |
@@ -132,7 +132,7 @@ groups:
         annotations:
           summary: >-
             The gateway {{ $labels.instance }} does not answer or is not ready; another one serves.
-          runbook_url: gateway/GUIDE.md#ushergatewaydown
+          runbook_url: docs/operate/runbooks.md#ushergatewaydown
 
       - alert: UsherClusterDown
         expr: |
@@ -144,7 +144,7 @@ groups:
         annotations:
           summary: >-
             No Director of {{ $labels.cluster }} takes traffic from any gateway.
-          runbook_url: gateway/GUIDE.md#usherclusterdown
+          runbook_url: docs/operate/runbooks.md#usherclusterdown
 
       # A Director that is drained, disabled or being updated never has the condition `down`. The cause is no label, so
       # that the alert stays the same one when the cause changes.
@@ -161,7 +161,7 @@ groups:
             {{ $labels.director }} of {{ $labels.cluster }} is down
             {{- with printf "usher_director_condition{director=%q,condition='down'}" $labels.director | query }}:
             {{ . | first | label "cause" }}{{ end }}.
-          runbook_url: gateway/GUIDE.md#usherdirectordown
+          runbook_url: docs/operate/runbooks.md#usherdirectordown
 
       - alert: UsherDirectorUnreachable
         expr: |
@@ -177,7 +177,7 @@ groups:
           summary: >-
             {{ $labels.instance }} cannot use {{ $value }} of the Directors of {{ $labels.cluster }} that another gateway
             finds healthy.
-          runbook_url: gateway/GUIDE.md#usherdirectorunreachable
+          runbook_url: docs/operate/runbooks.md#usherdirectorunreachable
 
       - alert: UsherDirectorLeftDrained
         expr: count by (cluster, director) (usher_director_condition{condition=~"draining|drained"})
@@ -187,7 +187,7 @@ groups:
         annotations:
           summary: >-
             {{ $labels.director }} of {{ $labels.cluster }} has been drained for more than a day.
-          runbook_url: gateway/GUIDE.md#usherdirectorleftdrained
+          runbook_url: docs/operate/runbooks.md#usherdirectorleftdrained
 
       # A rollout that waits is a warning once no step has changed for 10 minutes. A pause is intended.
       - alert: UsherRolloutStopped
@@ -201,7 +201,7 @@ groups:
         annotations:
           summary: >-
             The rollout of {{ $labels.cluster }} needs you: {{ $labels.condition }}.
-          runbook_url: gateway/GUIDE.md#usherrolloutstopped
+          runbook_url: docs/operate/runbooks.md#usherrolloutstopped
 
       - alert: UsherConfigurationRefused
         expr: min by (instance) (usher_config_last_reload_successful) == 0
@@ -210,7 +210,7 @@ groups:
         annotations:
           summary: >-
             {{ $labels.instance }} has refused a changed file, and runs with the old configuration.
-          runbook_url: gateway/GUIDE.md#usherconfigurationrefused
+          runbook_url: docs/operate/runbooks.md#usherconfigurationrefused
 
   - name: usher-3-is-there-quorum
     rules:
@@ -226,7 +226,7 @@ groups:
         annotations:
           summary: >-
             No gateway sees a majority of the sidecars of {{ $labels.cluster }}.
-          runbook_url: gateway/GUIDE.md#usherquorumlost
+          runbook_url: docs/operate/runbooks.md#usherquorumlost
 
       - alert: UsherSidecarDisconnected
         expr: |
@@ -241,7 +241,7 @@ groups:
         annotations:
           summary: >-
             The sidecar of {{ $labels.director }} in {{ $labels.cluster }} is not connected to {{ $value }} of the gateways.
-          runbook_url: gateway/GUIDE.md#ushersidecardisconnected
+          runbook_url: docs/operate/runbooks.md#ushersidecardisconnected
 
       - alert: UsherStoreUnreachable
         expr: count(usher_store_reachable == 0)
@@ -251,7 +251,7 @@ groups:
         annotations:
           summary: >-
             {{ $value }} of the gateways cannot reach the store, and serve what they last read.
-          runbook_url: gateway/GUIDE.md#usherstoreunreachable
+          runbook_url: docs/operate/runbooks.md#usherstoreunreachable
 
   - name: usher-4-what-expires
     rules:
@@ -264,7 +264,7 @@ groups:
         annotations:
           summary: >-
             The certificate {{ $labels.certificate }} expires in {{ $value | printf "%.0f" }} days.
-          runbook_url: gateway/GUIDE.md#ushercertificateexpiring
+          runbook_url: docs/operate/runbooks.md#ushercertificateexpiring
 
       - alert: UsherCertificateAboutToExpire
         expr: (min by (certificate) (usher_tls_certificate_not_after_seconds) - time()) / 86400 < 3
@@ -274,7 +274,7 @@ groups:
         annotations:
           summary: >-
             The certificate {{ $labels.certificate }} has {{ $value | printf "%.1f" }} days left.
-          runbook_url: gateway/GUIDE.md#ushercertificateabouttoexpire
+          runbook_url: docs/operate/runbooks.md#ushercertificateabouttoexpire
 
       # Sidecars renew with 121 days left, at one gateway; the others know only the old date.
       - alert: UsherSidecarCertificateExpiring
@@ -286,7 +286,7 @@ groups:
           summary: >-
             The sidecar of {{ $labels.director }} has not renewed its certificate, which has
             {{ $value | printf "%.0f" }} days left.
-          runbook_url: gateway/GUIDE.md#ushersidecarcertificateexpiring
+          runbook_url: docs/operate/runbooks.md#ushersidecarcertificateexpiring
 
       - alert: UsherTokenExpiring
         expr: |
@@ -298,7 +298,7 @@ groups:
         annotations:
           summary: >-
             {{ $value }} of the tokens of {{ $labels.cluster }} will expire within 7 days.
-          runbook_url: gateway/GUIDE.md#ushertokenexpiring
+          runbook_url: docs/operate/runbooks.md#ushertokenexpiring
 
       # Leaves time to create the first token of a new cluster.
       - alert: UsherNoValidToken
@@ -309,7 +309,7 @@ groups:
         annotations:
           summary: >-
             {{ $labels.cluster }} requires a token, and none is valid.
-          runbook_url: gateway/GUIDE.md#ushernovalidtoken
+          runbook_url: docs/operate/runbooks.md#ushernovalidtoken
 
   - name: usher-5-who-is-silent
     rules:
@@ -327,7 +327,7 @@ groups:
         annotations:
           summary: >-
             At least {{ $value }} of the tokens of {{ $labels.cluster }} had no use at any gateway for an hour.
-          runbook_url: gateway/GUIDE.md#ushertokensilent
+          runbook_url: docs/operate/runbooks.md#ushertokensilent
 
       - alert: UsherDeviceSilent
         expr: min by (device) (usher_device_silent) == 1
@@ -337,7 +337,7 @@ groups:
         annotations:
           summary: >-
             The Device {{ $labels.device }} is silent at every gateway that knows it.
-          runbook_url: gateway/GUIDE.md#usherdevicesilent
+          runbook_url: docs/operate/runbooks.md#usherdevicesilent
 
       # A source that has moved to another gateway is silent at the old one. So this compares the sources that one
       # gateway has seen with those that are active at any.
@@ -349,4 +349,4 @@ groups:
         annotations:
           summary: >-
             At least {{ $value }} of the sources of the listener {{ $labels.listener }} sent nothing for much longer than usual.
-          runbook_url: gateway/GUIDE.md#ushersourcessilent
+          runbook_url: docs/operate/runbooks.md#ushersourcessilent

@@ -22,8 +22,9 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs the blocks of `gateway/GUIDE.md` in order, with nothing changed but ports: `sh` is pasted into a shell, `text`
-/// is part of what the block before printed, and `yaml` configures an exporter of the OpenTelemetry SDK.
+/// Runs the numbered steps of `docs/getting-started.md` and `docs/production.md` in order, with nothing changed but
+/// ports: `sh` is pasted into a shell, `text` is part of what the block before printed, and `yaml` configures an
+/// exporter of the OpenTelemetry SDK.
 class GuideIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\n(.*?)^```$");
@@ -41,7 +42,7 @@ class GuideIT {
 
     @Test
     void everyBlockOfTheGuideWorks() throws IOException {
-        var guide = withFreePorts(Files.readString(ChildJvm.projectFile("gateway", "GUIDE.md")));
+        var guide = withFreePorts(fromStep(1, "getting-started.md") + fromStep(7, "production.md"));
         assertThat(BLOCK.matcher(guide).replaceAll(""))
                 .as("blocks that would not run")
                 .doesNotContain("```", "~~~", "\n    ");
@@ -65,6 +66,10 @@ class GuideIT {
                 postgresql.run("$owner $bin/pg_ctl -D data stop -m immediate");
             }
         }
+    }
+
+    private static String fromStep(int number, String page) throws IOException {
+        return find("(?s)(\n## " + number + "\\. .*)", Files.readString(ChildJvm.projectFile("docs", page)));
     }
 
     private String withFreePorts(String text) {
@@ -138,7 +143,7 @@ class GuideIT {
                         .setTimeout(TIMEOUT)
                         .build()
                 : OtlpHttpLogRecordExporter.builder()
-                        .setEndpoint(find("uri: (.*)", yaml))
+                        .setEndpoint(find("logs_endpoint: (.*)", yaml))
                         .addHeader(header, credential)
                         .setTrustedCertificates(authority)
                         .setTimeout(TIMEOUT)

@@ -22,10 +22,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class AlertRulesTest {
+    private static final String RUNBOOKS = "docs/operate/runbooks.md";
+
+    /// How many alerts were released with a link to `gateway/GUIDE.md`.
+    private static final int ALERTS_WITH_FORMER_ADDRESS = 26;
+
     private final List<JsonObject> alerts = MonitoringFiles.alerts();
     private final List<String> names =
             alerts.stream().map(alert -> alert.getString("alert")).toList();
-    private final String guide = MonitoringFiles.read(Path.of("GUIDE.md"));
+    private final String page = MonitoringFiles.read(Path.of("..", RUNBOOKS));
 
     @Test
     @Tag("full")
@@ -56,18 +61,35 @@ class AlertRulesTest {
             assertThat(alert.getJsonObject("labels").getString("severity")).isIn("critical", "warning", "info");
             assertThat(annotations.getString("summary")).isNotBlank();
             assertThat(annotations.getString("runbook_url"))
-                    .isEqualTo("gateway/GUIDE.md#" + alert.getString("alert").toLowerCase(Locale.ROOT));
+                    .isEqualTo(RUNBOOKS + "#" + alert.getString("alert").toLowerCase(Locale.ROOT));
         });
-        assertThat(find("(?m)^### (Usher\\w+)\n\n[^#\n]", guide)).containsExactlyElementsOf(names);
-        assertThat(find("]\\(#(usher\\w+)\\)", guide).stream().distinct())
+        assertThat(find("(?m)^### (Usher\\w+)\n\n[^#\n]", page)).containsExactlyElementsOf(names);
+        assertThat(find("]\\(#(usher\\w+)\\)", page).stream().distinct())
                 .containsExactlyInAnyOrderElementsOf(names.stream()
                         .map(name -> name.toLowerCase(Locale.ROOT))
                         .toList());
     }
 
     @Test
+    void theAddressesInReleasedAlertsLeadToTheirRunbooks() {
+        var former = MonitoringFiles.read(Path.of("GUIDE.md"));
+
+        var released = find("(?m)^### (Usher\\w+)$", former);
+
+        assertThat(released)
+                .hasSize(ALERTS_WITH_FORMER_ADDRESS)
+                .doesNotHaveDuplicates()
+                .isSubsetOf(names);
+        for (var name : released) {
+            assertThat(former)
+                    .contains("### %s\n\n[Open the runbook](../%s#%s)"
+                            .formatted(name, RUNBOOKS, name.toLowerCase(Locale.ROOT)));
+        }
+    }
+
+    @Test
     void theCommandsOfTheRunbooksExist() {
-        var runbooks = find("(?s)\n## Runbooks\n(.*?)\n## ", guide).getFirst();
+        var runbooks = find("(?s)\n## Runbooks\n(.*)", page).getFirst();
         var context = new CommandEnvironment(
                 Terminal.system(), Map.of(), new FakeTicker(), _ -> {}, ZoneOffset.UTC, new SecureRandom());
 

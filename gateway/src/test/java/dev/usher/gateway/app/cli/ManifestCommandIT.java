@@ -39,7 +39,8 @@ class ManifestCommandIT extends CommandFixture {
         environment.put("SOUTH_KEY", key);
         var file = Files.writeString(
                 folder.resolve("south.yaml"),
-                Files.readString(Path.of("CLI.md")).replaceFirst("(?s).*```yaml\n(.*?)```.*", "$1"));
+                Files.readString(Path.of("../docs/operate/command-line.md"))
+                        .replaceFirst("(?s).*```yaml\n(.*?)```.*", "$1"));
         run("diff -f " + file).failed(1);
         assertThat(run("get clusters").ok()).doesNotContain("south");
 
