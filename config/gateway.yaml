@@ -6,8 +6,8 @@
 #
 # A gateway reads its file again on SIGHUP, and when the file or one that it names by ${file:...} has changed. If it finds
 # a mistake, or cannot bind a listener, it applies nothing. Listeners, clusters, users and API tokens can change while it
-# runs; gateway/EDGE.md says what open connections notice. A file with any other change is rejected, as that needs a restart.
-# usher reload --or-replace, and systemctl reload, apply it by a new process that takes over the sockets.
+# runs; docs/operate/reload.md says what open connections notice. A file with any other change is rejected, as that needs a
+# restart. usher reload --or-replace, and systemctl reload, apply it by a new process that takes over the sockets.
 
 # The version of this format. Required: 1.
 version: 1
@@ -251,7 +251,7 @@ listeners:
       # take to deliver its last messages to the Director.
       response: 60s
 
-    # A listener for syslog over TLS. gateway/DEVICES.md explains TCP listeners.
+    # A listener for syslog over TLS. docs/traffic/syslog-tcp.md explains TCP listeners.
   - name: syslog-tls
     # Required for this kind.
     protocol: tcp
@@ -328,7 +328,7 @@ listeners:
       # Without framing: in place of idle, once one side has ended its output. Default: 60s.
       response: 60s
 
-    # A listener for datagrams: syslog, flows or SNMP. gateway/UDP.md explains UDP listeners.
+    # A listener for datagrams: syslog, flows or SNMP. docs/traffic/udp-flows.md explains UDP listeners.
   - name: flows
     # Required for this kind. Needs Linux.
     protocol: udp
@@ -362,7 +362,7 @@ listeners:
       size: 32MiB
       # How often a Director gets them again, in case it was restarted unnoticed. 100ms..1d. Default: 1m.
       refresh: 1m
-    # Limits; gateway/UDP.md says what happens when one is reached.
+    # Limits; docs/traffic/udp-flows.md says what happens when one is reached.
     limits:
       # Each session has a socket, so at most half of the limit of open files is used. 1..1000000. Default: 10000.
       sessions: 10000
@@ -447,7 +447,7 @@ clusters:
             sources: [10.1.0.0/16]
             # The listeners that accept it; empty for all. Default: [].
             listeners: [agents]
-    # How a Director is chosen; gateway/EDGE.md explains it.
+    # How a Director is chosen; docs/traffic/balancing.md explains it.
     balancing:
       # least_requests (of two random Directors the one with fewer requests in flight for its weight), weighted (in turn,
       # by weight), round_robin (in turn; weights other than 0 count the same) or consistent_hash. Default: least_requests.

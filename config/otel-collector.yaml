@@ -2,8 +2,11 @@
 # gateway.yaml explains every setting.
 #
 # The health checks need the Collector's extension health_check, which answers GET / at port 13133 with 200 once the
-# Collector is ready. In each Collector's configuration:
+# Collector is ready. The receivers need an address too, as they listen only on localhost by default. In each Collector's
+# configuration:
 #
+#   receivers:
+#     otlp: {protocols: {grpc: {endpoint: "0.0.0.0:4317"}, http: {endpoint: "0.0.0.0:4318"}}}
 #   extensions:
 #     health_check: {endpoint: "0.0.0.0:13133"}
 #   service:
