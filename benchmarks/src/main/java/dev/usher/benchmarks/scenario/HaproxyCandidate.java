@@ -13,7 +13,7 @@ final class HaproxyCandidate {
     private HaproxyCandidate() {}
 
     static Candidate start(SharedInputs inputs) throws IOException {
-        var ports = SharedInputs.freePorts(2);
+        var ports = HeldPorts.reserve(2);
         var folder = inputs.folder();
         var configuration = new StringBuilder(configuration(inputs, ports));
         for (var port : inputs.directorPorts()) {

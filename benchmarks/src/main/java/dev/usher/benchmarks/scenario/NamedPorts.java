@@ -7,7 +7,7 @@ import java.util.List;
 record NamedPorts<N>(List<N> names, List<Integer> all) {
 
     static <N> NamedPorts<N> find(N[] names) throws IOException {
-        return new NamedPorts<>(List.of(names), SharedInputs.freePorts(names.length));
+        return new NamedPorts<>(List.of(names), HeldPorts.reserve(names.length));
     }
 
     int of(N name) {

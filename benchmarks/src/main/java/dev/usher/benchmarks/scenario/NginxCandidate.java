@@ -41,7 +41,7 @@ final class NginxCandidate {
     private NginxCandidate() {}
 
     static Candidate start(SharedInputs inputs) throws IOException {
-        var ports = SharedInputs.freePorts(2);
+        var ports = HeldPorts.reserve(2);
         var folder = inputs.folder();
         Files.writeString(folder.resolve("nginx.conf"), configuration(inputs, ports));
         var command = List.of("nginx", "-p", folder.toString(), "-c", "nginx.conf", "-e", "stderr");

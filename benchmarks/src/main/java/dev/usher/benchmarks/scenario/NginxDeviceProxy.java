@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 /// and is drained by a reload. *Confined to one thread.*
 final class NginxDeviceProxy implements DeviceProxy {
 
-    private final int port = SharedInputs.freePorts(1).getFirst();
+    private final int port = HeldPorts.reserve(1).getFirst();
     private final Path file;
     private final String servers;
     private final ChildProcess master;

@@ -1,8 +1,6 @@
 package dev.usher.benchmarks.scenario;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -56,21 +54,6 @@ record SharedInputs(Path home, Path folder, HttpProtocol protocol, List<String> 
 
     Path privateKey() {
         return folder.resolve(Certificate.PRIVATE_KEY_FILE);
-    }
-
-    /// Ports on loopback that are free now.
-    static List<Integer> freePorts(int count) throws IOException {
-        var sockets = new ArrayList<ServerSocket>();
-        try {
-            while (sockets.size() < count) {
-                sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-            }
-            return sockets.stream().map(ServerSocket::getLocalPort).toList();
-        } finally {
-            for (var socket : sockets) {
-                socket.close();
-            }
-        }
     }
 
     private static String token(SecureRandom random) {

@@ -24,7 +24,7 @@ final class UsherCandidate {
     /// @param change is applied to the configuration file
     static Candidate start(SharedInputs inputs, int core, String name, UnaryOperator<String> change)
             throws IOException {
-        var ports = SharedInputs.freePorts(3);
+        var ports = HeldPorts.reserve(3);
         Files.writeString(inputs.folder().resolve(name + ".yaml"), change.apply(configuration(inputs, ports)));
         // The launcher replaces itself with the JVM, so its pid is the one to measure.
         var launcher = inputs.home().resolve("gateway/bin/usher").toString();

@@ -26,7 +26,7 @@ final class UsherDeviceProxy implements DeviceProxy {
 
     private final HttpClient client = HttpClient.newHttpClient();
     private final TokenValue token = TokenValue.generate(new SecureRandom());
-    private final int adminPort = SharedInputs.freePorts(1).getFirst();
+    private final int adminPort = HeldPorts.reserve(1).getFirst();
     private final NamedPorts<Listener> ports = NamedPorts.find(Listener.values());
     private final Path file;
     private final ChildProcess process;

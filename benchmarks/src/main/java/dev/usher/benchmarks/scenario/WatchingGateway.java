@@ -28,7 +28,7 @@ final class WatchingGateway implements AutoCloseable {
 
     /// Starts the gateway, without waiting until it is ready.
     WatchingGateway(Path home, Path folder, String name, List<WatchedCluster> clusters) throws IOException {
-        var ports = SharedInputs.freePorts(2);
+        var ports = HeldPorts.reserve(2);
         this.port = ports.get(0);
         Files.writeString(folder.resolve(name + ".yaml"), """
                 version: 1

@@ -163,6 +163,7 @@ class AdminServerLifecycleIT {
 
     private JavaProcess gateway() {
         var file = folder.resolve("gateway.yaml");
+        int closed = ports.findConsecutive(3);
         TestCertificates.write(file, """
                 version: 1
                 gateway: {name: it}
@@ -174,10 +175,10 @@ class AdminServerLifecycleIT {
                 clusters:
                   - name: eu-west
                     directors:
-                      - {name: d-1, address: 127.0.0.1, port: 21001, services: {http: 22001}}
-                      - {name: d-2, address: 127.0.0.1, port: 21003, services: {http: 22002}}
-                      - {name: d-3, address: 127.0.0.1, port: 21005, services: {http: 22003}}
-                """.formatted(port, ports.findFree()));
+                      - {name: d-1, address: 127.0.0.1, port: %3$d, services: {http: %4$d}}
+                      - {name: d-2, address: 127.0.0.2, port: %3$d, services: {http: %4$d}}
+                      - {name: d-3, address: 127.0.0.3, port: %3$d, services: {http: %4$d}}
+                """.formatted(port, ports.findFree(), closed, closed + 2));
         return JavaProcess.start(
                 folder.resolve("gateway.log"), JavaProcess.SMALL_JVM_FLAGS, Usher.class, "gateway", file.toString());
     }

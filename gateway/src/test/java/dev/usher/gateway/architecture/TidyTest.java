@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Checks all source files against [SourceFileRules], and those rules with short examples.
+/// Checks all source files against [SourceFileRules] and [PortRules], and the former with short examples.
 class TidyTest {
 
     private static final Path MAIN_FILE = Path.of("gateway/src/main/java/x/Route.java");
@@ -25,6 +25,16 @@ class TidyTest {
         var violations = new ArrayList<String>();
         for (var file : sources) {
             violations.addAll(SourceFileRules.violations(file, Files.readAllLines(file)));
+        }
+
+        assertThat(violations).isEmpty();
+    }
+
+    @Test
+    void noTestChoosesAPortAndBindsItLater() throws IOException {
+        var violations = new ArrayList<String>();
+        for (var file : sources) {
+            violations.addAll(PortRules.violations(file, Files.readString(file)));
         }
 
         assertThat(violations).isEmpty();

@@ -14,6 +14,7 @@ import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.testkit.StubDirector;
+import dev.usher.membership.time.FreePorts;
 import dev.usher.membership.time.Ticker;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -34,7 +35,6 @@ final class StoreEditor implements AutoCloseable {
     private final DirectorEditor directors;
     private final ClusterEditor clusters;
     private final AccessTokenLifecycle tokens;
-    private int coordinationPort = 19_301;
 
     /// @param yaml listeners and clusters of the gateways' configuration file
     StoreEditor(DatabaseLocation database, String yaml) {
@@ -63,10 +63,10 @@ final class StoreEditor implements AutoCloseable {
 
     /// Creates a self-managed cluster that requires tokens, and its Directors.
     void createCluster(String cluster, List<StubDirector> stubs) {
-        stubs.forEach(stub -> requireDone(
-                directors.create(AUTHOR, """
+        stubs.forEach(stub -> requireDone(directors.create(
+                AUTHOR, """
                 {"name": "%s", "type": "self_managed", "address": "127.0.0.1", "port": %d, "services": {"http": %d}}
-                """.formatted(stub.name(), coordinationPort += 2, stub.port()), false)));
+                """.formatted(stub.name(), FreePorts.reserveConsecutive(2), stub.port()), false)));
         var names = stubs.stream()
                 .map(stub -> "{\"name\": \"" + stub.name() + "\"}")
                 .collect(Collectors.joining(", "));

@@ -2,8 +2,8 @@ package dev.usher.gateway.testkit;
 
 import dev.usher.membership.time.FreePorts;
 
-/// Finds free ports of 127.0.0.1 for processes whose port must be known before they start, or stay the same
-/// after a restart. Another process may still take a port before it is used, which fails the test.
+/// Reserves ports for processes whose port must be known before they start, or stay the same after a restart.
+/// [FreePorts] holds them until this JVM ends.
 public final class LocalPorts {
 
     public int findFree() {

@@ -1,5 +1,6 @@
 package dev.usher.gateway.testkit;
 
+import dev.usher.membership.time.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -26,7 +27,8 @@ public final class SocketDirector implements AutoCloseable {
     public SocketDirector(String name, ServerSocketFactory sockets) {
         this.name = name;
         try {
-            this.server = sockets.createServerSocket(0, 128, InetAddress.getLoopbackAddress());
+            this.server =
+                    sockets.createServerSocket(FreePorts.reserveConsecutive(1), 128, InetAddress.getLoopbackAddress());
             server.setSoTimeout(TIMEOUT_MILLIS);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -64,6 +66,7 @@ public final class SocketDirector implements AutoCloseable {
     public void kill() {
         try {
             server.close();
+            FreePorts.awaitTcpClosed(port());
             for (var socket : accepted) {
                 socket.close();
             }

@@ -2,6 +2,7 @@ package dev.usher.gateway.testkit;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.usher.membership.time.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramPacket;
@@ -18,6 +19,7 @@ public final class UdpPeer implements AutoCloseable {
     private final InetSocketAddress address;
     private final List<Datagram> received = new CopyOnWriteArrayList<>();
     private final Thread receiver;
+    private final boolean reserved;
 
     /// @param text one character for each byte
     public record Datagram(String text, InetSocketAddress sender) {
@@ -39,6 +41,7 @@ public final class UdpPeer implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         address = (InetSocketAddress) socket.getLocalSocketAddress();
+        reserved = FreePorts.isReserved(port);
         receiver = Thread.ofPlatform().daemon().start(this::receive);
     }
 
@@ -97,7 +100,11 @@ public final class UdpPeer implements AutoCloseable {
     /// Returns when the port is closed.
     @Override
     public void close() {
+        boolean wasOpen = !socket.isClosed();
         socket.close();
         ConnectionFaults.await("the receiving thread ends", () -> !receiver.isAlive());
+        if (wasOpen && reserved) {
+            FreePorts.awaitUdpClosed(port());
+        }
     }
 }

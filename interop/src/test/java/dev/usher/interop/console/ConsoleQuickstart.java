@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.interop.ChildJvm;
 import dev.usher.membership.time.Eventually;
+import dev.usher.membership.time.QuickstartOffsets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -21,15 +22,8 @@ final class ConsoleQuickstart implements AutoCloseable {
 
     /// Waits until the quickstart is ready.
     ConsoleQuickstart() throws IOException {
-        // The ports lie below those of FreePorts. A quickstart ends at once if one is in use.
-        int offset = 10_000;
-        var process = launch(offset);
-        while (!process.isAlive() && output().contains("is in use") && offset < 11_000) {
-            offset += 10;
-            process = launch(offset);
-        }
-        supervisor = process;
-        assertThat(process.isAlive()).withFailMessage(this::output).isTrue();
+        supervisor = launch(QuickstartOffsets.reserve());
+        assertThat(supervisor.isAlive()).withFailMessage(this::output).isTrue();
     }
 
     ConsoleApi api() {

@@ -4,11 +4,12 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.UnknownHostException;
 
-/// Finds free addresses in 127.0.0.0/8 to listen on. The search for a purpose always starts at the same
-/// address, so that it normally finds the same one again: the JDK caches name look-ups for half a minute.
+/// Finds free addresses in 127.0.0.0/8 to listen on. In one process the search for a purpose always starts at the
+/// same address, so that it normally finds the same one again: the JDK caches name look-ups for half a minute.
+/// Another process starts elsewhere, because Hazelcast binds its address only some time after the search.
 final class LoopbackAddressAllocator {
 
     private static final int ATTEMPTS = 64;
@@ -21,9 +22,10 @@ final class LoopbackAddressAllocator {
 
     /// Returns the first address at which `binding` succeeds.
     static InetAddress allocate(String purpose, Binding binding) throws IOException {
+        int first = (ProcessHandle.current().pid() + "/" + purpose).hashCode();
         BindException taken = null;
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            var address = address(purpose.hashCode() + attempt);
+            var address = address(first + attempt);
             try {
                 binding.bind(address);
                 return address;
@@ -35,11 +37,14 @@ final class LoopbackAddressAllocator {
     }
 
     /// Throws a BindException when one of Hazelcast's ports is taken.
+    ///
+    /// The probe does not listen. A process that another thread is starting has a copy of every socket
+    /// for a moment, and the copy of a listener would keep the port taken after the check.
     static void checkPortsFree(InetAddress address) throws IOException {
         for (var type : MeshTrafficType.values()) {
-            try (var probe = new ServerSocket()) {
+            try (var probe = new Socket()) {
                 probe.setReuseAddress(true);
-                probe.bind(new InetSocketAddress(address, type.port()), 1);
+                probe.bind(new InetSocketAddress(address, type.port()));
             }
         }
     }

@@ -37,9 +37,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /// Managed sidecars in the test process, with real Hazelcast members, a Director, and fake gateways without
 /// a network.
+@Isolated("asserts that closed ports are free at once, which the start of a process delays")
 class ManagedSidecarIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -54,7 +56,7 @@ class ManagedSidecarIT {
 
     @BeforeEach
     void startDirector() throws IOException {
-        director = serve(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        director = serve(new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.reserveConsecutive(1)));
         for (int n = 0; n < 6; n++) {
             ports.add(FreePorts.reserveConsecutive(2));
         }
@@ -176,6 +178,7 @@ class ManagedSidecarIT {
 
         var address = director.getAddress();
         director.stop(0);
+        FreePorts.awaitTcpClosed(address.getPort());
         gateway.disconnect();
         requireNonNull(Hazelcast.getHazelcastInstanceByName("director-1"))
                 .getLifecycleService()

@@ -66,7 +66,7 @@ public final class SidecarCluster implements AutoCloseable {
     public static SidecarCluster prepare(Path folder, String name, Tls tls, Host host) throws IOException {
         var cluster = new SidecarCluster(folder, name, tls, host);
         for (int number = 1; number <= SIZE; number++) {
-            cluster.directorPorts.add(0);
+            cluster.directorPorts.add(FreePorts.reserveConsecutive(1));
             cluster.startDirector(number);
             cluster.ports.add(FreePorts.reserveConsecutive(2));
         }
@@ -88,7 +88,6 @@ public final class SidecarCluster implements AutoCloseable {
                 exchange.close();
             });
             server.start();
-            directorPorts.set(number - 1, server.getAddress().getPort());
             directors.put(number, server);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -99,6 +98,7 @@ public final class SidecarCluster implements AutoCloseable {
         var server = directors.remove(number);
         if (server != null) {
             server.stop(0);
+            FreePorts.awaitTcpClosed(directorPort(number));
         }
     }
 

@@ -84,6 +84,7 @@ class MeshChangeIT extends MeshTestCase {
     }
 
     private void assertMutuallyAccepted(MeshCredentials first, MeshCredentials second) throws IOException {
+        choosePorts();
         try (var one = sidecar("director-1", first);
                 var _ = new EchoServer(one.hazelcastAddress(), MEMBER_PORT, "m");
                 var two = sidecar("director-2", second);

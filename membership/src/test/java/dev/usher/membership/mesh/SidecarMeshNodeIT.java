@@ -17,8 +17,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /// Forwarding through the mesh, and how tunnels and nodes close.
+@Isolated("asserts that closed ports are free at once, which the start of a process delays")
 class SidecarMeshNodeIT extends MeshTestCase {
 
     @Test

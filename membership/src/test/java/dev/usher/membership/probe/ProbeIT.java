@@ -3,6 +3,7 @@ package dev.usher.membership.probe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.membership.probe.ProbeResult.Cause;
+import dev.usher.membership.time.FreePorts;
 import dev.usher.membership.time.Ticker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,7 +32,7 @@ class ProbeIT {
 
     @BeforeEach
     void listen() throws IOException {
-        server = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
+        server = new ServerSocket(FreePorts.reserveConsecutive(1), 8, InetAddress.getLoopbackAddress());
     }
 
     @AfterEach
@@ -89,6 +90,7 @@ class ProbeIT {
     @Test
     void aPortWithoutAListenerIsRefused() throws IOException {
         server.close();
+        FreePorts.awaitTcpClosed(server.getLocalPort());
 
         assertThat(http().cause()).isEqualTo(Cause.REFUSED);
         assertThat(tcp().cause()).isEqualTo(Cause.REFUSED);

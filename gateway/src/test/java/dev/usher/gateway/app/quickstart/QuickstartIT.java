@@ -3,6 +3,7 @@ package dev.usher.gateway.app.quickstart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.membership.time.Eventually;
+import dev.usher.membership.time.QuickstartOffsets;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -152,7 +153,7 @@ class QuickstartIT {
                         launcher.toString(),
                         "quickstart",
                         "--port-offset",
-                        "" + RunningQuickstart.freeOffset(),
+                        "" + QuickstartOffsets.reserve(),
                         "--data-dir",
                         data.toString())
                 .redirectErrorStream(true)
@@ -247,7 +248,7 @@ class QuickstartIT {
 
     @Test
     void aPortInUseIsReportedWithTheOptionThatHelps(@TempDir Path workingDirectory) throws Exception {
-        var offset = RunningQuickstart.freeOffset();
+        var offset = QuickstartOffsets.reserve();
         try (var _ = new ServerSocket(new QuickstartPorts(offset).admin(), 1, InetAddress.getLoopbackAddress())) {
             var data = workingDirectory.resolve("data");
 

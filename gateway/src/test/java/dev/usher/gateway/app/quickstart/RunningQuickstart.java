@@ -2,6 +2,7 @@ package dev.usher.gateway.app.quickstart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.membership.time.QuickstartOffsets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
@@ -46,7 +46,7 @@ final class RunningQuickstart implements AutoCloseable {
 
     /// Starts `launcher` with free ports and waits until `quickstart.env` exists.
     static RunningQuickstart start(Path launcher, Path dataDirectory, Path workingDirectory) throws Exception {
-        var offset = freeOffset();
+        var offset = QuickstartOffsets.reserve();
         var output = workingDirectory.resolve("output");
         var command = List.of(
                 launcher.toString(),
@@ -76,14 +76,6 @@ final class RunningQuickstart implements AutoCloseable {
             running.readEnvironmentFile();
             return running;
         }
-    }
-
-    static int freeOffset() {
-        return IntStream.iterate(12_000, offset -> offset + 500)
-                .limit(70)
-                .filter(offset -> new QuickstartPorts(offset).firstPortInUse() == null)
-                .findFirst()
-                .orElseThrow();
     }
 
     /// Reads `quickstart.env` with a shell.

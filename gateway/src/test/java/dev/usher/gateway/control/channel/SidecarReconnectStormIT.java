@@ -139,17 +139,19 @@ class SidecarReconnectStormIT {
                   - {name: in, address: "127.0.0.1:%d", target: {cluster: cluster-0, service: http}}
                 clusters:
                 """.formatted(controlPort, listenerPort));
+        int closed = new LocalPorts().findConsecutive(3);
         for (int cluster = 0; cluster < CLUSTERS; cluster++) {
             yaml.append("  - name: cluster-")
                     .append(cluster)
                     .append("\n    health: {check: tcp, interval: 5m}\n    directors:\n");
             for (int number = 0; number < SIZE; number++) {
-                yaml.append("      - {name: %s, address: 127.0.%d.%d, port: 20001, services: {http: %d}}\n"
+                yaml.append("      - {name: %s, address: 127.0.%d.%d, port: %d, services: {http: %d}}\n"
                         .formatted(
                                 name(cluster, number),
                                 number == 0 && cluster == 0 ? 0 : cluster + 1,
                                 number + 1,
-                                number == 0 && cluster == 0 ? director : 1));
+                                closed,
+                                number == 0 && cluster == 0 ? director : closed + 2));
             }
         }
         return yaml.toString();

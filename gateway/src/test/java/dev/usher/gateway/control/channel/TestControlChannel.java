@@ -14,6 +14,7 @@ import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.EnrolmentKeys;
 import dev.usher.gateway.testkit.TestCertificates;
+import dev.usher.membership.time.FreePorts;
 import dev.usher.membership.time.Ticker;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -50,7 +51,7 @@ final class TestControlChannel implements AutoCloseable {
     private final GatewayConfiguration configuration;
     private final SqlStore store;
     private @Nullable ControlChannelServer server;
-    private int port;
+    private final int port = FreePorts.reserveConsecutive(1);
     private int streams = ControlConcurrencyLimit.STREAMS_MAX;
 
     CertificateAuthority authority;
@@ -170,7 +171,6 @@ final class TestControlChannel implements AutoCloseable {
                 Ticker.system());
         try {
             server = new ControlChannelServer(settings, dependencies, streams);
-            port = server.port();
         } catch (IOException | GeneralSecurityException e) {
             throw new AssertionError(e);
         }
@@ -180,6 +180,7 @@ final class TestControlChannel implements AutoCloseable {
         if (server != null) {
             server.stop();
             server = null;
+            FreePorts.awaitTcpClosed(port);
         }
     }
 

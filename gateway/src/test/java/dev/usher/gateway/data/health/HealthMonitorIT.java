@@ -11,6 +11,7 @@ import dev.usher.gateway.core.status.DirectorEventBus;
 import dev.usher.gateway.data.state.DirectorStateRegistry;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.testkit.SampleClusters;
+import dev.usher.membership.time.FreePorts;
 import dev.usher.membership.time.Ticker;
 import dev.usher.membership.time.Timers;
 import java.io.IOException;
@@ -44,14 +45,15 @@ class HealthMonitorIT {
     private final BlockingQueue<RejectionCause> cutCauses = new LinkedBlockingQueue<>();
     private final CountDownLatch released = new CountDownLatch(1);
     private volatile boolean responsesHang;
-    private HttpServer server = start(0);
+    private final int port = FreePorts.reserveConsecutive(1);
+    private HttpServer server = start();
     private HealthMonitor monitor = newMonitor();
 
     @AfterEach
     void stop() {
         released.countDown();
         monitor.close();
-        server.stop(0);
+        stopServer();
         scheduler.shutdownNow();
         workers.shutdownNow();
     }
@@ -60,7 +62,7 @@ class HealthMonitorIT {
     void aKilledDirectorIsDown() throws InterruptedException {
         startAndAwaitHealthy(OFTEN);
 
-        server.stop(0);
+        stopServer();
 
         assertThat(nextChange().reason()).startsWith("refused 127.0.0.1:");
         assertThat(cutCauses.take()).isEqualTo(RejectionCause.DIRECTOR_RESET);
@@ -79,11 +81,10 @@ class HealthMonitorIT {
     @Test
     void aRestartedDirectorIsHealthyAgain() throws InterruptedException {
         startAndAwaitHealthy(OFTEN);
-        int port = server.getAddress().getPort();
-        server.stop(0);
+        stopServer();
         assertThat(nextChange().healthy()).isFalse();
 
-        server = start(port);
+        server = start();
 
         assertThat(nextChange().healthy()).isTrue();
         assertThat(directorStates.of(director()).passesHealthChecks()).isTrue();
@@ -92,7 +93,7 @@ class HealthMonitorIT {
     @Test
     void aDeadDirectorIsDownImmediatelyAfterItsEjection() throws InterruptedException {
         startAndAwaitHealthy(RARELY);
-        server.stop(0);
+        stopServer();
 
         eject();
 
@@ -110,6 +111,11 @@ class HealthMonitorIT {
         assertThat(nextChange().healthy()).isTrue();
     }
 
+    private void stopServer() {
+        server.stop(0);
+        FreePorts.awaitTcpClosed(port);
+    }
+
     private void startAndAwaitHealthy(Duration interval) throws InterruptedException {
         startAndAwaitHealthy(interval, Duration.ofSeconds(5));
     }
@@ -125,7 +131,6 @@ class HealthMonitorIT {
     }
 
     private void eject() {
-        int port = server.getAddress().getPort();
         var endpoint = directorStates
                 .of(director())
                 .endpoint(new EndpointHealth.Address(SampleClusters.HTTP, "127.0.0.1", port));
@@ -136,7 +141,7 @@ class HealthMonitorIT {
     }
 
     private Director director() {
-        return SampleClusters.director("director-1", server.getAddress().getPort());
+        return SampleClusters.director("director-1", port);
     }
 
     private HealthMonitor newMonitor() {
@@ -157,7 +162,7 @@ class HealthMonitorIT {
         return change;
     }
 
-    private HttpServer start(int port) {
+    private HttpServer start() {
         try {
             var created = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
             created.setExecutor(workers);

@@ -5,6 +5,7 @@ import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import dev.usher.gateway.testkit.UdpPeer;
+import dev.usher.membership.time.FreePorts;
 import dev.usher.membership.time.Ticker;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,8 +18,8 @@ import org.junit.jupiter.api.AfterEach;
 /// Two Directors, `a` and `b`, and a Device, for tests of a UDP listener.
 abstract class UdpFixture {
     private final List<UdpPeer> peers = new ArrayList<>();
-    final UdpPeer a = peer("127.0.0.1", 0);
-    final UdpPeer b = peer("127.0.0.1", 0);
+    final UdpPeer a = peer("127.0.0.1", FreePorts.reserveConsecutive(1));
+    final UdpPeer b = peer("127.0.0.1", FreePorts.reserveConsecutive(1));
     final UdpPeer device = peer("127.0.0.2", 0);
 
     @AfterEach
