@@ -1,4 +1,4 @@
-# A gateway on PostgreSQL, three Directors with sidecars, Prometheus and Grafana. compose/README.md has the commands.
+# A gateway on PostgreSQL, three Directors with sidecars, Prometheus and Grafana. See docs/install/compose.md.
 name: usher
 
 x-usher: &usher

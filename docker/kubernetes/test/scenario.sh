@@ -1,5 +1,6 @@
 # shellcheck shell=bash disable=SC2154
-# The part of `check` that needs a node: runs the blocks of README.md, then replaces every pod while a client sends.
+# The part of `check` that needs a node: runs the blocks of docs/install/kubernetes.md, then
+# replaces every pod while a client sends.
 
 # PostgreSQL, on the node.
 chmod 755 "$work"
@@ -20,7 +21,7 @@ EOF
 
 # shellcheck disable=SC2034
 STORE_URL=postgresql://postgres@$node_address:5432/usher PUBLIC_NAME=usher.example.com SOURCES=$client_address
-awk '/^```/ { inside = $0 == "```sh"; next } /^## Checks/ { exit } inside' manifests/README.md |
+awk '/^```/ { inside = $0 == "```sh"; next } inside' "$here/../../../docs/install/kubernetes.md" |
   sed 's/=431[78]/=13133/g; s|-k docker/kubernetes|-k manifests|; s|-f docker/kubernetes|-f manifests|' >readme.sh
 # shellcheck source=/dev/null
 source readme.sh

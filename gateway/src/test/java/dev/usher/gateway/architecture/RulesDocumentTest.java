@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/// Checks that each rule in `RULES.md` names existing tests.
+/// Checks that each rule in `docs/develop/rules.md` names existing tests.
 class RulesDocumentTest {
 
     private static final Pattern METHOD = Pattern.compile("`(\\w+(?:Test|IT))\\.(\\w+)`");
@@ -58,7 +58,6 @@ class RulesDocumentTest {
     }
 
     private static List<String> lines() throws IOException {
-        return Files.readAllLines(
-                SourceFileRules.projectDirectory().resolve("gateway").resolve("RULES.md"));
+        return Files.readAllLines(SourceFileRules.projectDirectory().resolve("docs/develop/rules.md"));
     }
 }

@@ -1,4 +1,4 @@
-// Starts the console, and maps its URLs to views. gateway/CONSOLE.md explains how the parts fit together.
+// Starts the console, and maps its URLs to views. docs/develop/control-plane.md explains how the parts fit together.
 import { can, readSession, session } from './api.js';
 import { frame } from './frame.js';
 import { listenForKeys } from './keys.js';
