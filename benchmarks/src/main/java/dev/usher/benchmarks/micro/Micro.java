@@ -85,10 +85,14 @@ public final class Micro {
     private static List<String> allocating(Collection<RunResult> results) {
         return results.stream()
                 .filter(result -> name(result).contains(".usher")
-                        && allocatedBytes(result)
-                                >= ALLOCATED_BYTES_LIMIT + (name(result).startsWith("Pick") ? CHOICE_BYTES : 0))
+                        && allocatedBytes(result) >= ALLOCATED_BYTES_LIMIT + allowedBytes(name(result)))
                 .map(Micro::name)
                 .toList();
+    }
+
+    /// What one call of a benchmark of Usher may allocate.
+    static int allowedBytes(String name) {
+        return name.startsWith("Pick") ? CHOICE_BYTES : 0;
     }
 
     private static Table table(Collection<RunResult> results) {

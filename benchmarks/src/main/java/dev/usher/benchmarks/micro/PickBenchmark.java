@@ -43,6 +43,7 @@ import org.openjdk.jmh.annotations.State;
 public class PickBenchmark {
 
     private static final int DIRECTORS = 15;
+    private static final int SOURCES = 1 << 14;
     private static final ServiceName SERVICE = new ServiceName("http");
 
     private final Service leastRequests = new Service(BalancingPolicy.LEAST_REQUESTS, false, 0);
@@ -51,6 +52,8 @@ public class PickBenchmark {
     private final Service weighted = new Service(BalancingPolicy.WEIGHTED, true, 0);
     private final Service hashed = new Service(BalancingPolicy.CONSISTENT_HASH, true, 0);
     private final Service hashedAndBusy = new Service(BalancingPolicy.CONSISTENT_HASH, true, 100);
+    private final IpAddress[] sources =
+            IntStream.range(0, SOURCES).mapToObj(IpAddress::v4).toArray(IpAddress[]::new);
     private int client;
 
     /// Picks the less busy of two random Directors.
@@ -77,13 +80,13 @@ public class PickBenchmark {
     /// With weights, and another source address each time.
     @Benchmark
     public int usherConsistentHash() {
-        return hashed.pick(HashKeys.of(IpAddress.v4(client++)));
+        return hashed.pick(HashKeys.of(sources[client++ & SOURCES - 1]));
     }
 
     /// The same with so much in flight that the load limit is computed.
     @Benchmark
     public int usherConsistentHashUnderLoad() {
-        return hashedAndBusy.pick(HashKeys.of(IpAddress.v4(client++)));
+        return hashedAndBusy.pick(HashKeys.of(sources[client++ & SOURCES - 1]));
     }
 
     /// Finds the least busy of all Directors by a stream.

@@ -5,7 +5,6 @@ import dev.usher.gateway.core.config.HealthSettings;
 import dev.usher.gateway.core.config.ListenerSettings.TokenRequirement;
 import dev.usher.gateway.core.config.RetrySettings;
 import dev.usher.gateway.core.exchange.RoutedExchange;
-import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.ServiceName;
@@ -78,7 +77,7 @@ public class TokenBenchmark {
         exchange = exchangeFor(TokenDigestIndex.of(tokens));
     }
 
-    /// Authenticates a token that the cluster knows. Unpacks the result at once, as the pipeline does.
+    /// Finds and checks a token that the cluster knows. The step that a request keeps is not built.
     @Benchmark
     public @Nullable Token usherHit() {
         return authenticate(known[next++ & SAMPLES - 1]);
@@ -103,11 +102,9 @@ public class TokenBenchmark {
         return sha256.digest(known[next++ & SAMPLES - 1]);
     }
 
-    private @Nullable Token authenticate(byte[] token) {
-        return switch (stage.authenticate(exchange, token, 0, token.length, 0)) {
-            case StageResult.Passed(var step) -> step.token();
-            case StageResult.Rejected(var _, var _) -> null;
-        };
+    private @Nullable Token authenticate(byte[] credential) {
+        var token = stage.findToken(exchange, credential, 0, credential.length);
+        return TokenAuthenticationStage.checkToken(exchange, token, true, 0) == null ? token : null;
     }
 
     private static byte[] randomToken(Random random) {

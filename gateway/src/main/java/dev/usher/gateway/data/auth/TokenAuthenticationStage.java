@@ -4,6 +4,7 @@ import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.exchange.StageResult;
+import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.snapshot.Token;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -14,7 +15,8 @@ import java.security.NoSuchAlgorithmException;
 import org.jspecify.annotations.Nullable;
 
 /// Authenticates a request by the SHA-256 of its credential, computed from the received bytes: no string of
-/// a token is created that could leak, and a valid token costs no allocation but the returned step.
+/// a token is created that could leak. The decision ([#findToken], then [#checkToken]) allocates nothing,
+/// with or without escape analysis; only the result that carries it through the pipeline is new.
 ///
 /// Tokens may have any format, as operators can configure tokens from elsewhere by their digest.
 ///
@@ -39,16 +41,8 @@ public final class TokenAuthenticationStage {
     /// @param nowMillis milliseconds since the epoch
     public StageResult<AuthenticatedExchange> authenticate(
             RoutedExchange routed, byte[] bytes, int offset, int length, long nowMillis) {
-        if (!tokenRequired(routed)) {
-            return new StageResult.Passed<>(new AuthenticatedExchange(routed, null));
-        }
-        if (length == 0) {
-            return new StageResult.Rejected<>(RejectionCause.TOKEN_MISSING, routed);
-        }
-        var token = length > CREDENTIAL_BYTES_MAX ? null : find(routed, bytes, offset, length);
-        return token == null
-                ? new StageResult.Rejected<>(RejectionCause.TOKEN_UNKNOWN, routed)
-                : checkToken(routed, token, nowMillis);
+        var token = findToken(routed, bytes, offset, length);
+        return result(routed, token, checkToken(routed, token, length > 0, nowMillis));
     }
 
     /// Authenticates a connection by the token that it was accepted with, whose value is no longer known.
@@ -56,26 +50,39 @@ public final class TokenAuthenticationStage {
     /// @param token null if the connection has none
     public static StageResult<AuthenticatedExchange> authenticateAgain(
             RoutedExchange routed, @Nullable Token token, long nowMillis) {
-        if (!tokenRequired(routed)) {
-            return new StageResult.Passed<>(new AuthenticatedExchange(routed, token));
-        }
-        if (token == null) {
-            return new StageResult.Rejected<>(RejectionCause.TOKEN_MISSING, routed);
-        }
-        var digest = token.digest();
-        var current = routed.cluster().tokens().find(digest.first(), digest.second(), digest.third(), digest.fourth());
-        return current == null
-                ? new StageResult.Rejected<>(RejectionCause.TOKEN_UNKNOWN, routed)
-                : checkToken(routed, current, nowMillis);
+        var current = token != null && tokenRequired(routed) ? findByDigest(routed, token.digest()) : token;
+        return result(routed, current, checkToken(routed, current, token != null, nowMillis));
     }
 
-    private static StageResult<AuthenticatedExchange> checkToken(RoutedExchange routed, Token token, long nowMillis) {
-        if (nowMillis >= token.expiresAtMillis()) {
-            return new StageResult.Rejected<>(RejectionCause.TOKEN_EXPIRED, routed);
+    /// The cluster's token for a credential; null if it is absent, unknown or not required. Allocates nothing.
+    public @Nullable Token findToken(RoutedExchange routed, byte[] bytes, int offset, int length) {
+        return tokenRequired(routed) && length > 0 && length <= CREDENTIAL_BYTES_MAX
+                ? hashAndFind(routed, bytes, offset, length)
+                : null;
+    }
+
+    /// Why the exchange is rejected, or null if it passes. Allocates nothing.
+    ///
+    /// @param token null if the cluster has none for the credential
+    public static @Nullable RejectionCause checkToken(
+            RoutedExchange routed, @Nullable Token token, boolean hasCredential, long nowMillis) {
+        if (!tokenRequired(routed)) {
+            return null;
         }
-        return inScope(token, routed)
+        if (token == null) {
+            return hasCredential ? RejectionCause.TOKEN_UNKNOWN : RejectionCause.TOKEN_MISSING;
+        }
+        if (nowMillis >= token.expiresAtMillis()) {
+            return RejectionCause.TOKEN_EXPIRED;
+        }
+        return inScope(token, routed) ? null : RejectionCause.TOKEN_SCOPE;
+    }
+
+    private static StageResult<AuthenticatedExchange> result(
+            RoutedExchange routed, @Nullable Token token, @Nullable RejectionCause cause) {
+        return cause == null
                 ? new StageResult.Passed<>(new AuthenticatedExchange(routed, token))
-                : new StageResult.Rejected<>(RejectionCause.TOKEN_SCOPE, routed);
+                : new StageResult.Rejected<>(cause, routed);
     }
 
     /// Whether the token of an exchange has expired and one is still required.
@@ -92,7 +99,11 @@ public final class TokenAuthenticationStage {
         };
     }
 
-    private @Nullable Token find(RoutedExchange routed, byte[] bytes, int offset, int length) {
+    private static @Nullable Token findByDigest(RoutedExchange routed, TokenDigest digest) {
+        return routed.cluster().tokens().find(digest.first(), digest.second(), digest.third(), digest.fourth());
+    }
+
+    private @Nullable Token hashAndFind(RoutedExchange routed, byte[] bytes, int offset, int length) {
         sha256.update(bytes, offset, length);
         try {
             sha256.digest(digest, 0, DIGEST_BYTES);

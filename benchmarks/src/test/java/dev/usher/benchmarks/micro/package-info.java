@@ -1,0 +1,5 @@
+/// Tests of what the micro-benchmarks allocate.
+@NullMarked
+package dev.usher.benchmarks.micro;
+
+import org.jspecify.annotations.NullMarked;
