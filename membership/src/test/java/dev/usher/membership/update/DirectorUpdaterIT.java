@@ -149,7 +149,7 @@ class DirectorUpdaterIT {
         assertThat(running()).isEqualTo(old);
 
         old.getFirst().destroyForcibly();
-        awaitStarts(2);
+        awaitDirectorStarts(2);
     }
 
     @Test
@@ -185,7 +185,7 @@ class DirectorUpdaterIT {
         var settings = new UpdateDriverSettings.ReleaseDirectory(
                 folder.resolve("{director}"), List.of("bin/sh", "-c", script), Duration.ofMillis(100), restart);
         start(settings);
-        awaitStarts(1);
+        awaitDirectorStarts(1);
         return settings;
     }
 
@@ -206,6 +206,14 @@ class DirectorUpdaterIT {
         var step = UpdateStep.newBuilder().setUpdate(update).setPhase(phase).build();
         updaters.getLast().run(step, () -> check, result::complete);
         return result.orTimeout(LIMIT.toSeconds(), TimeUnit.SECONDS);
+    }
+
+    /// The updater writes the PID file after the start; that must not coincide with the deletion of the folder.
+    private void awaitDirectorStarts(int count) {
+        awaitStarts(count);
+        var pid = read("pids").lines().toList().getLast();
+        Eventually.holds(
+                "the PID file has " + pid, LIMIT, () -> read("director.pid").startsWith(pid + "\n"));
     }
 
     private void awaitStarts(int count) {
