@@ -253,25 +253,6 @@
             <artifactId>maven-dependency-plugin</artifactId>
             <executions>
               <execution>
-                <!-- The Hazelcast version that an upgrade test starts from; not on any class path. -->
-                <id>older-hazelcast</id>
-                <goals>
-                  <goal>copy</goal>
-                </goals>
-                <phase>process-test-resources</phase>
-                <configuration>
-                  <artifactItems>
-                    <artifactItem>
-                      <groupId>com.hazelcast</groupId>
-                      <artifactId>hazelcast</artifactId>
-                      <version>5.6.0</version>
-                    </artifactItem>
-                  </artifactItems>
-                  <outputDirectory>${project.build.directory}/older</outputDirectory>
-                  <stripVersion>true</stripVersion>
-                </configuration>
-              </execution>
-              <execution>
                 <!-- The program h2spec is published only inside this plugin. -->
                 <id>h2spec</id>
                 <goals>
@@ -288,6 +269,38 @@
                     </artifactItem>
                   </artifactItems>
                   <outputDirectory>${project.build.directory}/h2spec</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>soak</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- The Hazelcast version that an upgrade test starts from; not on any class path. -->
+                <id>older-hazelcast</id>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <phase>process-test-resources</phase>
+                <configuration>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>com.hazelcast</groupId>
+                      <artifactId>hazelcast</artifactId>
+                      <version>5.6.0</version>
+                    </artifactItem>
+                  </artifactItems>
+                  <outputDirectory>${project.build.directory}/older</outputDirectory>
+                  <stripVersion>true</stripVersion>
                 </configuration>
               </execution>
             </executions>

@@ -19,12 +19,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the numbered steps of `docs/getting-started.md` and `docs/production.md` in order, with nothing changed but
 /// ports: `sh` is pasted into a shell, `text` is part of what the block before printed, and `yaml` configures an
 /// exporter of the OpenTelemetry SDK.
+@Order(1)
 class GuideIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\n(.*?)^```$");

@@ -31,6 +31,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -40,9 +41,9 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated
 class OtlpIT {
 
-    private static final int RECORDS_PER_PROTOCOL = 100_000;
-    private static final int STEPS = 10;
-    private static final int STEP_RECORDS = RECORDS_PER_PROTOCOL / STEPS;
+    private static final int ROUND_RECORDS_PER_PROTOCOL = 50_000;
+    private static final int ROUND_STEPS = 5;
+    private static final int STEP_RECORDS = ROUND_RECORDS_PER_PROTOCOL / ROUND_STEPS;
     private static final int BATCH_RECORDS = 40;
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
@@ -92,6 +93,16 @@ class OtlpIT {
 
     @Test
     void everyRecordArrives() {
+        exportDuringDisturbances(1);
+    }
+
+    @Test
+    @Tag("soak")
+    void everyRecordArrivesWhenEachDisturbanceComesTwice() {
+        exportDuringDisturbances(2);
+    }
+
+    private void exportDuringDisturbances(int rounds) {
         var grpcExporter = OtlpGrpcLogRecordExporter.builder()
                 .setEndpoint("http://127.0.0.1:" + port)
                 .setHeaders(this::headers)
@@ -107,7 +118,7 @@ class OtlpIT {
         try (var grpc = provider(grpcExporter);
                 var http = provider(httpExporter)) {
             var loggers = List.of(grpc.get("grpc"), http.get("http"));
-            for (int round = 0; round < 2; round++) {
+            for (int round = 0; round < rounds; round++) {
                 int director = round;
                 exportDuring("use of a new token", loggers, this::useNewToken);
                 exportDuring("revocation of the previous token", loggers, this::revokePreviousToken);
@@ -119,7 +130,7 @@ class OtlpIT {
                 exportDuring("restart of the gateway", loggers, gateway::restart);
             }
         }
-        assertThat(records).isEqualTo(2 * RECORDS_PER_PROTOCOL);
+        assertThat(records).isEqualTo(2 * rounds * ROUND_RECORDS_PER_PROTOCOL);
         System.out.printf(
                 "%d records arrived, and %d duplicates; requests that the gateway ended: %s%n",
                 records, collectors.received().duplicates(), gateway.rejections());

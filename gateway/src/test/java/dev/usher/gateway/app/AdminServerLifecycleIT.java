@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("full")
 class AdminServerLifecycleIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -42,7 +43,6 @@ class AdminServerLifecycleIT {
     private final LocalPorts ports = new LocalPorts();
     private final int port = ports.findFree();
 
-    @Tag("full")
     @Test
     void aNewCertificateIsServedWithoutARestart() throws IOException {
         var first = authority.issue(folder, "admin", "127.0.0.1");

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("full")
 class FirstUserSetupIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -28,7 +29,6 @@ class FirstUserSetupIT {
     private final LocalPorts ports = new LocalPorts();
     private final int admin = ports.findFree();
 
-    @Tag("full")
     @Test
     void thePasswordIsPrintedOnceAndStaysValidAfterARestart() throws Exception {
         String password;

@@ -9,10 +9,12 @@ import dev.usher.membership.app.SidecarMain;
 import dev.usher.membership.time.Eventually;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests sidecars with a wrong configuration: two for one Director, and one with another machine's address.
+@Tag("full")
 class DuplicateSidecarIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(1);

@@ -25,12 +25,14 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests a managed cluster with separate processes: each sidecar has only a gateway's address and a key.
 @Tag("full")
+@Order(1)
 class ManagedClusterIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);

@@ -19,11 +19,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests gateways that start while their store is unreachable: they serve the store copy.
+@Tag("full")
+@Order(1)
 class StoreOutageIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -90,7 +93,6 @@ class StoreOutageIT {
         }
     }
 
-    @Tag("full")
     @Test
     void theStoreCopyIsServedWhilePostgresqlIsDown() throws Exception {
         try (var server = TestPostgresql.start()) {
@@ -127,7 +129,6 @@ class StoreOutageIT {
     }
 
     /// Until the backup is restored the database is empty, which must not be taken for the current state.
-    @Tag("full")
     @Test
     void theStoreCopyIsServedUntilABackupIsRestored() throws Exception {
         try (var server = TestPostgresql.start()) {

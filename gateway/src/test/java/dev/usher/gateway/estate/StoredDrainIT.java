@@ -17,12 +17,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests drains that are saved in the store: they survive restarts, and other gateways follow them.
 @Tag("full")
+@Order(1)
 class StoredDrainIT {
 
     private static final System.Logger LOG = System.getLogger(StoredDrainIT.class.getName());

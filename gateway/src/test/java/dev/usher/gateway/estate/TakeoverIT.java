@@ -26,10 +26,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What `usher gateway --takeover` and `usher reload` do when not everything goes well.
+@Tag("full")
+@Order(1)
 class TakeoverIT {
 
     private static final Duration LIMIT = ReplaceableGateway.LIMIT;

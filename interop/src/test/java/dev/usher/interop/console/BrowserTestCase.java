@@ -21,12 +21,12 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.function.ThrowingSupplier;
-import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /// Gives tests one browser, gateway and fleet of Directors, which start at their first use and end after the last
 /// test class. After each test its pages are closed and checked for errors, and the gateway is emptied. The pages of
 /// a failed test are saved as pictures in `target/screenshots`.
-@Isolated
+@ResourceLock("the shared browser")
 abstract class BrowserTestCase {
 
     private ExtensionContext.@Nullable Store shared;

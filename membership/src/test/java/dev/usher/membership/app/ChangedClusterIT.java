@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Sends a changed configuration to all sidecars of a running cluster at once, and checks that a majority
 /// stays present. Each sidecar is a process with its own Hazelcast.
 @Tag("full")
+@Order(1)
 class ChangedClusterIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
@@ -69,6 +71,7 @@ class ChangedClusterIT {
     }
 
     @Test
+    @Tag("soak")
     void withTlsNobodyLeavesWhenAPortChanges() throws Exception {
         startAll(true, 1, 2, 3);
         resetCount();
@@ -108,6 +111,7 @@ class ChangedClusterIT {
     }
 
     @Test
+    @Tag("soak")
     void withTlsNobodyLeavesWhenTheCertificateAuthorityChanges() throws Exception {
         startAll(true, 1, 2, 3);
         resetCount();

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// A sidecar process without gateway or peers, whose state on disk says that it is installing.
 @Tag("full")
+@Order(1)
 class InterruptedUpdateIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);

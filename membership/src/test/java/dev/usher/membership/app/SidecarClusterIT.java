@@ -24,12 +24,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /// Three sidecar processes, three Directors, and a Hazelcast client configured like a gateway's.
 @Isolated("checks time limits")
+@Tag("full")
 class SidecarClusterIT {
 
     private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(60);

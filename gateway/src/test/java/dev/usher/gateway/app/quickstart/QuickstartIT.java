@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Runs the quickstart as a user does, from a copy of the build whose path contains a space, through a
 /// symbolic link in another folder.
 @Tag("full")
+@Order(1)
 class QuickstartIT {
 
     private static final int REQUESTS = 60;
@@ -54,7 +56,17 @@ class QuickstartIT {
                 source.resolve("target/usher.jar"),
                 copy.resolve("target/usher.jar"),
                 StandardCopyOption.COPY_ATTRIBUTES);
+        copyServiceCache(source.resolve("target"), copy.resolve("target"));
         launcher = Files.createSymbolicLink(folder.resolve("usher"), copy.resolve("bin/usher"));
+    }
+
+    /// `-Pfull` has trained it already. Without one, as with `-Psoak`, the first quickstart does that.
+    private static void copyServiceCache(Path from, Path to) throws IOException {
+        try (var caches = Files.newDirectoryStream(from, "usher-*.aot")) {
+            for (var cache : caches) {
+                Files.copy(cache, to.resolve(cache.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
+            }
+        }
     }
 
     @Test
@@ -87,6 +99,7 @@ class QuickstartIT {
     }
 
     @Test
+    @Tag("soak")
     void allProcessesExitWhenTheSupervisorIsKilled(@TempDir Path workingDirectory) throws Exception {
         try (var quickstart = RunningQuickstart.start(launcher, workingDirectory.resolve("data"), workingDirectory)) {
             kill(quickstart.process("DIRECTOR_3"));
@@ -101,6 +114,7 @@ class QuickstartIT {
     }
 
     @Test
+    @Tag("soak")
     void thePrintedRolloutsUpdateAndRollBack(@TempDir Path workingDirectory) throws Exception {
         var data = workingDirectory.resolve("data dir");
         try (var quickstart = RunningQuickstart.start(launcher, data, workingDirectory)) {

@@ -76,7 +76,7 @@ class RandomClusterEditsIT {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 3, 4})
-    @Tag("full")
+    @Tag("soak")
     void moreSeedsMatchTheModelToo(long seed) {
         randomEditsMatchTheModelAndAreAllLogged(seed);
     }

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /// Measures the threads and heap that a gateway needs for each watched cluster, with several watchers of
 /// one cluster.
 @Isolated("counts the threads and the heap of the whole JVM")
+@Tag("full")
 class RosterWatchCostIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);

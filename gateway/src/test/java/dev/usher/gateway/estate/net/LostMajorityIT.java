@@ -14,7 +14,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /// Tests the permanent loss of two of three Directors.
 @Isolated("loads the machine")
-@Tag("full")
+@Tag("soak")
 class LostMajorityIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);

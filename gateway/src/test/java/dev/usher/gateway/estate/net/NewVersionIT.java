@@ -15,7 +15,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /// Tests a change of the Hazelcast version: its open-source edition has no rolling upgrade, so all sidecars
 /// of a cluster must be stopped before the first one starts with the new version.
 @Isolated("loads the machine")
-@Tag("full")
+@Tag("soak")
 class NewVersionIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -27,7 +27,7 @@ class NewVersionIT {
     @Test
     void aNewHazelcastVersionNeedsARestartOfAllSidecars() {
         assertThat(Files.exists(OLDER_HAZELCAST))
-                .as(OLDER_HAZELCAST + " (expected: copied by -Pfull)")
+                .as(OLDER_HAZELCAST + " (expected: copied by -Psoak)")
                 .isTrue();
         try (var estate = new NamespaceEstate(FOLDER, CoordinationSecurity.PLAINTEXT, 3, 0)) {
             estate.useHazelcast(OLDER_HAZELCAST);

@@ -108,6 +108,7 @@ class SharedAddressIT {
 
     @Test
     @Order(2)
+    @Tag("soak")
     void aKilledGatewayLosesTheAddress() {
         kill();
     }

@@ -75,13 +75,19 @@ class RolloutUnderLoadIT {
         }
     }
 
+    @Test
+    void aFailingDriverIsRolledBackAndItsOutputIsKept() {
+        assertRolledBack("echo no space; exit 1", "no space");
+    }
+
     @ParameterizedTest
-    @CsvSource({
-        "echo hanging; sleep 300, hanging",
-        "echo no space; exit 1, no space",
-        "yes flood | head -c 50M; exit 2, flood"
-    })
-    void aFailingDriverIsRolledBackAndItsOutputIsKept(String fault, String output) {
+    @CsvSource({"echo hanging; sleep 300, hanging", "yes flood | head -c 50M; exit 2, flood"})
+    @Tag("soak")
+    void aHangingOrFloodingDriverIsRolledBackAndItsOutputIsKept(String fault, String output) {
+        assertRolledBack(fault, output);
+    }
+
+    private static void assertRolledBack(String fault, String output) {
         try (var rollout = new RolloutScenario(estate, CLUSTER)) {
             rollout.machines().forEach(machine -> machine.addDriverFault(rollout.to(), fault));
             rollout.start();
@@ -119,6 +125,7 @@ class RolloutUnderLoadIT {
     }
 
     @Test
+    @Tag("soak")
     void aDrainWaitsForTheRequestsOfAGatewayProcessThatWasReplaced() {
         try (var rollout = new RolloutScenario(estate, CLUSTER)) {
             var gateway = estate.gateways().getFirst();
@@ -140,6 +147,7 @@ class RolloutUnderLoadIT {
     }
 
     @Test
+    @Tag("soak")
     void aTargetThatIsCutOffFinishesAloneAndAKilledSidecarContinues() {
         try (var rollout = new RolloutScenario(estate, CLUSTER)) {
             rollout.holdAll().start();
@@ -166,6 +174,7 @@ class RolloutUnderLoadIT {
     }
 
     @Test
+    @Tag("soak")
     void directorsThatDieDuringADrainAreWaitedFor() throws IOException {
         try (var rollout = new RolloutScenario(estate, CLUSTER)) {
             rollout.holdAll().start();
@@ -196,6 +205,7 @@ class RolloutUnderLoadIT {
     }
 
     @Test
+    @Tag("soak")
     void aGatewayThatLostOnlyItsStoreIsStillHeard() {
         try (var rollout = new RolloutScenario(estate, CLUSTER)) {
             rollout.holdInstallations().start();
@@ -221,6 +231,7 @@ class RolloutUnderLoadIT {
     }
 
     @Test
+    @Tag("soak")
     void pauseCancelsADrainAbortTakesOneDirectorBackAndUndoAll() {
         try (var rollout = new RolloutScenario(estate, CLUSTER)) {
             rollout.holdAll().start();

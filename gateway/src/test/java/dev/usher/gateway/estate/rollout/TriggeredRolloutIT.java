@@ -37,6 +37,7 @@ class TriggeredRolloutIT {
     }
 
     @Test
+    @Tag("soak")
     void aScheduledRolloutStartsAndSurvivesAKilledSidecar() {
         try (var rollout = new RolloutScenario(estate, CLUSTER)) {
             long period = TimeUnit.SECONDS.toMillis(30);
@@ -56,6 +57,7 @@ class TriggeredRolloutIT {
     }
 
     @Test
+    @Tag("soak")
     void anImmediateRolloutThatFailedStartsAgainOnlyOnRequest() {
         try (var rollout = new RolloutScenario(estate, CLUSTER)) {
             rollout.holdInstallations().setUpdate(JsonObject.of("method", "immediate", "health_timeout", "10s"));

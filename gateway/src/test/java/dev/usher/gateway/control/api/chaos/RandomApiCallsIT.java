@@ -8,12 +8,14 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Random;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Sends random calls to the management API and kills its process at random: no rule is ever broken, and
 /// each change is in the activity log exactly once. A failure shows the seed and the number of the call.
+@Order(1)
 class RandomApiCallsIT {
 
     private static final Logger LOG = System.getLogger(RandomApiCallsIT.class.getName());
@@ -25,7 +27,7 @@ class RandomApiCallsIT {
     private Path folder = Path.of("");
 
     @Test
-    @Tag("full")
+    @Tag("soak")
     void noRuleIsBrokenOnSqlite() throws Exception {
         run(SQLITE, 1, CALLS);
     }

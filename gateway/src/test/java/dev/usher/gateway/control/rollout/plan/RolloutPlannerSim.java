@@ -25,6 +25,12 @@ class RolloutPlannerSim {
 
     @Test
     @Tag("full")
+    void manySchedulesKeepEveryPromise() {
+        simulate(SCHEDULES / 10);
+    }
+
+    @Test
+    @Tag("soak")
     void allSchedulesKeepEveryPromise() {
         simulate(SCHEDULES);
     }

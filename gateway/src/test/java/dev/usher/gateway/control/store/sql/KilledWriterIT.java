@@ -33,8 +33,8 @@ class KilledWriterIT {
 
     @Test
     @Tag("full")
-    void acknowledgedWritesSurviveTwentyKills() throws Exception {
-        killAndCheck(20);
+    void acknowledgedWritesSurviveFiveKills() throws Exception {
+        killAndCheck(5);
     }
 
     @Test

@@ -104,6 +104,7 @@ class QueryPlansIT {
     }
 
     @Test
+    @Tag("soak")
     void everyStatementUsesAnIndexOnPostgresql() throws Exception {
         try (var server = TestPostgresql.start()) {
             var location = server.createDatabase();
