@@ -20,7 +20,6 @@
   <modules>
     <module>membership</module>
     <module>gateway</module>
-    <module>benchmarks</module>
   </modules>
 
   <properties>
@@ -62,10 +61,13 @@
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
-    <!-- Tests tagged "full" need root, Debian packages or minutes; "soak" needs hours. -->
+    <!-- Tests tagged "full" need root, Debian packages or minutes; "soak" has the long runs, and further scenarios of each kind. -->
     <tests.excluded>full | soak</tests.excluded>
     <tests.included />
     <tests.jvm />
+    <!-- The optimising compiler (C2) would take half of the CPU time of the tests' JVMs. -Psoak has it. -->
+    <tests.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</tests.compiler>
+    <tests.integration.parallelism>3</tests.integration.parallelism>
   </properties>
 
   <dependencyManagement>
@@ -330,19 +332,11 @@
               <!-- Without path: the manifest of cron-utils names a jar in its own directory, which a Maven repository does not have. -->
               <arg>-Xlint:all,-path,-processing,-serial,-classfile,-exports,-requires-automatic</arg>
               <arg>-Werror</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:NullAway:ERROR -Xep:MissingSummary:OFF -Xep:InvalidInlineTag:OFF -Xep:EscapedEntity:OFF -Xep:UnusedVariable:ERROR -Xep:FutureReturnValueIgnored:OFF -Xep:OperatorPrecedence:OFF -Xep:StringConcatToTextBlock:OFF -Xep:NotJavadoc:OFF</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+              <!-- The optimising compiler (C2) doubles the CPU time of a compilation, which ends before that pays off. -->
+              <arg>-J-XX:TieredStopAtLevel=1</arg>
+              <arg>-J-XX:ReservedCodeCacheSize=128m</arg>
+              <arg>-J-XX:+UseSerialGC</arg>
+              <arg>-J-Xmn512m</arg>
             </compilerArgs>
             <annotationProcessorPaths>
               <path>
@@ -369,7 +363,8 @@
             </includes>
             <groups>${tests.included}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
-            <argLine>@${maven.multiModuleProjectDirectory}/gateway/bin/jvm.options -Dio.netty.leakDetection.level=paranoid ${tests.jvm}</argLine>
+            <argLine>@${maven.multiModuleProjectDirectory}/gateway/bin/jvm.options -Dio.netty.leakDetection.level=paranoid ${tests.compiler} ${tests.jvm}</argLine>
+            <forkCount>2</forkCount>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
@@ -383,18 +378,19 @@
             </includes>
             <groups>${tests.included}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
-            <argLine>@${maven.multiModuleProjectDirectory}/gateway/bin/jvm.options -Dio.netty.leakDetection.level=paranoid ${tests.jvm}</argLine>
+            <argLine>@${maven.multiModuleProjectDirectory}/gateway/bin/jvm.options -Dio.netty.leakDetection.level=paranoid ${tests.compiler} ${tests.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <properties>
-              <!-- Two classes at a time, as most tests mostly wait. Those that load the machine, assert times or inspect the
-                   whole JVM are @Isolated. -->
+              <!-- Several classes at a time, as most tests mostly wait. Those that load the machine, assert times or inspect the
+                   whole JVM are @Isolated. The longest of the others have @Order(1), so that none is left to run alone. -->
               <configurationParameters>
                 junit.jupiter.execution.parallel.enabled = true
                 junit.jupiter.execution.parallel.mode.default = same_thread
                 junit.jupiter.execution.parallel.mode.classes.default = concurrent
                 junit.jupiter.execution.parallel.config.strategy = fixed
-                junit.jupiter.execution.parallel.config.fixed.parallelism = 2
-                junit.jupiter.execution.parallel.config.fixed.max-pool-size = 2
+                junit.jupiter.execution.parallel.config.fixed.parallelism = ${tests.integration.parallelism}
+                junit.jupiter.execution.parallel.config.fixed.max-pool-size = ${tests.integration.parallelism}
+                junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
               </configurationParameters>
             </properties>
           </configuration>
@@ -461,6 +457,42 @@
 
   <profiles>
     <profile>
+      <!-- Error Prone and NullAway take most of the time of a compilation. .ci/run has them run beside the tests. -->
+      <id>error-prone</id>
+      <activation>
+        <property>
+          <name>!errorprone.skip</name>
+        </property>
+      </activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <compilerArgs combine.children="append">
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:NullAway:ERROR -Xep:MissingSummary:OFF -Xep:InvalidInlineTag:OFF -Xep:EscapedEntity:OFF -Xep:UnusedVariable:ERROR -Xep:FutureReturnValueIgnored:OFF -Xep:OperatorPrecedence:OFF -Xep:StringConcatToTextBlock:OFF -Xep:NotJavadoc:OFF</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+                </compilerArgs>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <profile>
       <!-- The formatter can only read Java 25 when Maven itself runs on it. -->
       <id>format</id>
       <activation>
@@ -497,8 +529,16 @@
       </build>
     </profile>
     <profile>
+      <!-- For benchmarks/bin. -->
+      <id>benchmarks</id>
+      <modules>
+        <module>benchmarks</module>
+      </modules>
+    </profile>
+    <profile>
       <id>full</id>
       <modules>
+        <module>benchmarks</module>
         <module>interop</module>
       </modules>
       <properties>
@@ -508,11 +548,14 @@
     <profile>
       <id>soak</id>
       <modules>
+        <module>benchmarks</module>
         <module>interop</module>
       </modules>
       <properties>
         <tests.included>soak</tests.included>
         <tests.excluded />
+        <tests.compiler />
+        <tests.integration.parallelism>2</tests.integration.parallelism>
       </properties>
     </profile>
   </profiles>

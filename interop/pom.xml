@@ -18,6 +18,8 @@
     <opentelemetry-proto.version>1.7.0-alpha</opentelemetry-proto.version>
     <playwright.version>1.64.0</playwright.version>
     <axe.version>4.11.3</axe.version>
+    <!-- The browser's tests, and beside them one other class. -->
+    <tests.integration.parallelism>2</tests.integration.parallelism>
   </properties>
 
   <dependencies>
