@@ -102,11 +102,16 @@ public final class GatewayProcess implements AutoCloseable {
         return folder.resolve("access.json");
     }
 
+    /// The variables with which `usher` commands reach this gateway.
+    public Map<String, String> commandEnvironment() {
+        return Map.of("USHER_ADMIN_URL", adminApi.url(), "USHER_API_TOKEN", token.reveal());
+    }
+
     /// Runs an `usher` command against this gateway, with its API token.
     ///
     /// @return the exit code
     public int runCommand(String... arguments) {
-        var environment = Map.of("USHER_ADMIN_URL", adminApi.url(), "USHER_API_TOKEN", token.reveal());
+        var environment = commandEnvironment();
         var output = folder.resolve("usher.log");
         try (var command =
                 JavaProcess.start(output, JavaProcess.SMALL_JVM_FLAGS, environment, Usher.class, arguments)) {

@@ -244,7 +244,7 @@ final class WebSocketRelay {
         exchange.finish(false, false);
     }
 
-    private static short closeCode(RejectionCause cause) {
+    static short closeCode(RejectionCause cause) {
         return switch (cause) {
             case TOKEN_MISSING,
                     TOKEN_UNKNOWN,

@@ -1,0 +1,104 @@
+package dev.usher.gateway.upgrade.surface;
+
+import dev.usher.gateway.app.Usher;
+import dev.usher.gateway.app.cli.CommandEnvironment;
+import dev.usher.gateway.app.cli.Terminal;
+import dev.usher.membership.configreader.DurationAndSizeFormat;
+import dev.usher.membership.time.FakeTicker;
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+
+/// Lists the commands of `usher` with their arguments, flags and exit codes, from the parser's model.
+public final class CommandSurface {
+    private CommandSurface() {}
+
+    /// `usher` and all commands below it, in the order of the help.
+    public static List<CommandSpec> commands() {
+        var context = new CommandEnvironment(
+                Terminal.system(), Map.of(), new FakeTicker(), _ -> {}, ZoneOffset.UTC, new Random(0));
+        return withSubcommands(Usher.commandLine(context).getCommandSpec()).toList();
+    }
+
+    private static Stream<CommandSpec> withSubcommands(CommandSpec command) {
+        return Stream.concat(
+                Stream.of(command),
+                command.subcommands().values().stream()
+                        .distinct()
+                        .flatMap(subcommand -> withSubcommands(subcommand.getCommandSpec())));
+    }
+
+    static SurfaceList list() {
+        var list = new SurfaceList();
+        for (var command : commands()) {
+            var name = command.qualifiedName();
+            list.put(name, "exit_success", command.exitCodeOnSuccess());
+            list.put(name, "exit_failure", command.exitCodeOnExecutionException());
+            command.subcommands().keySet().forEach(word -> list.add(name + " " + word));
+            for (var option : command.options()) {
+                Stream.of(option.names()).forEach(flag -> addArgument(list, name + " " + flag, option));
+                list.addMembers(name, "requires", option.required() ? List.of(option.longestName()) : List.of());
+            }
+            for (var parameter : command.positionalParameters()) {
+                var label = "argument " + (parameter.index().min() + 1);
+                addArgument(list, name + " " + label, parameter);
+                list.addMembers(name, "requires", parameter.required() ? List.of(label) : List.of());
+            }
+        }
+        return list;
+    }
+
+    private static void addArgument(SurfaceList list, String subject, ArgSpec argument) {
+        var type = argument.auxiliaryTypes()[argument.auxiliaryTypes().length - 1];
+        var repetition = argument.isMultiValue() ? "list of " : "";
+        var separator = argument.splitRegex().isEmpty() ? "" : " split at " + argument.splitRegex();
+        var form = argument.typeInfo().isMap() ? "name=" : "";
+        list.put(subject, "type", repetition + form + typeName(type) + separator);
+        if (type.isEnum()) {
+            list.addMembers(
+                    subject,
+                    "values",
+                    Stream.of(type.getEnumConstants()).map(CommandSurface::text).toList());
+        }
+        if (!argument.required()) {
+            list.put(subject, "default", defaultOf(argument));
+        }
+    }
+
+    private static String typeName(Class<?> type) {
+        if (type == boolean.class || type == Boolean.class) {
+            return "switch";
+        }
+        if (type.isPrimitive() || Number.class.isAssignableFrom(type)) {
+            return "number";
+        }
+        if (type == Duration.class) {
+            return "duration";
+        }
+        return type.isEnum() ? "choice" : "text";
+    }
+
+    private static String defaultOf(ArgSpec argument) {
+        var value = argument.defaultValue() == null ? argument.initialValue() : argument.defaultValue();
+        var text = switch (value) {
+            case null -> "";
+            case Duration duration -> DurationAndSizeFormat.format(duration);
+            case Collection<?> items ->
+                String.join(",", items.stream().map(CommandSurface::text).toList());
+            case Map<?, ?> map when map.isEmpty() -> "";
+            default -> text(value);
+        };
+        return text.isEmpty() ? "none" : text;
+    }
+
+    private static String text(Object value) {
+        return value instanceof Enum<?> ? value.toString().toLowerCase(Locale.ROOT) : value.toString();
+    }
+}

@@ -1,0 +1,94 @@
+package dev.usher.gateway.upgrade.surface;
+
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Finds the default of a key: the value with which the reader makes the same settings as without the key. It tries the
+/// values that the reference file mentions, so a default that the file does not mention counts as none. *Immutable.*
+final class ConfigDefaultFinder {
+    private static final Pattern DOCUMENTED = Pattern.compile("Default: ([\\w.:/]+)\\.$");
+    private static final Pattern NUMBER = Pattern.compile("\\b\\d\\w*");
+    private static final int REMOVAL_ROUNDS_MAX = 4;
+
+    /// The numbers in the reference file, with their units.
+    private final List<String> numbers;
+
+    private final ConfigComments comments;
+
+    ConfigDefaultFinder(String referenceText, ConfigComments comments) {
+        this.numbers = NUMBER.matcher(referenceText)
+                .results()
+                .map(MatchResult::group)
+                .distinct()
+                .toList();
+        this.comments = comments;
+    }
+
+    /// @param location where `example` has the key, or would have it
+    String find(ConfigExample example, String location, ConfigKey key) {
+        if (key.name().equals("<name>")) {
+            return ConfigKey.NO_DEFAULT;
+        }
+        // At the top, other sections may be all that needs the key, as `control` needs `store`.
+        var without = (key.section().isEmpty() ? example.reducedTo(location) : example).with(location, null);
+        var reading = without.read();
+        if (reading.mistakes().stream().anyMatch(mistake -> isMissing(mistake.path(), mistake.problem(), location))) {
+            return ConfigKey.REQUIRED;
+        }
+        if (key.type() == ConfigKey.Type.SECTION || key.type() == ConfigKey.Type.SECTION_LIST) {
+            return ConfigKey.NO_DEFAULT;
+        }
+        // Keys that need another value of this one go too, as `resend` does with `framing`.
+        for (int round = 0; round < REMOVAL_ROUNDS_MAX && reading.settings() == null; round++) {
+            for (var mistake : reading.mistakes()) {
+                without = without.with(mistake.path(), null);
+            }
+            reading = without.read();
+        }
+        var base = without;
+        var settings = reading.settings();
+        if (settings == null || base.at(location.replaceFirst("\\.?[^.]*$", "")) == null) {
+            return ConfigKey.NO_DEFAULT;
+        }
+        Predicate<String> changesNothing = text -> settings.equals(
+                base.with(location, ProjectFiles.parseYamlValue(text)).read().settings());
+        return candidates(key, String.valueOf(example.at(location)))
+                .filter(changesNothing)
+                .findFirst()
+                // A section that is switched off ignores its other keys, whatever they hold.
+                .filter(_ -> key.type() != ConfigKey.Type.TEXT || !changesNothing.test("[[]]"))
+                .orElse(ConfigKey.NO_DEFAULT);
+    }
+
+    private static boolean isMissing(String path, String problem, String location) {
+        return problem.startsWith("missing") && (path.equals(location) || path.startsWith(location + "."));
+    }
+
+    private Stream<String> candidates(ConfigKey key, String exampleValue) {
+        var documented = comments.ofAllKinds(key.path()).stream()
+                .flatMap(comment -> DOCUMENTED.matcher(comment).results())
+                .map(found -> found.group(1))
+                .filter(text -> !text.equals(ConfigKey.NO_DEFAULT));
+        var others = switch (key.type()) {
+            case BOOLEAN -> List.of("false", "true");
+            case INTEGER -> mentioned("\\d{1,9}");
+            case DURATION -> mentioned("\\d+(ms|s|m|h|d)");
+            case SIZE -> mentioned("\\d+(B|KiB|MiB|GiB)");
+            case CHOICE -> key.choices();
+            case TEXT -> List.of("unlimited");
+            case LIST, SECTION, SECTION_LIST -> List.of("[]");
+        };
+        var example = Stream.of(exampleValue).filter(text -> text.matches("[\\w./-]+") && !text.equals("null"));
+        return Stream.concat(Stream.concat(documented, example), others.stream())
+                .distinct();
+    }
+
+    private List<String> mentioned(String regex) {
+        return numbers.stream()
+                .filter(Pattern.compile(regex).asMatchPredicate())
+                .toList();
+    }
+}
