@@ -28,32 +28,30 @@
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
 
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <netty.version>4.2.18.Final</netty.version>
-    <vertx.version>5.0.12</vertx.version>
-    <vertx-json-schema.version>5.0.10</vertx-json-schema.version>
-    <vertx-grpc.version>5.0.7</vertx-grpc.version>
+    <netty.version>4.2.21.Final</netty.version>
+    <vertx.version>5.2.3</vertx.version>
     <hazelcast.version>5.7.0</hazelcast.version>
-    <micrometer.version>1.15.1</micrometer.version>
+    <micrometer.version>1.18.0</micrometer.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <sqlite.version>3.54.1.0</sqlite.version>
     <checker-qual.version>3.55.1</checker-qual.version>
-    <postgresql.version>42.7.13</postgresql.version>
-    <flyway.version>11.8.2</flyway.version>
+    <postgresql.version>42.7.15</postgresql.version>
+    <flyway.version>13.13.0</flyway.version>
     <ipaddress.version>5.6.2</ipaddress.version>
     <!-- Also in ConsoleFileLoader. -->
     <lit-html.version>3.3.2</lit-html.version>
     <picocli.version>4.7.7</picocli.version>
-    <protobuf.version>4.31.1</protobuf.version>
-    <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
+    <protobuf.version>4.36.2</protobuf.version>
+    <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <cron-utils.version>9.2.1</cron-utils.version>
-    <slf4j.version>2.0.16</slf4j.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <jspecify.version>1.0.1</jspecify.version>
 
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <jazzer.version>0.30.0</jazzer.version>
-    <junit.version>5.13.4</junit.version>
+    <junit.version>5.14.5</junit.version>
     <kubernetes-model.version>6.13.5</kubernetes-model.version>
     <jmh.version>1.37</jmh.version>
 
@@ -82,21 +80,27 @@
       </dependency>
       <dependency>
         <groupId>io.vertx</groupId>
-        <artifactId>vertx-dependencies</artifactId>
+        <artifactId>vertx-stack-depchain</artifactId>
         <version>${vertx.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- Versions of their own, as not all modules are published for each version of the platform. -->
       <dependency>
         <groupId>io.vertx</groupId>
-        <artifactId>vertx-json-schema</artifactId>
-        <version>${vertx-json-schema.version}</version>
+        <artifactId>vertx-core</artifactId>
+        <version>${vertx.version}</version>
+        <!-- Jackson 3 is not used. Vert.x would bring it only when Maven itself runs on Java 21 or newer. -->
+        <exclusions>
+          <exclusion>
+            <groupId>tools.jackson.core</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>io.vertx</groupId>
         <artifactId>vertx-grpc-common</artifactId>
-        <version>${vertx-grpc.version}</version>
+        <version>${vertx.version}</version>
         <!-- Only needed for messages as JSON, which are not used; it would bring Gson and Guava. -->
         <exclusions>
           <exclusion>
@@ -104,16 +108,6 @@
             <artifactId>protobuf-java-util</artifactId>
           </exclusion>
         </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>io.vertx</groupId>
-        <artifactId>vertx-grpc-client</artifactId>
-        <version>${vertx-grpc.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.vertx</groupId>
-        <artifactId>vertx-grpc-server</artifactId>
-        <version>${vertx-grpc.version}</version>
       </dependency>
       <dependency>
         <groupId>org.junit</groupId>
@@ -229,11 +223,6 @@
         <groupId>org.assertj</groupId>
         <artifactId>assertj-core</artifactId>
         <version>${assertj.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.vertx</groupId>
-        <artifactId>vertx-junit5</artifactId>
-        <version>${vertx.version}</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
@@ -440,11 +429,11 @@
                   <version>[17,)</version>
                 </requireJavaVersion>
                 <bannedDependencies>
-                  <!-- Netty before 4.2.18 accepts Transfer-Encoding values that other parsers read differently (request smuggling). -->
+                  <!-- Netty before 4.2.19 lacks security fixes, among them one against request smuggling by Transfer-Encoding. -->
                   <excludes>
-                    <exclude>io.netty:netty-codec-http:(,4.2.17.Final]</exclude>
-                    <exclude>io.netty:netty-codec-http2:(,4.2.17.Final]</exclude>
-                    <exclude>io.netty:netty-common:(,4.2.17.Final]</exclude>
+                    <exclude>io.netty:netty-codec-http:(,4.2.18.Final]</exclude>
+                    <exclude>io.netty:netty-codec-http2:(,4.2.18.Final]</exclude>
+                    <exclude>io.netty:netty-common:(,4.2.18.Final]</exclude>
                   </excludes>
                 </bannedDependencies>
               </rules>

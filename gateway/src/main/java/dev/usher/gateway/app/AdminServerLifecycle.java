@@ -9,10 +9,12 @@ import dev.usher.gateway.core.config.ListenerTlsSettings.MinVersion;
 import dev.usher.gateway.data.ingress.ServerSockets;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
+import dev.usher.membership.address.HostAndPort;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Starts and stops the listeners of the management API and the metrics, on an event loop of their own, and
@@ -31,7 +33,10 @@ final class AdminServerLifecycle implements AutoCloseable {
             @Nullable AdminServerBinding metrics,
             @Nullable ReloadableCertificates certificates,
             ServerSockets sockets) {
-        this.vertx = EventLoopFactory.forManagementApi(sockets);
+        var addresses = Stream.concat(Stream.of(admin), Stream.ofNullable(metrics))
+                .map(binding -> new HostAndPort(binding.host(), binding.port()))
+                .toList();
+        this.vertx = EventLoopFactory.forManagementApi(sockets, addresses);
         this.admin = admin;
         this.metrics = metrics;
         this.certificates = certificates;

@@ -173,7 +173,8 @@ final class ControlChannelLifecycle implements AutoCloseable {
                             servedClusters,
                             this::isDrainStored,
                             () -> directorTraffic(snapshots, directorStatuses),
-                            options -> EventLoopFactory.forServers(options, startupSockets.sockets()),
+                            options -> EventLoopFactory.forServers(
+                                    options, startupSockets.sockets(), List.of(settings.address())),
                             ticker));
             updateClusters(servedClusters);
             return true;

@@ -2,6 +2,7 @@ package dev.usher.gateway.app;
 
 import dev.usher.gateway.data.ingress.ServerSockets;
 import dev.usher.gateway.data.pipeline.NettyResources;
+import dev.usher.membership.address.HostAndPort;
 import io.netty.resolver.dns.DnsAddressResolverGroup;
 import io.netty.resolver.dns.DnsNameResolverBuilder;
 import io.netty.util.internal.PlatformDependent;
@@ -9,6 +10,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.spi.transport.Transport;
+import java.util.List;
 
 /// Creates the Vert.x instances of the data plane and of the management API. Each has its own event loops,
 /// so that API requests delay no data plane connection.
@@ -24,13 +26,15 @@ final class EventLoopFactory {
         return Vertx.vertx(options(Runtime.getRuntime().availableProcessors()));
     }
 
-    static Vertx forManagementApi(ServerSockets sockets) {
-        return forServers(options(1), sockets);
+    static Vertx forManagementApi(ServerSockets sockets, List<HostAndPort> addresses) {
+        return forServers(options(1), sockets, addresses);
     }
 
     /// An instance whose servers use inherited sockets, and can hand theirs over.
-    static Vertx forServers(VertxOptions options, ServerSockets sockets) {
-        var transport = new InheritingTransport(sockets);
+    ///
+    /// @param addresses of its servers, in the order in which they begin to listen
+    static Vertx forServers(VertxOptions options, ServerSockets sockets, List<HostAndPort> addresses) {
+        var transport = new InheritingTransport(sockets, addresses);
         return transport.available()
                 ? Vertx.builder().with(options).withTransport(transport).build()
                 : Vertx.vertx(options);
@@ -63,6 +67,6 @@ final class EventLoopFactory {
     /// Resolves host names by DNS and the machine's hosts file, without blocking the event loop.
     private static DnsAddressResolverGroup dnsResolver(Transport transport) {
         return new DnsAddressResolverGroup(
-                new DnsNameResolverBuilder().datagramChannelFactory(transport::datagramChannel));
+                new DnsNameResolverBuilder().datagramChannelFactory(transport.datagramChannelFactory()));
     }
 }

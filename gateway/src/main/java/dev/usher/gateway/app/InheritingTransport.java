@@ -2,39 +2,43 @@ package dev.usher.gateway.app;
 
 import dev.usher.gateway.data.ingress.ServerSockets;
 import dev.usher.membership.address.HostAndPort;
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.ChannelFactory;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.ServerChannel;
 import io.vertx.core.impl.transports.EpollTransport;
-import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.transport.Transport;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.util.List;
 import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /// Vert.x's epoll transport, with the sockets of its servers from [ServerSockets]. Vert.x has no way to listen on a
-/// descriptor; but it configures a server and then asks for its channel, both on one thread. *Thread-safe.*
+/// descriptor, and does not say for which address it wants a channel. So the addresses are named in advance.
+/// *Thread-safe.*
 final class InheritingTransport extends EpollTransport implements Transport {
 
-    @SuppressWarnings("ThreadLocalUsage") // Belongs to one instance of Vert.x.
-    private final ThreadLocal<HostAndPort> configured = new ThreadLocal<>();
-
     private final ServerSockets sockets;
+    private final Queue<HostAndPort> addresses;
 
-    InheritingTransport(ServerSockets sockets) {
+    /// @param addresses of the servers, in the order in which they begin to listen
+    InheritingTransport(ServerSockets sockets, List<HostAndPort> addresses) {
         this.sockets = sockets;
-    }
-
-    @Override
-    public void configure(NetServerOptions options, boolean domainSocket, ServerBootstrap bootstrap) {
-        super.configure(options, domainSocket, bootstrap);
-        configured.set(new HostAndPort(options.getHost(), options.getPort()));
+        this.addresses = new ConcurrentLinkedQueue<>(addresses);
     }
 
     @Override
     public ChannelFactory<? extends ServerChannel> serverChannelFactory(boolean domainSocket) {
-        var address = Objects.requireNonNull(configured.get(), "a server was not configured first");
-        configured.remove();
+        var address = Objects.requireNonNull(addresses.poll(), "more servers than addresses");
         var unbound = super.serverChannelFactory(domainSocket);
-        return () -> sockets.openTcp(address, unbound);
+        return () -> {
+            var channel = sockets.openTcp(address, unbound);
+            channel.pipeline().addLast(new PortCheck(address.port()));
+            return channel;
+        };
     }
 
     @Override
@@ -50,5 +54,26 @@ final class InheritingTransport extends EpollTransport implements Transport {
     @Override
     public io.vertx.core.spi.transport.Transport implementation() {
         return this;
+    }
+
+    /// Fails a server that listens out of turn: it would serve on the inherited socket of another one.
+    private static final class PortCheck extends ChannelOutboundHandlerAdapter {
+
+        private final int expected;
+
+        PortCheck(int expected) {
+            this.expected = expected;
+        }
+
+        @Override
+        public void bind(ChannelHandlerContext ctx, SocketAddress address, ChannelPromise promise) {
+            int port = ((InetSocketAddress) address).getPort();
+            if (port == expected) {
+                ctx.bind(address, promise);
+            } else {
+                promise.setFailure(new IllegalStateException(
+                        "port of the next server: " + port + " (expected: " + expected + ")"));
+            }
+        }
     }
 }

@@ -4,8 +4,8 @@ import io.vertx.core.json.jackson.JacksonCodec;
 import io.vertx.core.spi.JsonFactory;
 import io.vertx.core.spi.json.JsonCodec;
 
-/// Makes Vert.x use Jackson without data binding, which is not needed here. Vert.x would use data binding,
-/// as Flyway brings it along, and every process would spend 0.2 s of CPU time on it at its start.
+/// Makes Vert.x use Jackson without data binding, which is not needed here. Vert.x would search for data
+/// binding at every start, and spend 0.2 s of CPU time on it if a library brought it along.
 /// Registered under `META-INF/services`.
 public final class JacksonCoreJsonFactory implements JsonFactory {
 

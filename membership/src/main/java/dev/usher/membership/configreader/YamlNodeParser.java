@@ -40,6 +40,7 @@ final class YamlNodeParser {
         var settings = LoadSettings.builder()
                 .setCodePointLimit(BYTES_MAX)
                 .setMaxAliasesForCollections(100)
+                .setAllowNonScalarKeys(true) // They are reported later, with their line.
                 .build();
         try {
             var text = decodeUtf8(bytes);

@@ -163,6 +163,13 @@ class ConfigReaderTest {
     }
 
     @Test
+    void aKeyThatIsNotTextIsReportedAtItsPlace() {
+        assertThat(mistakes("name: home\n[a]: 1\n"))
+                .startsWith("1. sample.yaml:2:1: ")
+                .contains(" as a key (expected: text)");
+    }
+
+    @Test
     void aYamlSyntaxErrorDoesNotQuoteTheDocument() {
         assertThat(mistakes("name: home\nidle: [hunter2\nopen: true\n"))
                 .startsWith("1. sample.yaml:3:5: not YAML: ")

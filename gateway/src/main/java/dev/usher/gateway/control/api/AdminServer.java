@@ -156,6 +156,8 @@ public final class AdminServer {
         options.setMaxHeaderSize(HEADER_BYTES_MAX);
         options.setInitialSettings(
                 new Http2Settings().setMaxConcurrentStreams(STREAMS_MAX).setMaxHeaderListSize(HEADER_BYTES_MAX));
+        // Vert.x would let each connection send 16 MiB before it is authenticated.
+        options.setHttp2ConnectionWindowSize(Http2Settings.DEFAULT_INITIAL_WINDOW_SIZE);
         options.setHttp2RstFloodMaxRstFramePerWindow(RESETS_MAX)
                 .setHttp2RstFloodWindowDuration((int) RESET_WINDOW.toSeconds())
                 .setHttp2RstFloodWindowDurationTimeUnit(TimeUnit.SECONDS);

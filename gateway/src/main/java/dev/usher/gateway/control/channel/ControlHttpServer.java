@@ -104,6 +104,8 @@ record ControlHttpServer(ControlChannelSettings settings, Buffer authorityPem, H
                 .setUseAlpn(true)
                 .setAlpnVersions(List.of(HttpVersion.HTTP_2))
                 .setClientAuth(ClientAuth.REQUEST)
+                // Vert.x would let each connection send 16 MiB, also one without a certificate.
+                .setHttp2ConnectionWindowSize(Http2Settings.DEFAULT_INITIAL_WINDOW_SIZE)
                 .setInitialSettings(new Http2Settings().setMaxConcurrentStreams(STREAMS_PER_CONNECTION));
         options.setKeyCertOptions(new PemKeyCertOptions()
                         .setCertPath(settings.tls().certificate().toString())

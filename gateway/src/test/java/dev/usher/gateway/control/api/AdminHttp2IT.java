@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.control.api.events.EventBroadcaster;
 import dev.usher.gateway.control.authentication.TestOperators;
+import dev.usher.gateway.testkit.Http2Windows;
 import dev.usher.gateway.testkit.RawHttp2Connection;
 import dev.usher.gateway.testkit.TestCertificates;
 import io.netty.handler.codec.http2.Http2Error;
@@ -129,6 +130,11 @@ class AdminHttp2IT {
 
         assertThat(refusal.streamId()).isEqualTo(2 * AdminServer.STREAMS_MAX + 1);
         assertThat(refusal.errorCode()).isEqualTo(Http2Error.REFUSED_STREAM.code());
+    }
+
+    @Test
+    void aClientMaySendLittleThatIsNotReadYet() throws Exception {
+        assertThat(Http2Windows.grantedTo(client)).isEqualTo(Http2Windows.OF_THE_PROTOCOL);
     }
 
     @Test

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.config.CertificateFileSettings;
 import dev.usher.gateway.core.config.ControlChannelSettings;
+import dev.usher.gateway.testkit.Http2Windows;
+import dev.usher.gateway.testkit.RawHttp2Connection;
 import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.membership.address.HostAndPort;
 import dev.usher.membership.time.Eventually;
@@ -55,10 +57,7 @@ class ControlHttpServerIT {
 
     @Test
     void aConnectionWithoutCertificateAboveTheLimitIsClosed(Vertx vertx) throws IOException {
-        var files = authority.issue(folder, "control", "127.0.0.1");
-        var settings = new ControlChannelSettings(
-                new HostAndPort("127.0.0.1", 0), null, new CertificateFileSettings(files.certificate(), files.key()));
-        var server = ControlHttpServer.open(vertx, settings, Buffer.buffer(authority.caPem()), 0, MAX, _ -> {});
+        var server = open(vertx);
         var first = connect(server.port());
         var second = connect(server.port());
         assertThat(first).matches(ControlHttpServerIT::isAlive);
@@ -72,22 +71,40 @@ class ControlHttpServerIT {
         assertThat(second).matches(ControlHttpServerIT::isAlive);
     }
 
+    @Test
+    void aClientMaySendLittleThatIsNotReadYet(Vertx vertx) throws IOException {
+        var client = RawHttp2Connection.connect(handshake(open(vertx).port()));
+
+        assertThat(Http2Windows.grantedTo(client)).isEqualTo(Http2Windows.OF_THE_PROTOCOL);
+    }
+
+    private ControlHttpServer open(Vertx vertx) throws IOException {
+        var files = authority.issue(folder, "control", "127.0.0.1");
+        var settings = new ControlChannelSettings(
+                new HostAndPort("127.0.0.1", 0), null, new CertificateFileSettings(files.certificate(), files.key()));
+        return ControlHttpServer.open(vertx, settings, Buffer.buffer(authority.caPem()), 0, MAX, _ -> {});
+    }
+
     private SSLSocket connect(int port) {
         try {
-            var socket =
-                    (SSLSocket) authority.clientContext().getSocketFactory().createSocket("127.0.0.1", port);
-            sockets.add(socket);
-            socket.setSoTimeout((int) TIMEOUT.toMillis());
-            var parameters = socket.getSSLParameters();
-            parameters.setApplicationProtocols(new String[] {"h2"});
-            socket.setSSLParameters(parameters);
-            socket.startHandshake();
+            var socket = handshake(port);
             socket.getOutputStream().write(PREFACE);
             socket.getOutputStream().write(SETTINGS);
             return socket;
         } catch (IOException e) {
             throw new AssertionError(e);
         }
+    }
+
+    private SSLSocket handshake(int port) throws IOException {
+        var socket = (SSLSocket) authority.clientContext().getSocketFactory().createSocket("127.0.0.1", port);
+        sockets.add(socket);
+        socket.setSoTimeout((int) TIMEOUT.toMillis());
+        var parameters = socket.getSSLParameters();
+        parameters.setApplicationProtocols(new String[] {"h2"});
+        socket.setSSLParameters(parameters);
+        socket.startHandshake();
+        return socket;
     }
 
     /// Whether a PING is answered; false when the connection is closed.
