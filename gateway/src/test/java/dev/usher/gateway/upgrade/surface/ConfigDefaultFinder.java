@@ -32,10 +32,9 @@ final class ConfigDefaultFinder {
         if (key.name().equals("<name>")) {
             return ConfigKey.NO_DEFAULT;
         }
-        // At the top, other sections may be all that needs the key, as `control` needs `store`.
-        var without = (key.section().isEmpty() ? example.reducedTo(location) : example).with(location, null);
+        var without = example.with(location, null);
         var reading = without.read();
-        if (reading.mistakes().stream().anyMatch(mistake -> isMissing(mistake.path(), mistake.problem(), location))) {
+        if (lacks(reading, location) && (!key.section().isEmpty() || isAlwaysNeeded(example, location))) {
             return ConfigKey.REQUIRED;
         }
         if (key.type() == ConfigKey.Type.SECTION || key.type() == ConfigKey.Type.SECTION_LIST) {
@@ -63,8 +62,15 @@ final class ConfigDefaultFinder {
                 .orElse(ConfigKey.NO_DEFAULT);
     }
 
-    private static boolean isMissing(String path, String problem, String location) {
-        return problem.startsWith("missing") && (path.equals(location) || path.startsWith(location + "."));
+    private static boolean lacks(ConfigExample.Reading reading, String location) {
+        return reading.mistakes().stream()
+                .filter(mistake -> mistake.problem().startsWith("missing"))
+                .anyMatch(mistake -> (mistake.path() + ".").startsWith(location + "."));
+    }
+
+    /// False if only another section needs this one, as `control` needs `store`.
+    private static boolean isAlwaysNeeded(ConfigExample example, String location) {
+        return lacks(example.reducedTo(location).with(location, null).read(), location);
     }
 
     private Stream<String> candidates(ConfigKey key, String exampleValue) {
