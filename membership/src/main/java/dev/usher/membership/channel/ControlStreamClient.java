@@ -71,6 +71,10 @@ final class ControlStreamClient {
     private boolean connected;
     private boolean keyRejected;
     private final ProblemMemory problems = new ProblemMemory();
+
+    /// Completes when the clients that were closed so far have closed their connections.
+    private Future<?> clientsClosed = Future.succeededFuture();
+
     private int queuedMessages;
     private long lastReceivedNanos;
     private long lastSentNanos;
@@ -111,7 +115,7 @@ final class ControlStreamClient {
         closeConnection();
         // Enrolling needs no certificate, and an expired one would fail the handshake.
         var enrolmentClient = client(null);
-        return enrolment.send(enrolmentClient).eventually(enrolmentClient::close);
+        return enrolment.send(enrolmentClient).eventually(() -> closeClient(enrolmentClient));
     }
 
     void onEnrolmentEnded(@Nullable Throwable failure) {
@@ -250,9 +254,11 @@ final class ControlStreamClient {
         }
     }
 
-    void close() {
+    /// @return completes when its connections are closed
+    Future<?> close() {
         cancelReconnect();
         closeConnection();
+        return clientsClosed;
     }
 
     private void send(FromSidecar message) {
@@ -290,10 +296,16 @@ final class ControlStreamClient {
         var oldClient = client;
         client = null;
         if (oldClient != null) {
-            oldClient
-                    .close()
-                    .onFailure(e -> LOG.log(Level.DEBUG, "gateway {0}: closing the connection: {1}", address(), e));
+            closeClient(oldClient);
         }
+    }
+
+    private Future<Void> closeClient(GrpcClient oldClient) {
+        var closed = oldClient
+                .close()
+                .onFailure(e -> LOG.log(Level.DEBUG, "gateway {0}: closing the connection: {1}", address(), e));
+        clientsClosed = clientsClosed.isComplete() ? closed : Future.join(clientsClosed, closed);
+        return closed;
     }
 
     private void reconnectAfter(Duration delay) {

@@ -151,8 +151,8 @@ public final class GrpcControlChannelClient implements ControlChannelClient {
         context.runOnContext(_ -> {
             closed = true;
             tick.cancel();
-            streams.forEach(ControlStreamClient::close);
-            done.complete(null);
+            // Vert.x logs an error for a connection that is still closing when its threads end.
+            Future.join(streams.stream().map(ControlStreamClient::close).toList()).onComplete(_ -> done.complete(null));
         });
         done.completeOnTimeout(null, CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
         if (ownsVertx) {

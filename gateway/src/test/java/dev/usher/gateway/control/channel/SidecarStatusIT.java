@@ -91,6 +91,21 @@ class SidecarStatusIT {
         }
     }
 
+    /// The threads of a sidecar may end before its connection is closed; only some runs would show that.
+    @Test
+    void aSidecarThatStopsLogsNoError() {
+        var key = control.newEnrolmentKey("director-1");
+        try (var errors = CapturedWarnings.of("io.netty")) {
+            for (int stop = 0; stop < 30; stop++) {
+                try (var sidecar = RecordingSidecar.of("director-1", folder, key, control)) {
+                    sidecar.awaitConnected(control);
+                }
+            }
+
+            assertThat(errors.lines()).isEmpty();
+        }
+    }
+
     @Test
     void aChangedStatusReachesTheGateway() {
         try (var sidecar = RecordingSidecar.of("director-1", folder, control.newEnrolmentKey("director-1"), control)) {
