@@ -165,11 +165,13 @@ final class HpackWriter {
         while (start < end) {
             int nameEnd = indexOf(lines, start, ':');
             int lineEnd = indexOf(lines, nameEnd, '\r');
-            int valueStart = nameEnd + 1;
-            while (valueStart < lineEnd && lines[valueStart] == ' ') {
-                valueStart++;
+            // White space around a value would make the message malformed (RFC 9113, 8.2.1).
+            int valueStart = HttpCharacters.skip(lines, nameEnd + 1, HttpCharacters.SPACE);
+            int valueEnd = lineEnd;
+            while (valueEnd > valueStart && HttpHeadParser.isSpace(lines[valueEnd - 1])) {
+                valueEnd--;
             }
-            writeField(lines, start, nameEnd, valueStart, lineEnd);
+            writeField(lines, start, nameEnd, valueStart, valueEnd);
             start = lineEnd + 2;
         }
     }

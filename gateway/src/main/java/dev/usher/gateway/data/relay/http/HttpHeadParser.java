@@ -233,7 +233,7 @@ public final class HttpHeadParser {
                 };
     }
 
-    private static boolean isSpace(byte b) {
+    static boolean isSpace(byte b) {
         return b == ' ' || b == '\t';
     }
 
