@@ -152,7 +152,8 @@ public final class GrpcControlChannelClient implements ControlChannelClient {
             closed = true;
             tick.cancel();
             // Vert.x logs an error for a connection that is still closing when its threads end.
-            Future.join(streams.stream().map(ControlStreamClient::close).toList()).onComplete(_ -> done.complete(null));
+            Future.join(streams.stream().map(ControlStreamClient::close).toList())
+                    .onComplete(_ -> done.complete(null));
         });
         done.completeOnTimeout(null, CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
         if (ownsVertx) {
