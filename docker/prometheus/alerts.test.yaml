@@ -345,6 +345,21 @@ tests:
               summary: "2 of the gateways cannot reach the store, and serve what they last read."
               runbook_url: docs/operate/runbooks.md#usherstoreunreachable
 
+  - name: an older gateway is started beside a newer one
+    interval: 1m
+    input_series:
+      - {series: 'usher_store_rows_not_understood{instance="a"}', values: 0x2 3x10}
+      - {series: 'usher_store_rows_not_understood{instance="b"}', values: 0x13}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: UsherStoreRowsNotUnderstood, exp_alerts: []}
+      - eval_time: 10m
+        alertname: UsherStoreRowsNotUnderstood
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: "1 of the gateways do not understand settings that a newer version has stored."
+              runbook_url: docs/operate/runbooks.md#usherstorerowsnotunderstood
+
   - name: a certificate nears its end at one of two gateways
     interval: 1m
     input_series:

@@ -253,6 +253,16 @@ groups:
             {{ $value }} of the gateways cannot reach the store, and serve what they last read.
           runbook_url: docs/operate/runbooks.md#usherstoreunreachable
 
+      - alert: UsherStoreRowsNotUnderstood
+        expr: count(usher_store_rows_not_understood > 0)
+        for: 5m
+        keep_firing_for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            {{ $value }} of the gateways do not understand settings that a newer version has stored.
+          runbook_url: docs/operate/runbooks.md#usherstorerowsnotunderstood
+
   - name: usher-4-what-expires
     rules:
       # Three weeks, as ACME clients renew with 30 days left.

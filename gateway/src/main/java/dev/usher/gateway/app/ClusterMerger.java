@@ -4,9 +4,11 @@ import dev.usher.gateway.control.channel.ServedClusters;
 import dev.usher.gateway.control.store.ClusterOverrideRow;
 import dev.usher.gateway.control.store.ClusterRow;
 import dev.usher.gateway.control.store.DirectorRow;
+import dev.usher.gateway.control.store.SidecarAssignmentRow;
 import dev.usher.gateway.control.store.StoreCopy;
 import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.core.config.AccessTokenSettings;
+import dev.usher.gateway.core.config.ClusterPolicies;
 import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.config.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
@@ -20,6 +22,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -63,7 +66,7 @@ final class ClusterMerger {
                 clusters,
                 standalone,
                 declared.stream().map(ClusterSettings::name).collect(Collectors.toSet()),
-                copy.assignments());
+                understoodAssignments(copy));
     }
 
     private void addDeclared(
@@ -107,24 +110,36 @@ final class ClusterMerger {
                 }
                 continue;
             }
-            try {
-                var unreadable = row.unreadable();
-                if (unreadable != null) {
-                    throw new IllegalArgumentException(unreadable.problem());
-                }
+            var policies = policies(row);
+            if (policies != null) {
                 var clusterTokens = tokens.getOrDefault(row.name(), List.of());
                 var origin = new StoredOrigin(row, clusterTokens, disabled);
-                clusters.add(reuseOrBuild(next, row.name(), origin, () -> toSettings(row, clusterTokens, disabled)));
-            } catch (IllegalArgumentException problem) {
-                LOG.log(
-                        Level.ERROR,
-                        "stored cluster {0} cannot be read; its last settings, if any, stay in use: {1}",
+                clusters.add(reuseOrBuild(
+                        next,
                         row.name(),
-                        problem.getMessage());
-                keepPrevious(row.name(), next, clusters);
+                        origin,
+                        () -> toSettings(row, clusterTokens, disabled).withPolicies(policies)));
             }
         }
         shadowed = nowShadowed;
+    }
+
+    /// The last ones stay in use where those of the row are not usable; null if there are none either.
+    private @Nullable ClusterPolicies policies(ClusterRow row) {
+        if (row.unreadable() == null || row.unreadable().policiesUsable()) {
+            return row.settings().policies();
+        }
+        var before = previous.get(row.name());
+        return before == null ? null : before.settings.policies();
+    }
+
+    /// Sidecars of a cluster that is not wholly understood get their configuration from newer gateways only.
+    private static List<SidecarAssignmentRow> understoodAssignments(StoreCopy copy) {
+        return copy.assignments().stream()
+                .filter(row -> row.cluster() == null
+                        || copy.problems().stream()
+                                .noneMatch(problem -> problem.isAboutCluster(String.valueOf(row.cluster()))))
+                .toList();
     }
 
     private static ClusterSettings toSettings(ClusterRow row, List<TokenRow> tokens, Set<DirectorName> disabled) {
@@ -135,26 +150,23 @@ final class ClusterMerger {
                 .withAccess(settings.access()
                         .withTokens(tokens.stream()
                                 .filter(token -> token.revokedEpochMillis() == null)
-                                .map(ClusterMerger::tokenSettings)
+                                .flatMap(token -> tokenSettings(token).stream())
                                 .toList()));
     }
 
-    private static AccessTokenSettings tokenSettings(TokenRow token) {
+    /// Empty for a token with a source that is not understood, which might else be accepted from anywhere.
+    private static Optional<AccessTokenSettings> tokenSettings(TokenRow token) {
         var expires = token.expiresEpochMillis();
-        return new AccessTokenSettings(
-                token.name(),
-                token.digest(),
-                expires == null ? null : Instant.ofEpochMilli(expires),
-                token.sources().stream().map(IpRange::parse).toList(),
-                token.listeners());
-    }
-
-    /// Keeps the last settings of a cluster whose row cannot be read; the others are served all the same.
-    private void keepPrevious(ClusterName name, Map<ClusterName, CachedSettings> next, List<ClusterSettings> clusters) {
-        var before = previous.get(name);
-        if (before != null) {
-            next.put(name, before);
-            clusters.add(before.settings);
+        try {
+            return Optional.of(new AccessTokenSettings(
+                    token.name(),
+                    token.digest(),
+                    expires == null ? null : Instant.ofEpochMilli(expires),
+                    token.sources().stream().map(IpRange::parse).toList(),
+                    token.listeners()));
+        } catch (IllegalArgumentException _) {
+            // The store copy has it among its problems.
+            return Optional.empty();
         }
     }
 

@@ -4,6 +4,7 @@ import dev.usher.gateway.control.channel.ServedClusters;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.publish.SnapshotBuilder;
 import dev.usher.gateway.control.publish.SnapshotPublisher;
+import dev.usher.gateway.control.store.RowProblem;
 import dev.usher.gateway.control.store.StoreCopy;
 import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.core.config.ClusterSettings;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
@@ -36,6 +38,7 @@ final class ConfigurationReconciler implements AutoCloseable {
     private static final Logger LOG = System.getLogger(ConfigurationReconciler.class.getName());
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
+    private static final int LOGGED_ROW_PROBLEMS_MAX = 20;
 
     private volatile GatewayConfiguration configuration;
     private final @Nullable StoreComponents storeComponents;
@@ -54,6 +57,7 @@ final class ConfigurationReconciler implements AutoCloseable {
     /// What a store copy that is too old to be used still forbids; null without such a copy.
     private @Nullable StoreCopy expiredCopyRestrictions;
     private final ProblemMemory problems = new ProblemMemory();
+    private Set<RowProblem> loggedRowProblems = Set.of();
 
     /// The components that apply configuration and store.
     ///
@@ -222,7 +226,20 @@ final class ConfigurationReconciler implements AutoCloseable {
         }
     }
 
+    private void logRowProblems(List<RowProblem> rows) {
+        rows.stream()
+                .filter(row -> !loggedRowProblems.contains(row))
+                .limit(LOGGED_ROW_PROBLEMS_MAX)
+                .forEach(row -> LOG.log(
+                        Level.WARNING,
+                        "stored row not understood: {0}; allow-lists and revocations still apply"
+                                + " (expected: an upgrade of this gateway)",
+                        row));
+        loggedRowProblems = Set.copyOf(rows);
+    }
+
     private void applyToTargets(StoreCopy copy) {
+        logRowProblems(copy.problems());
         applyToTargets(merger.merge(configuration.clusters(), copy), copy);
         targets.onStoreCopyPublished().accept(copy);
     }

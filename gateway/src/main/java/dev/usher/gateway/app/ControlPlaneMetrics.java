@@ -75,6 +75,8 @@ final class ControlPlaneMetrics {
     private void writeStore(StoreCopyCache copies, GaugeWriter out) {
         out.gauge("usher_store_reachable", "1 if the store answers, else 0.")
                 .add(copies.storeStatus().reachable() ? 1 : 0);
+        out.gauge("usher_store_rows_not_understood", "Stored rows with values that this version cannot read.")
+                .add(copies.rowProblems().size());
         var confirmed = copies.current();
         if (confirmed != null) {
             out.gauge("usher_store_copy_age_seconds", "Time since the rows in use were known to be those of the store.")

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.gateway.control.store.ClusterOverrideRow;
 import dev.usher.gateway.control.store.ClusterRow;
 import dev.usher.gateway.control.store.DirectorRow;
+import dev.usher.gateway.control.store.RowProblem;
+import dev.usher.gateway.control.store.SidecarAssignmentRow;
 import dev.usher.gateway.control.store.StoreChangeCounters;
 import dev.usher.gateway.control.store.StoreCopy;
 import dev.usher.gateway.control.store.TokenRow;
@@ -143,11 +145,30 @@ class ClusterMergerTest {
         var after = merge(stored(unreadable(), token(null)));
 
         assertThat(after).hasSize(2);
-        assertThat(after.getLast()).isSameAs(before);
+        assertThat(after.getLast()).isEqualTo(before);
         assertThat(new ClusterMerger()
                         .merge(declared, stored(unreadable(), token(null)))
                         .clusters())
                 .isEqualTo(declared);
+    }
+
+    @Test
+    void sidecarsOfAClusterThatIsNotUnderstoodAreLeftToNewerGateways() {
+        var understood = new SidecarAssignmentRow(new DirectorName("e-1"), DECLARED, 3, "sha256:1");
+        var copy = new StoreCopy(
+                List.of(),
+                List.of(unreadable()),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(new SidecarAssignmentRow(new DirectorName("d-1"), STORED, 2, ""), understood),
+                Map.of(),
+                List.of(new RowProblem("cluster", STORED.value(), "no JSON")),
+                StoreChangeCounters.NONE,
+                1);
+
+        assertThat(merger.merge(declared, copy).assignments()).containsExactly(understood);
     }
 
     private List<ClusterSettings> merge(StoreCopy copy) {
@@ -195,7 +216,10 @@ class ClusterMergerTest {
 
     private static ClusterRow unreadable() {
         return new ClusterRow(
-                settings(STORED, ClusterPolicies.DEFAULTS), new ClusterRow.Unreadable("no JSON", Map.of()), 2, 1);
+                settings(STORED, ClusterPolicies.DEFAULTS),
+                new ClusterRow.Unreadable("no JSON", false, Map.of()),
+                2,
+                1);
     }
 
     private static ClusterSettings settings(ClusterName name, ClusterPolicies policies) {

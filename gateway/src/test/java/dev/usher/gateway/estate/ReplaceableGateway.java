@@ -10,6 +10,7 @@ import dev.usher.gateway.testkit.AdminApi;
 import dev.usher.gateway.testkit.JavaProcess;
 import dev.usher.gateway.testkit.LocalPorts;
 import dev.usher.gateway.testkit.RawClient;
+import dev.usher.gateway.testkit.Release;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.gateway.testkit.UdpPeer;
@@ -146,6 +147,13 @@ final class ReplaceableGateway implements AutoCloseable {
 
     JavaProcess start(String... verbAndOptions) {
         return start(List.of(), verbAndOptions);
+    }
+
+    /// Starts the gateway of a release; returns once it serves.
+    JavaProcess start(Release release) {
+        var log = folder.resolve("process-" + processes.size() + ".log");
+        processes.add(release.start(log, List.of("-Xmx192m"), "gateway", file.toString()));
+        return awaitServing(processes.getLast());
     }
 
     /// Starts a gateway, which replaces the running one if there is one; returns once it serves alone.

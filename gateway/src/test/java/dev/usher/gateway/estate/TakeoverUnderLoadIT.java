@@ -3,7 +3,9 @@ package dev.usher.gateway.estate;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.gateway.testkit.JavaProcess;
 import dev.usher.gateway.testkit.RawClient;
+import dev.usher.gateway.testkit.Release;
 import dev.usher.gateway.testkit.UdpPeer;
 import dev.usher.membership.time.Eventually;
 import java.io.IOException;
@@ -20,6 +22,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.SocketFactory;
@@ -40,19 +43,25 @@ class TakeoverUnderLoadIT {
 
     @Test
     void twoUpgradesFailNoRequest() throws Exception {
-        upgrade(2);
+        upgrade(ReplaceableGateway::takeOver, 2);
     }
 
     @Tag("soak")
     @Test
     void twentyUpgradesFailNoRequest() throws Exception {
-        upgrade(20);
+        upgrade(ReplaceableGateway::takeOver, 20);
     }
 
-    private void upgrade(int times) throws Exception {
+    @Tag("full")
+    @Test
+    void anUpgradeFromTheLastReleaseFailsNoRequest() throws Exception {
+        upgrade(gateway -> gateway.start(Release.LAST), 1);
+    }
+
+    private void upgrade(Function<ReplaceableGateway, JavaProcess> first, int times) throws Exception {
         try (var gateway = new ReplaceableGateway(folder);
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var current = gateway.takeOver();
+            var current = first.apply(gateway);
             var destination = new NumberedEventSender.Destination(
                     SocketFactory.getDefault(), gateway.http, gateway.token.reveal());
             try (var keptAlive = EventLoad.start(4, destination)) {

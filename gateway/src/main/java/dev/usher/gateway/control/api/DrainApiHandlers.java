@@ -8,6 +8,8 @@ import dev.usher.gateway.control.cluster.DrainDeadline;
 import dev.usher.gateway.control.cluster.DrainResult;
 import dev.usher.gateway.control.cluster.HoldReason;
 import dev.usher.gateway.control.condition.Condition;
+import dev.usher.gateway.control.store.RowFormat;
+import dev.usher.gateway.control.store.RowProblem;
 import dev.usher.gateway.control.store.StoreUnavailableException.Reason;
 import dev.usher.gateway.core.config.ListenerSettings;
 import dev.usher.gateway.core.config.RoutingRule;
@@ -36,6 +38,8 @@ import org.jspecify.annotations.Nullable;
 /// API handlers that drain and undrain Directors, and show the status of the gateway. *Thread-safe:* each
 /// request reads the current state and keeps nothing.
 final class DrainApiHandlers {
+
+    private static final int LISTED_ROW_PROBLEMS_MAX = 20;
 
     private static final System.Logger LOG = System.getLogger(DrainApiHandlers.class.getName());
     private static final String NOT_PERSISTENT = "This does not survive a restart of the gateway.";
@@ -91,7 +95,7 @@ final class DrainApiHandlers {
                         "configuration",
                         ClusterStatusJsonWriter.configuration(
                                 gatewayInfo.configuration().get()))
-                .put("store", storeJson())
+                .put("store", storeJson(user))
                 .put("snapshot_version", snapshot.version())
                 .put(
                         "listeners",
@@ -157,7 +161,7 @@ final class DrainApiHandlers {
     }
 
     /// Null without a store.
-    private @Nullable JsonObject storeJson() {
+    private @Nullable JsonObject storeJson(ApiUser user) {
         var storeDependencies = dependencies.storeDependencies();
         if (storeDependencies == null) {
             return null;
@@ -165,12 +169,28 @@ final class DrainApiHandlers {
         var storeStatus = storeDependencies.copyCache().storeStatus();
         var age = storeStatus.copyAgeMillis();
         var restored = storeStatus.restoredEpochMillis();
+        var problems = storeDependencies.copyCache().rowProblems();
         return new JsonObject()
+                .put("rows_not_understood", problems.size())
+                .put(
+                        "not_understood",
+                        problems.stream()
+                                .filter(row -> user.hasPermission(permissionToRead(row)))
+                                .limit(LISTED_ROW_PROBLEMS_MAX)
+                                .map(RowProblem::toString)
+                                .toList())
                 .put("reachable", storeStatus.reachable())
                 .put("since", ClusterStatusJsonWriter.isoTime(storeStatus.sinceEpochMillis()))
                 .put("problem", storeStatus.reachable() ? "" : AdminRouter.describe(Reason.STORE_UNREACHABLE))
                 .put("copy_age_seconds", age == null ? null : TimeUnit.MILLISECONDS.toSeconds(age))
                 .put("restored_at", restored == null ? null : ClusterStatusJsonWriter.isoTime(restored));
+    }
+
+    private static Permission permissionToRead(RowProblem row) {
+        if (row.isIn(RowFormat.DEVICE)) {
+            return Permission.DEVICE_READ;
+        }
+        return row.isIn(RowFormat.DIRECTOR) ? Permission.DIRECTOR_READ : Permission.CLUSTER_READ;
     }
 
     /// Drains the Director at all gateways, and notifies its sidecar.

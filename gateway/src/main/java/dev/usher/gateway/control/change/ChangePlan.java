@@ -4,9 +4,11 @@ import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.store.ActivityLogEntry;
 import dev.usher.gateway.control.store.ChangeTransaction;
 import dev.usher.gateway.control.store.ReadTransaction;
+import dev.usher.gateway.control.store.RowNotUnderstoodException;
 import dev.usher.gateway.control.store.Store;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +53,10 @@ public record ChangePlan<T>(
         return rejected(List.of(new RuleViolation("", code, detail)));
     }
 
+    public static <T> ChangePlan<T> rejected(RowNotUnderstoodException row) {
+        return rejected(Code.WRITTEN_BY_NEWER_VERSION, String.valueOf(row.getMessage()));
+    }
+
     /// Calls `decide` and applies its plan in one transaction; a dry run only reads.
     ///
     /// @param decide must have no side effects, as it may be called again
@@ -59,7 +65,7 @@ public record ChangePlan<T>(
         if (dryRun) {
             return store.read(rows -> decide.apply(rows).outcome());
         }
-        return store.change(transaction -> {
+        var change = store.change(transaction -> {
             var plan = decide.apply(transaction);
             var entry = plan.entry();
             if (entry != null) {
@@ -68,5 +74,11 @@ public record ChangePlan<T>(
             }
             return plan.outcome();
         });
+        return change.exceptionallyCompose(
+                failure -> (failure instanceof CompletionException ? failure.getCause() : failure)
+                                instanceof RowNotUnderstoodException row
+                        ? CompletableFuture.completedFuture(
+                                ChangePlan.<T>rejected(row).outcome())
+                        : change);
     }
 }

@@ -55,6 +55,7 @@ public record RuleViolation(String pointer, Code code, String detail) {
         DEVICES_ASSIGNED(Kind.CONFLICT),
         LIMIT_REACHED(Kind.CONFLICT),
         WRITTEN_BY_NEWER_VERSION(Kind.CONFLICT),
+        OLDER_GATEWAY(Kind.CONFLICT),
         /// Warning only.
         NOBODY_ADMITTED(Kind.RULE),
         /// Warning only.

@@ -9,12 +9,15 @@ import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.control.cluster.rules.ClusterRules;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
+import dev.usher.gateway.control.cluster.rules.OlderGatewayRule;
 import dev.usher.gateway.control.cluster.rules.ValidationContext;
 import dev.usher.gateway.control.store.ChangeTransaction;
 import dev.usher.gateway.control.store.ClusterOverrideRow;
 import dev.usher.gateway.control.store.ClusterRow;
 import dev.usher.gateway.control.store.DirectorRow;
 import dev.usher.gateway.control.store.ReadTransaction;
+import dev.usher.gateway.control.store.RowNotUnderstoodException;
+import dev.usher.gateway.control.store.RunningGateway;
 import dev.usher.gateway.control.store.SecretEncryptor;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.core.config.ClusterRequestBody;
@@ -78,7 +81,10 @@ public final class ClusterEditor {
                     tlsValidator.validate(body.name(), ClusterRules.type(body), ClusterTls.OFF, body.tls(), violations);
             var context = validationContext(records);
             var row = ClusterRules.create(context, body, tls, now, violations);
-            return row == null
+            if (row != null) {
+                OlderGatewayRule.check(records.runningGateways(), null, row.settings(), violations);
+            }
+            return row == null || !violations.hasNoErrors()
                     ? ChangePlan.rejected(violations.errors())
                     : creationPlan(context, author, row, violations);
         });
@@ -109,7 +115,7 @@ public final class ClusterEditor {
     /// @param expectedRevision the revision that the caller has seen; null for any
     public CompletableFuture<ChangeResult<ClusterRow>> update(
             ChangeAuthor author, ClusterName name, @Nullable Long expectedRevision, String json, boolean dryRun) {
-        return change(name, expectedRevision, dryRun, (context, row) -> {
+        return change(name, expectedRevision, dryRun, (context, row, gateways) -> {
             var violations = new RuleViolationCollector();
             var settings = row.settings();
             var parsed =
@@ -122,7 +128,10 @@ public final class ClusterEditor {
             var tls = tlsValidator.validate(row.name(), settings.type(), settings.tls(), body.tls(), violations);
             var directors = ClusterRules.directorsToEnable(context, row, body, violations);
             var after = ClusterRules.update(context, row, body, tls, violations);
-            return after == null
+            if (after != null) {
+                OlderGatewayRule.check(gateways, settings, after.settings(), violations);
+            }
+            return after == null || !violations.hasNoErrors()
                     ? ChangePlan.rejected(violations.errors())
                     : updatePlan(author, "UpdatedCluster", row, after, directors, violations);
         });
@@ -131,10 +140,11 @@ public final class ClusterEditor {
     /// Changes `{enabled, sources}` of the cluster's access restriction.
     public CompletableFuture<ChangeResult<ClusterRow>> updateRestriction(
             ChangeAuthor author, ClusterName name, @Nullable Long expectedRevision, String json, boolean dryRun) {
-        return change(name, expectedRevision, dryRun, (_, row) -> {
+        return change(name, expectedRevision, dryRun, (_, row, gateways) -> {
             var violations = new RuleViolationCollector();
             var parsed = ConfigReader.parseJson(json, ClusterRequestBody.Restriction::read);
             violations.addMistakes(parsed);
+            OlderGatewayRule.check(gateways, row.settings(), row.settings(), violations);
             var body = parsed.value();
             return body == null || !violations.hasNoErrors()
                     ? ChangePlan.rejected(violations.errors())
@@ -174,7 +184,7 @@ public final class ClusterEditor {
                         : overridePlan(author, action, settings, before, enabled);
             });
         }
-        return change(name, expectedRevision, dryRun, (context, row) -> {
+        return change(name, expectedRevision, dryRun, (context, row, _) -> {
             var directors = enabled
                     ? ClusterRules.restoredDirectors(context, row)
                     : ClusterRules.disabledDirectors(context, row);
@@ -209,7 +219,7 @@ public final class ClusterEditor {
     /// Deletes a cluster; its Directors become standalone, in their states from before it was disabled.
     public CompletableFuture<ChangeResult<ClusterRow>> delete(
             ChangeAuthor author, ClusterName name, @Nullable Long expectedRevision, boolean dryRun) {
-        return change(name, expectedRevision, dryRun, (context, row) -> {
+        return change(name, expectedRevision, dryRun, (context, row, _) -> {
             var violations = ClusterRules.checkDelete(context, row);
             if (!violations.isEmpty()) {
                 return ChangePlan.rejected(violations);
@@ -268,10 +278,7 @@ public final class ClusterEditor {
             RuleViolationCollector violations) {
         var unreadable = before.unreadable();
         if (unreadable != null) {
-            return ChangePlan.rejected(
-                    Code.WRITTEN_BY_NEWER_VERSION,
-                    "cluster " + before.name() + " has settings that this version of Usher cannot read: "
-                            + unreadable.problem() + " (expected: a change through a gateway of the newer version)");
+            return ChangePlan.rejected(new RowNotUnderstoodException("cluster " + before.name(), unreadable.problem()));
         }
         var description = RowChangeDescriber.between(before.settings(), edited.settings());
         if (description.isEmpty() && directors.isEmpty()) {
@@ -314,7 +321,7 @@ public final class ClusterEditor {
     }
 
     private interface Change {
-        ChangePlan<ClusterRow> plan(ValidationContext context, ClusterRow row);
+        ChangePlan<ClusterRow> plan(ValidationContext context, ClusterRow row, List<RunningGateway> gateways);
     }
 
     private CompletableFuture<ChangeResult<ClusterRow>> change(
@@ -331,7 +338,7 @@ public final class ClusterEditor {
             }
             return expectedRevision != null && expectedRevision != row.revision()
                     ? ChangePlan.stale(row.revision())
-                    : change.plan(context, row);
+                    : change.plan(context, row, records.runningGateways());
         });
     }
 

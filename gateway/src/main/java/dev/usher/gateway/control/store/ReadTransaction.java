@@ -13,6 +13,9 @@ public interface ReadTransaction {
 
     StoreChangeCounters changeCounters();
 
+    /// What this version does not understand of the rows that this transaction has read so far.
+    List<RowProblem> rowProblems();
+
     /// Sorted by name.
     List<DirectorRow> directors();
 
@@ -89,6 +92,9 @@ public interface ReadTransaction {
 
     /// Gateways with a heartbeat in the last five seconds, sorted.
     List<String> activeGateways();
+
+    /// Gateways with a heartbeat in the last 30 s, sorted by name, without processes that another one has replaced.
+    List<RunningGateway> runningGateways();
 
     /// Gateways with a heartbeat in the last hour, sorted.
     List<String> knownGateways();

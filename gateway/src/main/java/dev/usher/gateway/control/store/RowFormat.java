@@ -1,9 +1,5 @@
 package dev.usher.gateway.control.store;
 
-import dev.usher.gateway.core.config.ClusterAccessSettings;
-import dev.usher.gateway.core.config.ClusterPolicies;
-import dev.usher.gateway.core.config.ClusterSettings;
-import dev.usher.gateway.core.config.ClusterTls;
 import dev.usher.gateway.core.config.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
@@ -24,8 +20,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -53,8 +52,11 @@ public record RowFormat<T>(
             return (String) value(column);
         }
 
+        /// Tells the reader of a value that this version does not understand.
+        default void report(String problem) {}
+
         default String text(String column) {
-            return Objects.requireNonNull(textOrNull(column), column);
+            return required(textOrNull(column), column);
         }
 
         default @Nullable Long numberOrNull(String column) {
@@ -63,7 +65,7 @@ public record RowFormat<T>(
         }
 
         default long number(String column) {
-            return Objects.requireNonNull(numberOrNull(column), column);
+            return required(numberOrNull(column), column);
         }
 
         default int intNumber(String column) {
@@ -77,7 +79,7 @@ public record RowFormat<T>(
         /// Converts each text of a JSON list.
         default <T> List<T> list(String column, Function<String, T> parser) {
             return new JsonArray(text(column))
-                    .stream().map(String.class::cast).map(parser).toList();
+                    .stream().map(String::valueOf).map(parser).toList();
         }
 
         default <T> @Nullable T nameOrNull(String column, Function<String, T> parser) {
@@ -87,13 +89,67 @@ public record RowFormat<T>(
 
         private Map<ServiceName, Integer> services() {
             var services = new HashMap<ServiceName, Integer>();
-            new JsonObject(text("services"))
-                    .forEach(entry -> services.put(new ServiceName(entry.getKey()), (Integer) entry.getValue()));
+            understood("services", JsonObject::new).stream()
+                    .flatMap(JsonObject::stream)
+                    .flatMap(entry -> understood("services", _ -> service(entry)).stream())
+                    .forEach(service -> services.put(service.getKey(), service.getValue()));
             return services;
         }
 
-        private EncryptedSecret secret(String column) {
+        private static Map.Entry<ServiceName, Integer> service(Map.Entry<String, Object> entry) {
+            if (entry.getValue() instanceof Integer port) {
+                return Map.entry(new ServiceName(entry.getKey()), port);
+            }
+            throw new IllegalArgumentException(entry.getKey() + ": " + entry.getValue() + " (expected: a port)");
+        }
+
+        default EncryptedSecret secret(String column) {
             return EncryptedSecret.of(Base64.getDecoder().decode(text(column)));
+        }
+
+        /// A type that this version does not know counts as self-managed, whose sidecars it leaves alone.
+        default ManagementMode managementMode() {
+            var type = text("type");
+            for (var mode : ManagementMode.values()) {
+                if (mode.name().equals(type)) {
+                    return mode;
+                }
+            }
+            report("type: " + type + " (expected: one of " + List.of(ManagementMode.values()) + ")");
+            return ManagementMode.SELF_MANAGED;
+        }
+
+        /// Converts the texts of a JSON list, without those that are not understood.
+        default <T> List<T> understoodItems(String column, Function<String, T> parser) {
+            return understood(column, JsonArray::new).stream()
+                    .flatMap(JsonArray::stream)
+                    .flatMap(item -> understood(column, _ -> parser.apply(String.valueOf(item))).stream())
+                    .toList();
+        }
+
+        /// Converts a text; empty, and [reported][#report], if it is not understood.
+        default <T> Optional<T> understood(String column, Function<String, T> parser) {
+            return reporting(column + ": ", () -> parser.apply(text(column)));
+        }
+
+        default <T> Optional<T> understood(Supplier<T> reader) {
+            return reporting("", reader);
+        }
+
+        private <T> Optional<T> reporting(String prefix, Supplier<T> reader) {
+            try {
+                return Optional.of(reader.get());
+            } catch (IllegalArgumentException | DecodeException | ClassCastException | ArithmeticException problem) {
+                report(prefix + problem.getMessage());
+                return Optional.empty();
+            }
+        }
+
+        private static <T> T required(@Nullable T value, String column) {
+            if (value == null) {
+                throw new IllegalArgumentException(column + ": null (expected: a value)");
+            }
+            return value;
         }
     }
 
@@ -116,7 +172,7 @@ public record RowFormat<T>(
                     "created", row.createdEpochMillis()),
             columns -> new DirectorRow(
                     new DirectorName(columns.text("name")),
-                    ManagementMode.valueOf(columns.text("type")),
+                    columns.managementMode(),
                     columns.text("address"),
                     columns.intNumber("port"),
                     columns.services(),
@@ -128,7 +184,7 @@ public record RowFormat<T>(
 
     /// Its Directors are rows of [#MEMBER]; [#withMembers] adds them to the clusters read.
     public static final RowFormat<ClusterRow> CLUSTER =
-            new RowFormat<>("cluster", "name", RowFormat::clusterColumns, RowFormat::cluster);
+            new RowFormat<>("cluster", "name", ClusterColumns::write, ClusterColumns::read);
 
     public static final RowFormat<MemberRow> MEMBER = new RowFormat<>(
             "member",
@@ -176,17 +232,7 @@ public record RowFormat<T>(
                     "listeners", row.listeners().stream().sorted().toList(),
                     "sources", row.sources(),
                     "last_used", row.lastUsedEpochMillis()),
-            columns -> new TokenRow(
-                    columns.text("id"),
-                    new ClusterName(columns.text("cluster")),
-                    new TokenName(columns.text("name")),
-                    TokenDigest.parse(columns.text("digest")),
-                    columns.number("created"),
-                    columns.numberOrNull("expires"),
-                    columns.numberOrNull("revoked"),
-                    columns.list("listeners", ListenerName::new).stream().collect(Collectors.toSet()),
-                    columns.list("sources", text -> text),
-                    columns.numberOrNull("last_used")));
+            RowFormat::token);
 
     public static final RowFormat<DeviceRow> DEVICE = new RowFormat<>(
             "device",
@@ -284,88 +330,29 @@ public record RowFormat<T>(
                     columns.number("used"),
                     columns.textOrNull("public_key")));
 
-    private static Map<String, @Nullable Object> clusterColumns(ClusterRow row) {
-        if (row.unreadable() != null) {
-            return row.unreadable().columns();
-        }
-        var settings = row.settings();
-        var tls = settings.tls();
-        var restriction = settings.access().restriction();
-        var policies = new JsonObject().put("configuration", settings.revision());
-        settings.policies().sections().forEach((name, values) -> policies.put(name, new JsonObject(values)));
-        return columns(
-                "name", row.name(),
-                "type", settings.type(),
-                "port", settings.coordinationPort(),
-                "enabled", settings.enabled(),
-                "plaintext_accepted", settings.plaintextAccepted(),
-                "tls_enabled", tls.enabled(),
-                "tls_certificate", tls.certificate(),
-                "tls_authority", tls.authorityCertificate(),
-                "tls_key", tls.storedKey(),
-                "tls_also_trusted", tls.otherTrustedCertificates(),
-                "restricted", restriction.enabled(),
-                "sources", restriction.sources().stream().map(IpRange::text).toList(),
-                "tokens_demanded", settings.access().tokens().enabled(),
-                "settings", policies.encode(),
-                "revision", row.revision(),
-                "created", row.createdEpochMillis());
-    }
-
-    /// A row that cannot be read must not keep the others from being read.
-    private static ClusterRow cluster(Columns columns) {
-        try {
-            return readableCluster(columns);
-        } catch (IllegalArgumentException | DecodeException problem) {
-            var defaults = new ClusterRow(
-                    new ClusterSettings(
-                            new ClusterName(columns.text("name")),
-                            ManagementMode.valueOf(columns.text("type")),
-                            columns.intNumber("port"),
-                            columns.flag("enabled"),
-                            1,
-                            columns.flag("plaintext_accepted"),
-                            ClusterTls.OFF,
-                            List.of(),
-                            ClusterAccessSettings.OPEN,
-                            ClusterPolicies.DEFAULTS),
-                    columns.number("revision"),
-                    columns.number("created"));
-            var stored = clusterColumns(defaults);
-            stored.replaceAll((name, _) -> columns.value(name));
-            return new ClusterRow(
-                    defaults.settings(),
-                    new ClusterRow.Unreadable(String.valueOf(problem.getMessage()), stored),
-                    defaults.revision(),
-                    defaults.createdEpochMillis());
-        }
-    }
-
-    private static ClusterRow readableCluster(Columns columns) {
-        var json = new JsonObject(columns.text("settings"));
-        int configurationRevision = Objects.requireNonNullElse((Integer) json.remove("configuration"), 1);
-        var policies = ClusterPolicies.parse(json.encode());
-        var settings = new ClusterSettings(
-                new ClusterName(columns.text("name")),
-                ManagementMode.valueOf(columns.text("type")),
-                columns.intNumber("port"),
-                columns.flag("enabled"),
-                configurationRevision,
-                columns.flag("plaintext_accepted"),
-                new ClusterTls(
-                        columns.flag("tls_enabled"),
-                        columns.text("tls_certificate"),
-                        columns.text("tls_authority"),
-                        null,
-                        columns.secret("tls_key"),
-                        columns.text("tls_also_trusted")),
-                List.of(),
-                new ClusterAccessSettings(
-                        new ClusterAccessSettings.Restriction(
-                                columns.flag("restricted"), columns.list("sources", IpRange::parse)),
-                        new ClusterAccessSettings.Tokens(columns.flag("tokens_demanded"), List.of())),
-                policies);
-        return new ClusterRow(settings, columns.number("revision"), columns.number("created"));
+    /// A revocation needs nothing but the digest. A valid token keeps sources that are not understood, so that it can
+    /// be revoked; it is not accepted.
+    private static TokenRow token(Columns columns) {
+        var revoked = columns.numberOrNull("revoked");
+        var sources = revoked == null
+                ? columns.list("sources", text -> text)
+                : columns.understoodItems("sources", text -> text);
+        sources.forEach(source -> columns.understood("sources", _ -> IpRange.parse(source)));
+        return new TokenRow(
+                columns.text("id"),
+                new ClusterName(columns.text("cluster")),
+                columns.understood("name", TokenName::new).orElseGet(() -> new TokenName(columns.text("id"))),
+                columns.understood("digest", TokenDigest::parse)
+                        .orElseThrow(() -> new IllegalArgumentException("the token is left out")),
+                columns.number("created"),
+                columns.numberOrNull("expires"),
+                revoked,
+                Set.copyOf(
+                        revoked == null
+                                ? columns.list("listeners", ListenerName::new)
+                                : columns.understoodItems("listeners", ListenerName::new)),
+                sources,
+                columns.numberOrNull("last_used"));
     }
 
     /// The rows of [#MEMBER] for the Directors of a cluster.
@@ -389,7 +376,7 @@ public record RowFormat<T>(
                 .toList();
     }
 
-    private static Map<String, @Nullable Object> columns(@Nullable Object... namesAndValues) {
+    static Map<String, @Nullable Object> columns(@Nullable Object... namesAndValues) {
         var columns = new LinkedHashMap<String, @Nullable Object>();
         for (int i = 0; i < namesAndValues.length; i += 2) {
             columns.put((String) Objects.requireNonNull(namesAndValues[i]), columnValue(namesAndValues[i + 1]));

@@ -18,6 +18,7 @@ import java.util.Map;
 /// @param drains sorted by Director
 /// @param assignments sorted by Director
 /// @param enrolled see [ReadTransaction#enrolledDirectors]
+/// @param problems see [ReadTransaction#rowProblems]
 /// @param changeCounters read in the same transaction
 /// @param readEpochMillis when the rows were read
 public record StoreCopy(
@@ -29,6 +30,7 @@ public record StoreCopy(
         List<DrainRow> drains,
         List<SidecarAssignmentRow> assignments,
         Map<DirectorName, Long> enrolled,
+        List<RowProblem> problems,
         StoreChangeCounters changeCounters,
         long readEpochMillis) {
 
@@ -43,6 +45,7 @@ public record StoreCopy(
         devices = List.copyOf(devices);
         drains = List.copyOf(drains);
         assignments = List.copyOf(assignments);
+        problems = List.copyOf(problems);
         // Not Map.copyOf, whose lookups are slow for names that differ only in a number.
         enrolled = Collections.unmodifiableMap(new HashMap<>(enrolled));
     }
@@ -65,6 +68,7 @@ public record StoreCopy(
                 List.of(),
                 List.of(),
                 Map.of(),
+                List.of(),
                 changeCounters,
                 readEpochMillis);
     }
@@ -80,6 +84,7 @@ public record StoreCopy(
                 drains,
                 assignments,
                 enrolled,
+                problems,
                 changeCounters,
                 readEpochMillis);
     }
@@ -99,6 +104,7 @@ public record StoreCopy(
                 drains,
                 assignments,
                 enrolled,
+                problems,
                 changeCounters,
                 readEpochMillis);
     }

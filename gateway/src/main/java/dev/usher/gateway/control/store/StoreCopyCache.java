@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Holds the newest [StoreCopy] and when it was last confirmed to match the store.
@@ -47,21 +48,37 @@ public final class StoreCopyCache {
         long now = ticker.epochMillis();
         var counters = records.changeCounters();
         var before = lastCopyOf(counters.storeId());
+        var sameTokens = before != null && before.changeCounters().tokens() == counters.tokens() ? before : null;
+        var sameDevices = before != null && before.changeCounters().devices() == counters.devices() ? before : null;
         return new StoreCopy(
                 records.directors(),
                 records.clusters(),
                 records.overrides(),
-                before != null && before.changeCounters().tokens() == counters.tokens()
-                        ? before.tokens()
-                        : readTokens(records),
-                before != null && before.changeCounters().devices() == counters.devices()
-                        ? before.devices()
-                        : records.devices(),
+                sameTokens != null ? sameTokens.tokens() : readTokens(records),
+                sameDevices != null ? sameDevices.devices() : records.devices(),
                 records.drains(),
                 records.assignments(),
                 records.enrolledDirectors(),
+                Stream.of(
+                                records.rowProblems(),
+                                problemsIn(RowFormat.TOKEN, sameTokens),
+                                problemsIn(RowFormat.DEVICE, sameDevices))
+                        .flatMap(List::stream)
+                        .toList(),
                 counters,
                 now);
+    }
+
+    private static List<RowProblem> problemsIn(RowFormat<?> format, @Nullable StoreCopy copy) {
+        return copy == null
+                ? List.of()
+                : copy.problems().stream().filter(row -> row.isIn(format)).toList();
+    }
+
+    /// The rows of the newest copy that this version does not understand.
+    public List<RowProblem> rowProblems() {
+        var newest = cached;
+        return newest == null ? List.of() : newest.copy.problems();
     }
 
     /// The last copy that was read from this store; null if there is none.

@@ -13,6 +13,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -24,10 +25,10 @@ public final class StoreCopyFile {
 
     private static final int FORMAT = 3;
 
-    /// Written before rows had [RowFormat]: flags are booleans, lists and maps are JSON within JSON.
-    private static final int OLD_FORMAT = 2;
+    /// In formats 1 and 2 flags are booleans, lists and maps are JSON within JSON, and a cluster has its members.
+    private static final Set<Object> OLD_FORMATS = Set.of(1, 2);
 
-    /// Names of tables and columns, by those of the old format.
+    /// Names of tables and columns, by those of the old formats.
     private static final Map<String, String> RENAMED = Map.of(
             "directors", "director",
             "clusters", "cluster",
@@ -109,16 +110,17 @@ public final class StoreCopyFile {
                         .toList()));
     }
 
-    private static <T> List<T> rows(JsonObject json, RowFormat<T> format) {
+    /// A gateway writes no row that it had to leave out, so such a row means damage.
+    private static <T> List<T> rows(JsonObject json, RowFormat<T> format, TolerantRowReader reader) {
         return json.getJsonArray(format.table()).stream()
-                .map(row -> format.fromColumns().apply(((JsonObject) row)::getValue))
+                .map(row -> reader.read(format, ((JsonObject) row)::getValue).orElseThrow())
                 .toList();
     }
 
-    /// Converts a copy of the old format, so that a gateway can be upgraded while its store is away.
+    /// Converts a copy of an old format, so that a gateway can be upgraded while its store is away.
     private static JsonObject upgrade(JsonObject old) {
         var members = new JsonArray();
-        var json = new JsonObject().put("member", members);
+        var json = new JsonObject().put("member", members).put("assignment", new JsonArray());
         old.forEach(table -> json.put(
                 RENAMED.getOrDefault(table.getKey(), table.getKey()),
                 table.getValue() instanceof JsonArray rows && !table.getKey().equals("versions")
@@ -159,15 +161,17 @@ public final class StoreCopyFile {
     private static StoreCopy copy(JsonObject json) {
         var counters = json.getJsonArray("versions");
         var enrolled = json.getJsonObject("enrolled", new JsonObject());
+        var reader = new TolerantRowReader();
         return new StoreCopy(
-                rows(json, RowFormat.DIRECTOR),
-                RowFormat.withMembers(rows(json, RowFormat.CLUSTER), rows(json, RowFormat.MEMBER)),
-                rows(json, RowFormat.OVERRIDE),
-                rows(json, RowFormat.TOKEN),
-                rows(json, RowFormat.DEVICE),
-                rows(json, RowFormat.DRAIN),
-                rows(json, RowFormat.ASSIGNMENT),
+                rows(json, RowFormat.DIRECTOR, reader),
+                RowFormat.withMembers(rows(json, RowFormat.CLUSTER, reader), rows(json, RowFormat.MEMBER, reader)),
+                rows(json, RowFormat.OVERRIDE, reader),
+                rows(json, RowFormat.TOKEN, reader),
+                rows(json, RowFormat.DEVICE, reader),
+                rows(json, RowFormat.DRAIN, reader),
+                rows(json, RowFormat.ASSIGNMENT, reader),
                 enrolled.fieldNames().stream().collect(Collectors.toMap(DirectorName::new, enrolled::getLong)),
+                reader.problems(),
                 new StoreChangeCounters(
                         counters.getLong(0),
                         counters.getLong(1),
@@ -175,7 +179,7 @@ public final class StoreCopyFile {
                         counters.getLong(3),
                         counters.getLong(4),
                         0, // Rollouts are not part of the copy.
-                        counters.getLong(5)),
+                        counters.size() > 5 ? counters.getLong(5) : 0), // Format 1 has no id of the store.
                 json.getLong("read"));
     }
 
@@ -190,9 +194,14 @@ public final class StoreCopyFile {
         }
         try {
             var json = new JsonObject(Buffer.buffer(bytes));
-            boolean isOld = Integer.valueOf(OLD_FORMAT).equals(json.getValue("format"));
+            boolean isOld = OLD_FORMATS.contains(json.getValue("format", ""));
             requireEqual("format", FORMAT, isOld ? FORMAT : json.getValue("format"));
-            requireEqual("store", storeUrl, json.getValue("store"));
+            // Format 1 does not name the schema.
+            boolean withoutSchema = Integer.valueOf(1).equals(json.getValue("format"));
+            requireEqual(
+                    "store",
+                    withoutSchema ? storeUrl.split("\\?currentSchema=", 2)[0] : storeUrl,
+                    json.getValue("store"));
             return new StoreCopyCache.ConfirmedCopy(
                     copy(isOld ? upgrade(json.getJsonObject("copy")) : json), json.getLong("true_until"));
         } catch (RuntimeException malformed) {

@@ -6,6 +6,7 @@ import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.membership.configreader.ConfigReader;
 import dev.usher.membership.configreader.ConfigSection;
 import dev.usher.membership.configreader.DurationAndSizeFormat;
+import dev.usher.membership.configreader.ParsedJsonBody;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -99,11 +100,7 @@ public record ClusterPolicies(
     ///
     /// @throws IllegalArgumentException with all mistakes in it
     public static ClusterPolicies parse(String json) {
-        var read = ConfigReader.parseJson(json, section -> {
-            var policies = readEdit(section, DEFAULTS);
-            section.rejectUnknownKeys();
-            return policies;
-        });
+        var read = parseWithMistakes(json);
         var policies = read.value();
         if (policies == null || !read.mistakes().isEmpty()) {
             throw new IllegalArgumentException("cluster policies: " + read.mistakes());
@@ -111,9 +108,26 @@ public record ClusterPolicies(
         return policies;
     }
 
+    /// Parses a JSON object of [#sections]; a value with a mistake gets its default.
+    public static ParsedJsonBody<ClusterPolicies> parseWithMistakes(String json) {
+        return ConfigReader.parseJson(json, section -> {
+            var policies = readEdit(section, DEFAULTS);
+            section.rejectUnknownKeys();
+            return policies;
+        });
+    }
+
+    /// The [#sections] for the store: older gateways that share it can read them unless a newer setting is in use.
+    public Map<String, Map<String, Object>> storedSections() {
+        var sections = sections();
+        if (update != null) {
+            sections.put("update", update.storedValues());
+        }
+        return sections;
+    }
+
     /// The values of each section by their keys: a Boolean, an Integer, a String or again a map each. `services` and
-    /// `update` are left out if there are none, so that older gateways that share the store can read the others.
-    /// So is `balancing.rebalance` with its defaults.
+    /// `update` are left out if there are none, and so is `balancing.rebalance` with its defaults.
     public Map<String, Map<String, Object>> sections() {
         var sections = new LinkedHashMap<String, Map<String, Object>>();
         var balancingValues = balancing.values();

@@ -180,6 +180,11 @@ public record ClusterSettings(
                 name, type, port, enabled, revision, plaintextAccepted, newTls, newDirectors, access, policies);
     }
 
+    public ClusterSettings withPolicies(ClusterPolicies value) {
+        return new ClusterSettings(
+                name, type, coordinationPort, enabled, revision, plaintextAccepted, tls, directors, access, value);
+    }
+
     public ClusterSettings withAccess(ClusterAccessSettings value) {
         return new ClusterSettings(
                 name, type, coordinationPort, enabled, revision, plaintextAccepted, tls, directors, value, policies);

@@ -41,6 +41,7 @@ public record RollingUpdateSettings(
     }
 
     private static final Pattern VERSION = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._+-]{0,63}");
+    private static final ZoneId DEFAULT_TIME_ZONE = ZoneId.of("UTC");
     private static final Duration INTERVAL_MIN = Duration.ofSeconds(30);
 
     static RollingUpdateSettings read(ConfigSection section) {
@@ -53,7 +54,7 @@ public record RollingUpdateSettings(
                 "time_zone",
                 "a time zone such as UTC or Europe/Berlin",
                 RollingUpdateSettings::parseTimeZone,
-                ZoneId.of("UTC"));
+                DEFAULT_TIME_ZONE);
         var options = RolloutOptions.read(section, RolloutOptions.DEFAULTS);
         if (method.orNull() == Method.SCHEDULE && !section.hasValue("cron")) {
             section.addMistake("cron", "missing (expected: " + CronSchedule.EXPECTED + ", with method: schedule)");
@@ -87,6 +88,15 @@ public record RollingUpdateSettings(
         values.put("interval", DurationAndSizeFormat.format(interval));
         values.put("time_zone", timeZone.getId());
         values.putAll(options.values());
+        return values;
+    }
+
+    /// Without the keys that the first release does not know, where they have their defaults.
+    Map<String, Object> storedValues() {
+        var values = values();
+        values.remove("time_zone", DEFAULT_TIME_ZONE.getId());
+        values.remove("canary", RolloutOptions.DEFAULTS.canary());
+        values.remove("allow_version_skip", RolloutOptions.DEFAULTS.allowVersionSkip());
         return values;
     }
 

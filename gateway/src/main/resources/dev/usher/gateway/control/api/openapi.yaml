@@ -1522,6 +1522,8 @@ components:
             since: {$ref: "#/components/schemas/Time", description: "Since when the store is reachable, or unreachable"}
             problem: {type: string}
             copy_age_seconds: {type: [integer, "null"]}
+            rows_not_understood: {type: integer, description: Stored rows with values that this version cannot read; allow-lists and revocations apply all the same}
+            not_understood: {type: array, items: {type: string}, description: "Table, key and problem of the first 20 that the caller may read"}
             restored_at:
               type: [string, "null"]
               format: date-time

@@ -100,6 +100,16 @@ function gatewayProblems({ store, configuration }) {
           `,
         )
       : nothing,
+    store?.rows_not_understood
+      ? notice(
+          'warn',
+          html`
+            <strong>This gateway does not understand some stored settings.</strong> A newer version wrote them.
+            Allow-lists and revocations still apply. Upgrade this gateway.
+          `,
+          html`<pre>${store.not_understood.join('\n')}</pre>`,
+        )
+      : nothing,
     configuration?.reload_problem
       ? notice(
           'warn',

@@ -13,6 +13,8 @@ import dev.usher.gateway.control.store.LoginSessionRow;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.ReadTransaction.GatewayClosedConnections;
 import dev.usher.gateway.control.store.RolloutRowReader;
+import dev.usher.gateway.control.store.RowProblem;
+import dev.usher.gateway.control.store.RunningGateway;
 import dev.usher.gateway.control.store.SidecarAssignmentRow;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.StoreChangeCounters;
@@ -80,6 +82,10 @@ public final class MemoryStore implements Store {
         rows.gatewayAddresses.add(gatewayAddress);
     }
 
+    public synchronized void setRunningGateways(RunningGateway... gateways) {
+        rows.runningGateways = List.of(gateways);
+    }
+
     /// The whole activity log, oldest first.
     public synchronized List<ActivityLogEntry> activityLog() {
         return List.copyOf(rows.log);
@@ -121,6 +127,7 @@ public final class MemoryStore implements Store {
         private final Map<DirectorName, DrainRow> drains = new TreeMap<>();
         private final Map<DirectorName, SidecarAssignmentRow> assignments = new TreeMap<>();
         private long assignmentRevision;
+        private List<RunningGateway> runningGateways = List.of();
         private final List<String> gatewayAddresses = new ArrayList<>();
         private final List<ActivityLogEntry> log = new ArrayList<>();
         private boolean changed;
@@ -137,6 +144,7 @@ public final class MemoryStore implements Store {
             enrolments.putAll(other.enrolments);
             drains.putAll(other.drains);
             assignments.putAll(other.assignments);
+            runningGateways = other.runningGateways;
             assignmentRevision = other.assignmentRevision;
             gatewayAddresses.addAll(other.gatewayAddresses);
             log.addAll(other.log);
@@ -396,6 +404,16 @@ public final class MemoryStore implements Store {
 
         @Override
         public List<String> knownGateways() {
+            return List.of();
+        }
+
+        @Override
+        public List<RunningGateway> runningGateways() {
+            return runningGateways;
+        }
+
+        @Override
+        public List<RowProblem> rowProblems() {
             return List.of();
         }
 

@@ -87,7 +87,8 @@ class ClusterSettingsEditTest {
         var settings = done(restrict("{\"enabled\": false}")).settings();
         editors.store
                 .change(changes -> {
-                    changes.put(new ClusterRow(settings, new ClusterRow.Unreadable("policy: by_moon", Map.of()), 2, 1));
+                    changes.put(new ClusterRow(
+                            settings, new ClusterRow.Unreadable("policy: by_moon", true, Map.of()), 2, 1));
                     changes.logActivity(AUTHOR.activityEntry("Cluster", "eu-west", "UpdatedCluster", ""));
                     return 0;
                 })

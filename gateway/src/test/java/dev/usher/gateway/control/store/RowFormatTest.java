@@ -34,4 +34,25 @@ class RowFormatTest {
         assertThat(read.unreadable()).isNotNull();
         assertThat(RowFormat.CLUSTER.toColumns().apply(read)).isEqualTo(columns);
     }
+
+    /// Policies that are not usable leave the last ones in use, so that TLS to Directors is never weakened.
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    true  | {"spool": {"size": "1GiB"}}
+                    true  | {"balancing": {"policy": "by_moon", "panic_threshold": 50}}
+                    true  | {"update": {"mode": "manual"}}
+                    true  | {"health": {"slow_after": "1s"}, "services": {"http": {"headers": {}}}}
+                    false | {"health": {"check": "quic"}}
+                    false | {"services": {"http": {"protocol": "h3"}}}
+                    false | {"services": {"http": {"tls": {"enabled": "pinned"}}}}
+                    false | {"services": {"http": {"tls": {"enabled": true, "pin": "sha256:00"}}}}
+                    """)
+    void policiesAreUsableWhereWhatIsNotUnderstoodCanBeIgnored(boolean usable, String settings) {
+        var columns = new HashMap<>(RowFormat.CLUSTER.toColumns().apply(CLUSTER));
+        columns.put("settings", settings);
+
+        var read = RowFormat.CLUSTER.fromColumns().apply(columns::get);
+
+        assertThat(read.unreadable()).extracting("policiesUsable").isEqualTo(usable);
+    }
 }

@@ -126,9 +126,9 @@ class StoreCopyFileTest {
     @Test
     void anotherFormatIsRejected() throws IOException {
         file.write(new StoreCopyCache.ConfirmedCopy(copy(), 1));
-        Files.writeString(path, Files.readString(path).replace("\"format\":3", "\"format\":1"));
+        Files.writeString(path, Files.readString(path).replace("\"format\":3", "\"format\":4"));
 
-        assertThatThrownBy(file::read).isInstanceOf(IOException.class).hasMessageContaining("format 1 (expected: 3)");
+        assertThatThrownBy(file::read).isInstanceOf(IOException.class).hasMessageContaining("format 4 (expected: 3)");
     }
 
     @Test
@@ -217,6 +217,7 @@ class StoreCopyFileTest {
                         new SidecarAssignmentRow(new DirectorName("d-2"), null, 8, ""),
                         new SidecarAssignmentRow(new DirectorName("d-3"), EAST, 9, "sha256:1")),
                 Map.of(),
+                List.of(),
                 new StoreChangeCounters(1, 2, 3, 4, 5, 0, 6),
                 14);
     }

@@ -9,12 +9,15 @@ import dev.usher.gateway.control.store.DeviceRow;
 import dev.usher.gateway.control.store.DirectorRow;
 import dev.usher.gateway.control.store.DrainRow;
 import dev.usher.gateway.control.store.RowFormat;
+import dev.usher.gateway.control.store.RowNotUnderstoodException;
+import dev.usher.gateway.control.store.RowProblem;
 import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.membership.time.Ticker;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Writes operators' changes and their activity log entries with SQL.
@@ -75,8 +78,17 @@ final class SqlChangeTransaction extends SqlReadTransaction implements ChangeTra
     @Override
     public void put(DirectorRow director) {
         checkName(DIRECTORS_IGNORING_CASE, director.name().value());
+        checkUnderstood(row ->
+                row.isIn(RowFormat.DIRECTOR) && row.key().equals(director.name().value()));
         sql.put(RowFormat.DIRECTOR, director);
         counters.markDirectorsChanged();
+    }
+
+    /// Rejects the replacement of a row that was read without some of its values.
+    private void checkUnderstood(Predicate<RowProblem> isReplaced) {
+        rowProblems().stream().filter(isReplaced).findFirst().ifPresent(row -> {
+            throw new RowNotUnderstoodException(row.table() + " " + row.key(), row.problem());
+        });
     }
 
     /// Rejects a new name that differs from an existing one only by case.
@@ -101,6 +113,7 @@ final class SqlChangeTransaction extends SqlReadTransaction implements ChangeTra
     @Override
     public void put(ClusterRow cluster) {
         checkName(CLUSTERS_IGNORING_CASE, cluster.name().value());
+        checkUnderstood(row -> row.isAboutCluster(cluster.name().value()));
         sql.put(RowFormat.CLUSTER, cluster);
         sql.update("delete from member where cluster = ?", cluster.name());
         RowFormat.members(cluster).forEach(member -> sql.put(RowFormat.MEMBER, member));
@@ -148,6 +161,7 @@ final class SqlChangeTransaction extends SqlReadTransaction implements ChangeTra
 
     @Override
     public void put(DeviceRow device) {
+        checkUnderstood(row -> row.isIn(RowFormat.DEVICE) && row.key().equals(device.name()));
         sql.put(RowFormat.DEVICE, device);
         counters.markDevicesChanged();
     }

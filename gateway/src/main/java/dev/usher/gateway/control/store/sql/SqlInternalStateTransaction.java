@@ -5,6 +5,7 @@ import dev.usher.gateway.control.store.InternalStateTransaction;
 import dev.usher.gateway.control.store.LoginSessionRow;
 import dev.usher.gateway.control.store.RolloutRowWriter;
 import dev.usher.gateway.control.store.RowFormat;
+import dev.usher.gateway.control.store.SettingsLevels;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.TokenDigest;
@@ -115,20 +116,22 @@ final class SqlInternalStateTransaction extends SqlReadTransaction implements In
     public void recordHeartbeat(String gateway, String address) {
         var now = sql.database().currentMillisSql();
         sql.update(
-                "insert into gateway (name, address, seen) values (?, ?, " + now
+                "insert into gateway (name, address, settings_level, seen) values (?, ?, ?, " + now
                         + ") on conflict (name) do update set address = excluded.address, seen = excluded.seen",
                 gateway,
-                address);
+                address,
+                SettingsLevels.CURRENT);
         sql.update("delete from gateway where seen < " + now + " - ?", GATEWAY_EXPIRY_MILLIS);
     }
 
     @Override
     public void recordTokenConnections(String gateway, Map<TokenDigest, Integer> connections) {
         sql.update(
-                "insert into gateway (name, seen, carried) values (?, "
+                "insert into gateway (name, settings_level, seen, carried) values (?, ?, "
                         + sql.database().currentMillisSql()
                         + ", ?) on conflict (name) do update set seen = excluded.seen, carried = excluded.carried",
                 gateway,
+                SettingsLevels.CURRENT,
                 tokenCounts(connections));
     }
 

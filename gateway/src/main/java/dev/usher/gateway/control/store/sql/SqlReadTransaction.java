@@ -7,19 +7,24 @@ import dev.usher.gateway.control.store.ClusterRow;
 import dev.usher.gateway.control.store.DeviceRow;
 import dev.usher.gateway.control.store.DirectorRow;
 import dev.usher.gateway.control.store.DrainRow;
+import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.control.store.LoginSessionRow;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.ReadTransaction.GatewayClosedConnections;
 import dev.usher.gateway.control.store.RolloutRowReader;
 import dev.usher.gateway.control.store.RowFormat;
+import dev.usher.gateway.control.store.RowProblem;
+import dev.usher.gateway.control.store.RunningGateway;
 import dev.usher.gateway.control.store.SidecarAssignmentRow;
 import dev.usher.gateway.control.store.StoreChangeCounters;
 import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.control.store.TokenSilence;
+import dev.usher.gateway.control.store.TolerantRowReader;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
+import dev.usher.membership.address.NameSyntax;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -36,9 +41,13 @@ class SqlReadTransaction implements ReadTransaction {
 
     /// How long after its last heartbeat sidecars still get a gateway's address: it may be restarting, or being
     /// repaired.
-    private static final long KNOWN_GATEWAY_MILLIS = 3_600_000;
+    static final long KNOWN_GATEWAY_MILLIS = 3_600_000;
+
+    /// A gateway that is cut off for a moment, or starts again, still has to read what is stored meanwhile.
+    private static final long RUNNING_GATEWAY_MILLIS = 30_000;
 
     private final SqlStatementRunner sql;
+    private final TolerantRowReader reader = new TolerantRowReader();
     private StoreChangeCounters countersRead = StoreChangeCounters.NONE;
 
     SqlReadTransaction(SqlStatementRunner sql) {
@@ -68,45 +77,48 @@ class SqlReadTransaction implements ReadTransaction {
     }
 
     @Override
+    public final List<RowProblem> rowProblems() {
+        return reader.problems();
+    }
+
+    @Override
     public RolloutRowReader rollouts() {
         return new SqlRolloutRowReader(sql);
     }
 
     @Override
     public final List<DirectorRow> directors() {
-        return sorted(sql.all(RowFormat.DIRECTOR), Comparator.comparing(DirectorRow::name));
+        return sorted(all(RowFormat.DIRECTOR), Comparator.comparing(DirectorRow::name));
     }
 
     @Override
     public final Optional<DirectorRow> director(DirectorName name) {
-        return sql.find(RowFormat.DIRECTOR, "name", name);
+        return find(RowFormat.DIRECTOR, "name", name);
     }
 
     @Override
     public final List<ClusterRow> clusters() {
-        var members = sql.list("select * from member order by cluster, position", RowFormat.MEMBER.fromColumns());
-        return sorted(
-                RowFormat.withMembers(sql.all(RowFormat.CLUSTER), members), Comparator.comparing(ClusterRow::name));
+        var members = rows(RowFormat.MEMBER, "select * from member order by cluster, position");
+        return sorted(RowFormat.withMembers(all(RowFormat.CLUSTER), members), Comparator.comparing(ClusterRow::name));
     }
 
     @Override
     public final Optional<ClusterRow> cluster(ClusterName name) {
-        var members = sql.list(
-                "select * from member where cluster = ? order by position", RowFormat.MEMBER.fromColumns(), name);
+        var members = rows(RowFormat.MEMBER, "select * from member where cluster = ? order by position", name);
         return RowFormat.withMembers(
-                        sql.find(RowFormat.CLUSTER, "name", name).stream().toList(), members)
+                        find(RowFormat.CLUSTER, "name", name).stream().toList(), members)
                 .stream()
                 .findFirst();
     }
 
     @Override
     public final List<ClusterOverrideRow> overrides() {
-        return sorted(sql.all(RowFormat.OVERRIDE), Comparator.comparing(ClusterOverrideRow::cluster));
+        return sorted(all(RowFormat.OVERRIDE), Comparator.comparing(ClusterOverrideRow::cluster));
     }
 
     @Override
     public final Optional<ClusterOverrideRow> override(ClusterName cluster) {
-        return sql.find(RowFormat.OVERRIDE, "cluster", cluster);
+        return find(RowFormat.OVERRIDE, "cluster", cluster);
     }
 
     @Override
@@ -117,27 +129,22 @@ class SqlReadTransaction implements ReadTransaction {
 
     @Override
     public final List<TokenRow> tokens() {
-        return sql.list("select * from token where revoked is null", RowFormat.TOKEN.fromColumns());
+        return rows(RowFormat.TOKEN, "select * from token where revoked is null");
     }
 
     @Override
     public final List<TokenRow> revokedDeclaredTokens() {
-        return sql.list(
-                "select * from token where revoked is not null and id = substr(digest, 8, 32)",
-                RowFormat.TOKEN.fromColumns());
+        return rows(RowFormat.TOKEN, "select * from token where revoked is not null and id = substr(digest, 8, 32)");
     }
 
     @Override
     public final List<TokenRow> tokens(ClusterName cluster) {
-        return sql.list(
-                "select * from token where cluster = ? order by created desc, id desc",
-                RowFormat.TOKEN.fromColumns(),
-                cluster);
+        return rows(RowFormat.TOKEN, "select * from token where cluster = ? order by created desc, id desc", cluster);
     }
 
     @Override
     public final Optional<TokenRow> token(String id) {
-        return sql.find(RowFormat.TOKEN, "id", id);
+        return find(RowFormat.TOKEN, "id", id);
     }
 
     @Override
@@ -167,22 +174,22 @@ class SqlReadTransaction implements ReadTransaction {
 
     @Override
     public final List<DeviceRow> devices() {
-        return sorted(sql.all(RowFormat.DEVICE), Comparator.comparing(DeviceRow::name));
+        return sorted(all(RowFormat.DEVICE), Comparator.comparing(DeviceRow::name));
     }
 
     @Override
     public final Optional<DeviceRow> device(String name) {
-        return sql.find(RowFormat.DEVICE, "name", name);
+        return find(RowFormat.DEVICE, "name", name);
     }
 
     @Override
     public final List<DrainRow> drains() {
-        return sorted(sql.all(RowFormat.DRAIN), Comparator.comparing(DrainRow::director));
+        return sorted(all(RowFormat.DRAIN), Comparator.comparing(DrainRow::director));
     }
 
     @Override
     public final Optional<DrainRow> drain(DirectorName director) {
-        return sql.find(RowFormat.DRAIN, "director", director);
+        return find(RowFormat.DRAIN, "director", director);
     }
 
     @Override
@@ -192,7 +199,7 @@ class SqlReadTransaction implements ReadTransaction {
 
     @Override
     public final Optional<LoginSessionRow> session(String digest) {
-        return sql.find(RowFormat.SESSION, "digest", digest);
+        return find(RowFormat.SESSION, "digest", digest);
     }
 
     @Override
@@ -202,37 +209,38 @@ class SqlReadTransaction implements ReadTransaction {
 
     @Override
     public final Optional<CertificateAuthorityAndEnrolmentRows.EstateRow> estate() {
-        return sql.find(RowFormat.ESTATE, "id", 1);
+        return find(RowFormat.ESTATE, "id", 1);
     }
 
     @Override
     public final Optional<CertificateAuthorityAndEnrolmentRows.CertificateAuthorityRow> certificateAuthority(
             String name) {
-        return sql.find(RowFormat.AUTHORITY, "name", name);
+        return find(RowFormat.AUTHORITY, "name", name);
     }
 
     @Override
     public final Optional<CertificateAuthorityAndEnrolmentRows.EnrolmentRow> enrolment(DirectorName director) {
-        return sql.find(RowFormat.ENROLMENT, "director", director);
+        return find(RowFormat.ENROLMENT, "director", director);
     }
 
     @Override
     public final Optional<CertificateAuthorityAndEnrolmentRows.EnrolmentRow> enrolmentByKeyDigest(String digest) {
-        return sql.find(RowFormat.ENROLMENT, "digest", digest);
+        return find(RowFormat.ENROLMENT, "digest", digest);
     }
 
     @Override
     public final Map<DirectorName, Long> enrolledDirectors() {
-        return sql.all(RowFormat.ENROLMENT).stream()
+        return all(RowFormat.ENROLMENT).stream()
                 .filter(row -> row.publicKeyDigest() != null
                         && !CertificateAuthorityAndEnrolmentRows.EnrolmentRow.NO_PUBLIC_KEY.equals(
                                 row.publicKeyDigest()))
+                .filter(row -> NameSyntax.isValid(row.director()))
                 .collect(Collectors.toMap(row -> new DirectorName(row.director()), row -> row.keyUsedEpochMillis()));
     }
 
     @Override
     public final List<SidecarAssignmentRow> assignments() {
-        return sorted(sql.all(RowFormat.ASSIGNMENT), Comparator.comparing(SidecarAssignmentRow::director));
+        return sorted(all(RowFormat.ASSIGNMENT), Comparator.comparing(SidecarAssignmentRow::director));
     }
 
     @Override
@@ -249,6 +257,26 @@ class SqlReadTransaction implements ReadTransaction {
     @Override
     public final List<String> knownGateways() {
         return gatewaysSeenWithin(KNOWN_GATEWAY_MILLIS);
+    }
+
+    @Override
+    public final List<RunningGateway> runningGateways() {
+        record Heartbeat(RunningGateway gateway, long ageMillis) {}
+        var now = sql.database().currentMillisSql();
+        var heartbeats = sql.list(
+                "select name, settings_level, " + now + " - seen as age from gateway where seen > " + now + " - ?",
+                row -> new Heartbeat(
+                        RunningGateway.of(GatewayInstance.parse(row.text("name")), row.intNumber("settings_level")),
+                        row.number("age")),
+                RUNNING_GATEWAY_MILLIS);
+        var newest = heartbeats.stream()
+                .collect(Collectors.toMap(each -> each.gateway.name(), Heartbeat::ageMillis, Math::min));
+        return heartbeats.stream()
+                .filter(each -> each.ageMillis < ACTIVE_GATEWAY_MILLIS
+                        || newest.getOrDefault(each.gateway.name(), 0L) == each.ageMillis)
+                .map(Heartbeat::gateway)
+                .sorted(Comparator.comparing(RunningGateway::name))
+                .toList();
     }
 
     private List<String> gatewaysSeenWithin(long millis) {
@@ -298,6 +326,21 @@ class SqlReadTransaction implements ReadTransaction {
                 row -> new GatewayClosedConnections(row.text("gateway"), row.intNumber("connections")),
                 token);
         return sorted(counts, Comparator.comparing(GatewayClosedConnections::gateway));
+    }
+
+    private <T> List<T> all(RowFormat<T> format) {
+        return rows(format, "select * from " + format.table());
+    }
+
+    private <T> Optional<T> find(RowFormat<T> format, String column, Object value) {
+        return rows(format, "select * from " + format.table() + " where " + column + " = ?", value).stream()
+                .findFirst();
+    }
+
+    private <T> List<T> rows(RowFormat<T> format, String query, Object... values) {
+        return sql.list(query, row -> reader.read(format, row), values).stream()
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     private static <T> List<T> sorted(List<T> rows, Comparator<T> order) {

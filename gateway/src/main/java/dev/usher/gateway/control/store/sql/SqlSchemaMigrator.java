@@ -3,26 +3,33 @@ package dev.usher.gateway.control.store.sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
-import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
+import org.flywaydb.core.api.configuration.FluentConfiguration;
 
 /// Creates and migrates the database's tables with Flyway and the SQL files in the resources.
 ///
-/// Flyway is loaded only if there is something to migrate; otherwise a start costs one query.
+/// There are two series of migrations. A gateway refuses a database whose *schema version* is higher than its own, also
+/// when it only connects again, so that series stays where the releases have it. *Additions*, which an older gateway
+/// can ignore, have a history table of their own that older gateways do not mind.
+///
+/// Flyway is loaded only if there is something to migrate.
 final class SqlSchemaMigrator {
 
     /// Number of the newest migration.
     static final int LATEST_VERSION = 13;
 
+    /// Number of the newest migration in the folder `additions`.
+    static final int LATEST_ADDITION = 1;
+
     static final String MIGRATIONS_FOLDER = "dev/usher/gateway/control/store/sql/";
 
     private static final String HISTORY_TABLE = "schema_history";
-    private static final String SELECT_VERSION =
-            "select version from " + HISTORY_TABLE + " where success order by installed_rank desc limit 1";
+    private static final String ADDITIONS_TABLE = "schema_additions";
 
     /// Flyway logs every step; failures are thrown anyway. The field keeps the logger, and so its level,
     /// from being garbage-collected.
@@ -34,7 +41,12 @@ final class SqlSchemaMigrator {
     /// @param expectedStoreId the id of the store that this gateway used before, whose tables are not
     /// created again; 0 for none
     static void migrate(DataSource source, String dialect, long expectedStoreId) throws SQLException {
-        var found = version(source);
+        int found;
+        int additions;
+        try (var connection = source.getConnection()) {
+            found = version(connection, HISTORY_TABLE);
+            additions = version(connection, ADDITIONS_TABLE);
+        }
         if (found == 0 && expectedStoreId != 0) {
             throw new SQLException("an empty database" + StoreIdentityCheck.EXPECTED_STORE);
         }
@@ -43,21 +55,31 @@ final class SqlSchemaMigrator {
                     + "; a newer version of Usher has migrated it)");
         }
         if (found < LATEST_VERSION) {
-            apply(source, dialect, expectedStoreId);
+            apply(flyway(source, HISTORY_TABLE, "every", dialect)
+                    .placeholders(Map.of("known", String.valueOf(expectedStoreId))));
+        }
+        if (additions < LATEST_ADDITION) {
+            // Without a baseline, Flyway starts no history in a database that has tables.
+            apply(flyway(source, ADDITIONS_TABLE, "additions")
+                    .baselineOnMigrate(true)
+                    .baselineVersion("0"));
         }
     }
 
-    private static void apply(DataSource source, String dialect, long expectedStoreId) throws SQLException {
+    private static FluentConfiguration flyway(DataSource source, String historyTable, String... folders) {
         FLYWAY_LOG.setLevel(Level.WARNING);
+        return Flyway.configure(SqlSchemaMigrator.class.getClassLoader())
+                .dataSource(source)
+                .locations(Stream.of(folders)
+                        .map(folder -> "classpath:" + MIGRATIONS_FOLDER + folder)
+                        .toArray(String[]::new))
+                .table(historyTable)
+                .cleanDisabled(true);
+    }
+
+    private static void apply(FluentConfiguration migrations) throws SQLException {
         try {
-            Flyway.configure(SqlSchemaMigrator.class.getClassLoader())
-                    .dataSource(source)
-                    .locations("classpath:" + MIGRATIONS_FOLDER + "every", "classpath:" + MIGRATIONS_FOLDER + dialect)
-                    .table(HISTORY_TABLE)
-                    .placeholders(Map.of("known", String.valueOf(expectedStoreId)))
-                    .cleanDisabled(true)
-                    .load()
-                    .migrate();
+            migrations.load().migrate();
         } catch (FlywayException problem) {
             for (Throwable cause = problem; cause != null; cause = cause.getCause()) {
                 if (cause instanceof SQLException sql) {
@@ -68,42 +90,36 @@ final class SqlSchemaMigrator {
         }
     }
 
-    /// The schema version of the existing tables; 0 if there are none.
-    private static int version(DataSource source) throws SQLException {
-        try (var connection = source.getConnection()) {
-            if (!historyExists(connection)) {
-                return 0;
-            }
-            if (!isRestoreComplete(connection)) {
-                throw new SQLException("incomplete tables (expected: complete ones, as after the end of a restore)");
-            }
-            return appliedVersion(connection);
+    /// The newest migration in a history table; 0 if there is no such table.
+    private static int version(Connection connection, String table) throws SQLException {
+        if (!exists(connection, table)) {
+            return 0;
         }
+        if (!isRestoreComplete(connection, table)) {
+            throw new SQLException("incomplete tables (expected: complete ones, as after the end of a restore)");
+        }
+        return appliedVersion(connection, table);
     }
 
     /// Whether no restore of a backup is under way: it creates the primary keys last.
-    private static boolean isRestoreComplete(Connection connection) throws SQLException {
-        try (var keys = connection.getMetaData().getPrimaryKeys(null, connection.getSchema(), HISTORY_TABLE)) {
+    private static boolean isRestoreComplete(Connection connection, String table) throws SQLException {
+        try (var keys = connection.getMetaData().getPrimaryKeys(null, connection.getSchema(), table)) {
             return keys.next();
         }
     }
 
-    private static boolean historyExists(Connection connection) throws SQLException {
-        try (var tables = connection
-                .getMetaData()
-                .getTables(null, connection.getSchema(), HISTORY_TABLE, new String[] {"TABLE"})) {
+    private static boolean exists(Connection connection, String table) throws SQLException {
+        try (var tables =
+                connection.getMetaData().getTables(null, connection.getSchema(), table, new String[] {"TABLE"})) {
             return tables.next();
         }
     }
 
-    private static int appliedVersion(Connection connection) throws SQLException {
+    private static int appliedVersion(Connection connection, String table) throws SQLException {
         try (var statement = connection.createStatement();
-                var result = statement.executeQuery(SELECT_VERSION)) {
-            return result.next()
-                    ? Optional.ofNullable(result.getString(1))
-                            .map(Integer::parseInt)
-                            .orElse(0)
-                    : 0;
+                var result = statement.executeQuery(
+                        "select max(cast(version as integer)) from " + table + " where success")) {
+            return result.next() ? result.getInt(1) : 0;
         }
     }
 }

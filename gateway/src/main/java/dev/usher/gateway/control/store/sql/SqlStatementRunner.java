@@ -84,16 +84,6 @@ final class SqlStatementRunner {
         }
     }
 
-    /// The rows of a whole table.
-    <T> List<T> all(RowFormat<T> format) {
-        return list("select * from " + format.table(), format.fromColumns());
-    }
-
-    /// The row in which `column` has this value.
-    <T> Optional<T> find(RowFormat<T> format, String column, Object value) {
-        return findFirst("select * from " + format.table() + " where " + column + " = ?", format.fromColumns(), value);
-    }
-
     /// Inserts a row, or replaces the one with the same key.
     <T> void put(RowFormat<T> format, T row) {
         var columns = format.toColumns().apply(row);

@@ -22,7 +22,7 @@ public final class SqliteExport {
 
     /// Tables that refer to others come last.
     private static final String SELECT_TABLES = "select name from sqlite_schema where type = 'table'"
-            + " and name <> 'schema_history' and name not like 'sqlite%'"
+            + " and name not like 'schema%' and name not like 'sqlite%'"
             + " order by exists (select 1 from pragma_foreign_key_list(name)), name";
 
     private SqliteExport() {}

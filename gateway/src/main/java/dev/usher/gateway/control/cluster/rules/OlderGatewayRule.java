@@ -1,0 +1,49 @@
+package dev.usher.gateway.control.cluster.rules;
+
+import dev.usher.gateway.control.change.RuleViolation.Code;
+import dev.usher.gateway.control.change.RuleViolationCollector;
+import dev.usher.gateway.control.store.RunningGateway;
+import dev.usher.gateway.control.store.SettingsLevels;
+import dev.usher.gateway.core.config.ClusterSettings;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Refuses a setting that a running gateway of an older version cannot read. The released versions ignore the whole
+/// cluster's row then, with all later changes of its allow-list and its tokens.
+public final class OlderGatewayRule {
+
+    private OlderGatewayRule() {}
+
+    /// A setting that the cluster has already only gives a warning: the change may well be one of its access rules.
+    ///
+    /// @param before null for a new cluster
+    public static void check(
+            List<RunningGateway> gateways,
+            @Nullable ClusterSettings before,
+            ClusterSettings after,
+            RuleViolationCollector violations) {
+        var stored = before == null ? Set.of() : SettingsLevels.needed(before).keySet();
+        SettingsLevels.needed(after).forEach((setting, level) -> {
+            var older = gateways.stream()
+                    .filter(gateway -> gateway.settingsLevel() < level)
+                    .map(RunningGateway::name)
+                    .distinct()
+                    .toList();
+            if (older.isEmpty()) {
+                return;
+            }
+            var key = setting.split(":|\\.\\*|(?<=^directors)\\.", 2)[0];
+            var problem = setting + " cannot be read by the older version of gateway" + (older.size() == 1 ? " " : "s ")
+                    + String.join(", ", older);
+            if (stored.contains(setting)) {
+                violations.addWarning(
+                        key,
+                        Code.OLDER_GATEWAY,
+                        problem + ", which may not apply this change (expected: an upgrade there)");
+            } else {
+                violations.add(key, Code.OLDER_GATEWAY, problem + " (expected: this setting after the upgrade there)");
+            }
+        });
+    }
+}

@@ -1,0 +1,135 @@
+package dev.usher.gateway.control.store;
+
+import dev.usher.gateway.core.config.ClusterAccessSettings;
+import dev.usher.gateway.core.config.ClusterPolicies;
+import dev.usher.gateway.core.config.ClusterSettings;
+import dev.usher.gateway.core.config.ClusterTls;
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.EncryptedSecret;
+import dev.usher.gateway.core.net.IpRange;
+import dev.usher.membership.configreader.ConfigMistake;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Converts a [ClusterRow] to the columns of its table, and back.
+///
+/// Each column is read on its own, so that the access rules apply whatever else a newer version has written. An item of
+/// the allow-list that is not understood admits nobody.
+final class ClusterColumns implements RowFormat.Columns {
+
+    private static final String SIDECAR_REVISION = "configuration";
+
+    /// The defaults of these sections serve traffic as well as any other value, if not in the same way.
+    private static final Pattern HAS_SAFE_DEFAULT = Pattern.compile("(balancing|retry|update)(\\..*)?");
+
+    private static final Pattern TLS_TO_DIRECTORS = Pattern.compile("services\\..*\\.tls(\\..*)?");
+
+    private final RowFormat.Columns stored;
+    private final List<String> problems = new ArrayList<>();
+    private boolean policiesUsable;
+
+    private ClusterColumns(RowFormat.Columns stored) {
+        this.stored = stored;
+    }
+
+    static Map<String, @Nullable Object> write(ClusterRow row) {
+        if (row.unreadable() != null) {
+            return row.unreadable().columns();
+        }
+        var settings = row.settings();
+        var tls = settings.tls();
+        var restriction = settings.access().restriction();
+        var policies = new JsonObject().put(SIDECAR_REVISION, settings.revision());
+        settings.policies().storedSections().forEach((name, values) -> policies.put(name, new JsonObject(values)));
+        return RowFormat.columns(
+                "name", row.name(),
+                "type", settings.type(),
+                "port", settings.coordinationPort(),
+                "enabled", settings.enabled(),
+                "plaintext_accepted", settings.plaintextAccepted(),
+                "tls_enabled", tls.enabled(),
+                "tls_certificate", tls.certificate(),
+                "tls_authority", tls.authorityCertificate(),
+                "tls_key", tls.storedKey(),
+                "tls_also_trusted", tls.otherTrustedCertificates(),
+                "restricted", restriction.enabled(),
+                "sources", restriction.sources().stream().map(IpRange::text).toList(),
+                "tokens_demanded", settings.access().tokens().enabled(),
+                "settings", policies.encode(),
+                "revision", row.revision(),
+                "created", row.createdEpochMillis());
+    }
+
+    static ClusterRow read(RowFormat.Columns stored) {
+        return new ClusterColumns(stored).row();
+    }
+
+    private ClusterRow row() {
+        var row = new ClusterRow(settings(), number("revision"), number("created"));
+        if (problems.isEmpty()) {
+            return row;
+        }
+        var columns = write(row);
+        columns.replaceAll((name, _) -> value(name));
+        var unreadable = new ClusterRow.Unreadable(String.join("; ", problems), policiesUsable, columns);
+        return new ClusterRow(row.settings(), unreadable, row.revision(), row.createdEpochMillis());
+    }
+
+    private ClusterSettings settings() {
+        var json = understood("settings", JsonObject::new);
+        int sidecarRevision =
+                json.isPresent() && json.get().remove(SIDECAR_REVISION) instanceof Integer revision ? revision : 1;
+        return new ClusterSettings(
+                new ClusterName(text("name")),
+                managementMode(),
+                intNumber("port"),
+                flag("enabled"),
+                sidecarRevision,
+                flag("plaintext_accepted"),
+                new ClusterTls(
+                        flag("tls_enabled"),
+                        text("tls_certificate"),
+                        text("tls_authority"),
+                        null,
+                        understood("tls_key", _ -> secret("tls_key")).orElse(EncryptedSecret.NONE),
+                        // A store copy of format 1 has no such column.
+                        Objects.requireNonNullElse(textOrNull("tls_also_trusted"), "")),
+                List.of(),
+                new ClusterAccessSettings(
+                        new ClusterAccessSettings.Restriction(
+                                flag("restricted"), understoodItems("sources", IpRange::parse)),
+                        new ClusterAccessSettings.Tokens(flag("tokens_demanded"), List.of())),
+                json.map(this::policies).orElse(ClusterPolicies.DEFAULTS));
+    }
+
+    private ClusterPolicies policies(JsonObject json) {
+        var parsed = ClusterPolicies.parseWithMistakes(json.encode());
+        parsed.mistakes().forEach(mistake -> report("settings." + mistake.path() + ": " + mistake.problem()));
+        var policies = parsed.value();
+        policiesUsable = policies != null && parsed.mistakes().stream().allMatch(ClusterColumns::canBeIgnored);
+        return Objects.requireNonNullElse(policies, ClusterPolicies.DEFAULTS);
+    }
+
+    /// Not so a check or a protocol that the Directors may not speak, nor anything that may weaken TLS to them.
+    private static boolean canBeIgnored(ConfigMistake mistake) {
+        return HAS_SAFE_DEFAULT.matcher(mistake.path()).matches()
+                || (mistake.problem().startsWith("unknown key")
+                        && !TLS_TO_DIRECTORS.matcher(mistake.path()).matches());
+    }
+
+    @Override
+    public @Nullable Object value(String column) {
+        return stored.value(column);
+    }
+
+    @Override
+    public void report(String problem) {
+        problems.add(problem);
+        stored.report(problem);
+    }
+}

@@ -1,0 +1,256 @@
+package dev.usher.gateway.upgrade;
+
+import static dev.usher.gateway.upgrade.RecordedInstallation.LIMIT;
+import static dev.usher.gateway.upgrade.RecordedInstallation.POSTGRESQL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.testkit.AdminApi;
+import dev.usher.gateway.testkit.RawClient;
+import dev.usher.gateway.testkit.Release;
+import dev.usher.gateway.testkit.StubDirector;
+import dev.usher.gateway.testkit.TestPostgresql;
+import dev.usher.membership.time.Eventually;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/// Runs released gateways, built from their commits, beside today's on one PostgreSQL that the release has filled.
+@Tag("full")
+@Isolated("asserts how soon changes are in force")
+class MixedGatewaysIT {
+
+    private static final Duration IN_FORCE_WITHIN = Duration.ofSeconds(1);
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final int READING_CONNECTIONS = 5;
+    private static final String WEIGHTED = "{\"balancing\": {\"policy\": \"weighted\", \"slow_start\": \"10s\"}}";
+
+    private final StubDirector director = StubDirector.answering("stub");
+    private final TestPostgresql server = TestPostgresql.start();
+    private final List<RecordedInstallation> gateways = new ArrayList<>();
+    private volatile boolean sending = true;
+    private int tokens;
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    MixedGatewaysIT() throws IOException {}
+
+    @AfterEach
+    void stop() throws IOException {
+        sending = false;
+        gateways.forEach(RecordedInstallation::close);
+        server.close();
+        director.close();
+    }
+
+    @Test
+    void theLastReleaseServesBesideTodaysAndIsTakenOverWithoutLoss() throws Exception {
+        var old = install(Release.LAST, "old");
+        var database = restore(old);
+        var released = old.start(Release.LAST);
+        var today = install(Release.LAST, "today");
+        today.use(database);
+
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var senders = new ArrayList<Future<List<String>>>();
+            try {
+                awaitServing(old);
+                senders.add(threads.submit(() -> send(old, "a")));
+                senders.add(threads.submit(() -> send(old, "b")));
+                today.start();
+                awaitServing(today);
+                senders.add(threads.submit(() -> send(today, "c")));
+
+                restrictThrough(today, LIMIT);
+                restrictThrough(today, IN_FORCE_WITHIN);
+                restrictThrough(old, IN_FORCE_WITHIN);
+                assertThat(today.changeCluster(WEIGHTED).status()).isEqualTo(200);
+                cutConnections(database);
+                restrictThrough(today, LIMIT);
+
+                old.start("--takeover");
+                assertThat(released.exitCode(90)).isZero();
+                restrictThrough(old, LIMIT);
+                restrictThrough(today, IN_FORCE_WITHIN);
+            } finally {
+                sending = false;
+            }
+            assertArrivedOnce(senders);
+        }
+        assertThat(released.output()).contains("0 requests cut").doesNotContain("cannot be read", "schema version");
+    }
+
+    @Test
+    void aSettingThatARunningGatewayCannotReadIsRefusedUntilItIsUpgraded() throws Exception {
+        var old = install(Release.D903F89, "old");
+        var database = restore(old);
+        var released = old.start(Release.D903F89);
+        awaitServing(old);
+        var today = install(Release.D903F89, "today");
+        today.use(database);
+        today.start();
+        awaitServing(today);
+
+        var refused = today.changeCluster(WEIGHTED);
+        var schedule = today.changeCluster("""
+                {"update": {"mode": "auto", "method": "schedule", "version": "1.0.0", "cron": "0 2 * * 0"}}""");
+
+        assertThat(refused.status()).as(refused.body()).isEqualTo(409);
+        assertThat(refused.json().getString("code")).isEqualTo("older_gateway");
+        assertThat(refused.body()).contains("gateway old", "balancing.policy", "balancing.slow_start");
+        assertThat(schedule.status()).as(schedule.body()).isEqualTo(200);
+        cutConnections(database);
+        restrictThrough(today, LIMIT);
+        restrictThrough(today, IN_FORCE_WITHIN);
+
+        released.terminate();
+        released.exitCode(90);
+        old.start();
+        Eventually.holds(
+                "the setting is accepted",
+                LIMIT,
+                () -> today.changeCluster(WEIGHTED).status() == 200);
+        try (var connection = server.connect(database)) {
+            RecordedInstallation.execute(connection, "update gateway set seen = 0 where name = 'old'");
+        }
+        cutConnections(database);
+        restrictThrough(today, LIMIT);
+        var late = install(Release.D903F89, "late");
+        late.use(database);
+        assertThat(late.start(Release.D903F89).output()).contains("version 13 (expected: at most 5");
+    }
+
+    private RecordedInstallation install(Release release, String name) throws IOException {
+        var installation = new RecordedInstallation(release, POSTGRESQL, folder.resolve(name));
+        installation.edit("gateway.yaml", text -> text.replace("{name: edge,", "{name: " + name + ","));
+        gateways.add(installation);
+        return installation;
+    }
+
+    private DatabaseLocation.Postgresql restore(RecordedInstallation installation) throws IOException, SQLException {
+        var database = installation.restoreInto(server);
+        try (var connection = server.connect(database)) {
+            RecordedInstallation.leadTo(director, connection);
+            // The recorded gateway is long gone.
+            RecordedInstallation.execute(connection, "delete from gateway");
+        }
+        return database;
+    }
+
+    private static void awaitServing(RecordedInstallation gateway) {
+        gateway.awaitVerdict("127.0.0.1", gateway.credential("valid"), "200");
+    }
+
+    /// A released gateway checks the version of the schema with each new connection.
+    private void cutConnections(DatabaseLocation.Postgresql database) throws SQLException {
+        try (var connection = server.connect(database)) {
+            RecordedInstallation.execute(
+                    connection,
+                    "select pg_terminate_backend(pid) from pg_stat_activity where application_name = 'usher'");
+        }
+        // A gateway takes turns with its connections, and replaces each after a call has failed on it.
+        for (var gateway : gateways) {
+            var readsInARow = new AtomicInteger();
+            Eventually.holds("the gateway reads the store again", LIMIT, () -> {
+                boolean read = gateway.api.statusOrZero("/api/v1/activity?limit=1") == 200;
+                return readsInARow.updateAndGet(count -> read ? count + 1 : 0) > READING_CONNECTIONS;
+            });
+        }
+    }
+
+    /// Admits another token and another address through `editor`, takes both back, and sees that at all gateways.
+    private void restrictThrough(RecordedInstallation editor, Duration limit) {
+        var valid = editor.credential("valid");
+        allow(editor, "\"127.0.0.1\", \"127.0.0.2\"");
+        var body = "{\"name\": \"agent-" + tokens++ + "\"}";
+        var token = untilAnswered(() -> editor.api.post("/api/v1/clusters/managed/tokens", body))
+                .json();
+        gateways.forEach(gateway -> gateway.awaitVerdict("127.0.0.2", token.getString("value"), "200"));
+
+        var revocation =
+                untilAnswered(() -> editor.api.delete("/api/v1/clusters/managed/tokens/" + token.getString("id"), "*"));
+        assertThat(revocation.status()).as(revocation.body()).isEqualTo(200);
+        var untilRevoked = Eventually.holds(
+                "the token is refused",
+                limit,
+                () -> gateways.stream()
+                        .allMatch(gateway ->
+                                gateway.verdict(token.getString("value")).startsWith("token_")));
+        allow(editor, "\"127.0.0.1\"");
+        var untilDenied = Eventually.holds(
+                "the address is refused",
+                limit,
+                () -> gateways.stream()
+                        .allMatch(gateway ->
+                                gateway.verdict("127.0.0.2", "/", valid).equals("acl_denied")));
+        System.out.printf(
+                "in force at both gateways: the revocation after %d ms, the allow-list after %d ms%n",
+                untilRevoked.toMillis(), untilDenied.toMillis());
+    }
+
+    private static void allow(RecordedInstallation editor, String sources) {
+        var change = untilAnswered(
+                () -> editor.changeCluster("{\"access\": {\"restriction\": {\"sources\": [" + sources + "]}}}"));
+        assertThat(change.status()).as(change.body()).isEqualTo(200);
+    }
+
+    /// The first change on a connection that was cut gets 503.
+    private static AdminApi.Response untilAnswered(Supplier<AdminApi.Response> call) {
+        var last = new AtomicReference<AdminApi.Response>();
+        Eventually.holds("the store answers", LIMIT, () -> {
+            last.set(call.get());
+            return last.get().status() != 503;
+        });
+        return Objects.requireNonNull(last.get());
+    }
+
+    /// Sends numbered requests on a connection that it keeps for as long as it may, and never tries twice.
+    ///
+    /// @return their paths
+    private List<String> send(RecordedInstallation gateway, String sender) throws IOException {
+        var paths = new ArrayList<String>();
+        while (sending) {
+            try (var client = RawClient.connect(gateway.agentPort)) {
+                for (boolean open = true; sending && open; LockSupport.parkNanos(PAUSE_NANOS)) {
+                    paths.add("/load/" + sender + "/" + paths.size());
+                    var response = client.send(
+                                    RecordedInstallation.request(paths.getLast(), gateway.credential("valid")))
+                            .reply();
+                    assertThat(response.status()).as(response.body()).isEqualTo(200);
+                    open = !response.field("connection").equals("close");
+                }
+            }
+        }
+        return paths;
+    }
+
+    private void assertArrivedOnce(List<Future<List<String>>> senders) throws Exception {
+        var sent = new ArrayList<String>();
+        for (var sender : senders) {
+            assertThat(sender.get()).isNotEmpty();
+            sent.addAll(sender.get());
+        }
+        var received = director.received().stream()
+                .map(request -> request.line().split(" ", 3)[1])
+                .filter(path -> path.startsWith("/load/"));
+        assertThat(received.sorted().toList()).isEqualTo(sent.stream().sorted().toList());
+        System.out.printf("each of %d requests was answered with 200 and arrived once%n", sent.size());
+    }
+}

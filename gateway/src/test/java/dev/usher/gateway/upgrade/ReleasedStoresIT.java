@@ -1,0 +1,203 @@
+package dev.usher.gateway.upgrade;
+
+import static dev.usher.gateway.upgrade.RecordedInstallation.LIMIT;
+import static dev.usher.gateway.upgrade.RecordedInstallation.POSTGRESQL;
+import static dev.usher.gateway.upgrade.RecordedInstallation.SQLITE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.gateway.control.certificate.CertificateAuthority;
+import dev.usher.gateway.control.certificate.SidecarAccessDecision;
+import dev.usher.gateway.control.store.EncryptionKeyLoader;
+import dev.usher.gateway.control.store.sql.SqlStore;
+import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.core.config.PemCertificates;
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.testkit.Release;
+import dev.usher.gateway.testkit.StubDirector;
+import dev.usher.gateway.testkit.TestPostgresql;
+import dev.usher.membership.time.Eventually;
+import dev.usher.membership.time.Ticker;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// Opens the stores, store copies and first users that each release has written, and finds what that release showed.
+class ReleasedStoresIT {
+
+    /// Fields that show what a gateway sees or derives at the moment, and not what is stored.
+    private static final Set<String> OBSERVED = Set.of(
+            "condition",
+            "connection",
+            "state",
+            "version",
+            "scheduled_version",
+            "config_revision",
+            "drift",
+            "in_flight",
+            "rotation",
+            "sidecar",
+            "directors_up",
+            "directors_down",
+            "quorum",
+            "roster",
+            "attention",
+            "cluster_update_status",
+            "connections");
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    @ParameterizedTest
+    @EnumSource
+    void aSqliteStoreHasEverything(Release release) throws Exception {
+        try (var installation = new RecordedInstallation(release, SQLITE, folder)) {
+            assertEverythingIsThere(installation);
+        }
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @EnumSource
+    void aPostgresqlDumpHasEverything(Release release) throws Exception {
+        try (var server = TestPostgresql.start();
+                var installation = new RecordedInstallation(release, POSTGRESQL, folder)) {
+            installation.restoreInto(server);
+
+            assertEverythingIsThere(installation);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aStoreCopyIsServedWhileTheDatabaseIsAway(Release release) throws Exception {
+        try (var director = StubDirector.answering("stub");
+                var installation = new RecordedInstallation(release, POSTGRESQL, folder)) {
+            installation.takeDatabaseAway();
+            for (var file : List.of("data/edge.store-copy.json", "answers.json", "gateway.yaml")) {
+                installation.edit(file, text -> RecordedInstallation.leadingTo(director, text));
+            }
+
+            var gateway = installation.start();
+
+            assertThat(gateway.output()).doesNotContain("its copy cannot be used");
+            installation.awaitVerdict("127.0.0.1", installation.credential("valid"), "200");
+            assertAccessRules(installation);
+            assertAnswers(installation, List.of("directors", "clusters", "devices", "clusters/self-managed"));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void sealedKeysOpenAndAnEnrolledSidecarStaysKnown(Release release) throws Exception {
+        new RecordedInstallation(release, SQLITE, folder).close();
+        var settings = Objects.requireNonNull(GatewayConfiguration.load(folder.resolve("gateway.yaml"))
+                .value()
+                .store());
+        var encryptor = EncryptionKeyLoader.load(settings);
+        var identity = Files.readString(folder.resolve("sidecars/m-1/identity.pem"));
+        var sidecar = PemCertificates.parse(identity.substring(identity.indexOf("-----BEGIN CERTIFICATE")))
+                .getFirst();
+
+        try (var store = SqlStore.open(settings.databaseLocation(), Ticker.system())) {
+            var authority = CertificateAuthority.loadOrCreate(store, encryptor, "edge", Ticker.system());
+            var meshKey = store.read(rows -> rows.cluster(new ClusterName("self-managed")))
+                    .join()
+                    .orElseThrow()
+                    .settings()
+                    .tls()
+                    .storedKey();
+
+            sidecar.verify(authority.authorityCertificate().getPublicKey());
+            assertThat(identity).contains("estate: " + authority.estateName());
+            assertThat(authority.authoriseStream(new DirectorName("m-1"), sidecar.getPublicKey(), 0))
+                    .isInstanceOf(SidecarAccessDecision.Allowed.class);
+            assertThat(authority
+                            .authorityCertificate(new ClusterName("managed"))
+                            .getNotBefore())
+                    .as("the authority of the mesh is the recorded one")
+                    .isCloseTo(sidecar.getNotBefore(), 600_000);
+            assertThat(new String(
+                            encryptor.decrypt("cluster/self-managed/private_key", meshKey), StandardCharsets.UTF_8))
+                    .contains("BEGIN PRIVATE KEY");
+        }
+    }
+
+    private static void assertEverythingIsThere(RecordedInstallation installation) throws Exception {
+        var gateway = installation.start();
+        Eventually.holds(
+                "the store is read",
+                LIMIT,
+                () -> installation.verdict(installation.credential("valid")).equals("no_healthy_director"));
+
+        assertAccessRules(installation);
+        assertAnswers(installation, List.copyOf(answers(installation).fieldNames()));
+        var login = JsonObject.of("email", "admin@localhost", "password", installation.credential("password"));
+        assertThat(installation.api.post("/api/v1/sessions", login.encode()).status())
+                .isEqualTo(201);
+        assertThat(gateway.output()).doesNotContain("ERROR", "SEVERE", "not understood");
+    }
+
+    private static void assertAccessRules(RecordedInstallation installation) {
+        var valid = installation.credential("valid");
+        assertThat(installation.verdict("127.0.0.2", "/", valid)).isEqualTo("acl_denied");
+        assertThat(installation.verdict(installation.credential("scoped"))).isEqualTo("token_scope");
+        assertThat(installation.verdict(installation.credential("revoked"))).isIn("token_unknown", "token_revoked");
+        assertThat(installation.verdict("127.0.0.1", "/declared", installation.credential("declared")))
+                .isIn("token_unknown", "token_revoked");
+        assertThat(installation.verdict("127.0.0.1", "/disabled", valid)).isEqualTo("cluster_disabled");
+        assertThat(installation.api.director("m-1").getString("state")).isIn("draining", "drained");
+    }
+
+    private static JsonObject answers(RecordedInstallation installation) throws Exception {
+        return new JsonObject(Files.readString(installation.folder.resolve("answers.json")));
+    }
+
+    private static void assertAnswers(RecordedInstallation installation, List<String> paths) throws Exception {
+        var recorded = answers(installation);
+        var missing = new ArrayList<String>();
+        for (var path : paths) {
+            compare(
+                    path,
+                    recorded.getJsonObject(path),
+                    installation.api.get("/api/v1/" + path).json(),
+                    missing);
+        }
+        assertThat(missing).isEmpty();
+    }
+
+    private static boolean isObserved(String path, String field, @Nullable Object value) {
+        boolean directorHealth =
+                field.equals("health") && !(value instanceof JsonObject health && health.containsKey("check"));
+        return directorHealth || (OBSERVED.contains(field) && !path.endsWith(".update") && !path.contains("/rollouts"));
+    }
+
+    /// Today's answer may have more fields than the recorded one.
+    private static void compare(String path, @Nullable Object recorded, @Nullable Object found, List<String> missing) {
+        if (recorded instanceof JsonObject fields && found instanceof JsonObject foundFields) {
+            fields.fieldNames().stream()
+                    .filter(name -> !isObserved(path, name, fields.getValue(name)))
+                    .forEach(name ->
+                            compare(path + "." + name, fields.getValue(name), foundFields.getValue(name), missing));
+        } else if (recorded instanceof JsonArray items
+                && found instanceof JsonArray foundItems
+                && items.size() == foundItems.size()) {
+            for (int i = 0; i < items.size(); i++) {
+                compare(path + "[" + i + "]", items.getValue(i), foundItems.getValue(i), missing);
+            }
+        } else if (!Objects.equals(recorded, found)) {
+            missing.add(path + ": " + found + " (expected: " + recorded + ")");
+        }
+    }
+}

@@ -1,0 +1,28 @@
+version: 1
+gateway: {name: edge, data_dir: data, shutdown: {ready_delay: 0s}}
+admin:
+  address: 127.0.0.1:8480
+  api_tokens: [{name: ci, email: ci@example.com, digest: "sha256:fba23fc32e28b7b60725f42bfc6e8b2a6e10be4dc7932dd8b72dd8f4c37d2c2c", permissions: [CLUSTER_READ,CLUSTER_CREATE,CLUSTER_UPDATE,CLUSTER_DELETE,DIRECTOR_READ,DIRECTOR_CREATE,DIRECTOR_UPDATE,DIRECTOR_DELETE,DEVICE_READ,DEVICE_CREATE,DEVICE_UPDATE,DEVICE_DELETE]}]
+control: {address: "127.0.0.1:8482", tls: {cert_file: control.crt, key_file: control.key}}
+store: {url: "postgresql://usher@127.0.0.1:5432/usher", secret_key: "6e58b45e3c4dc5d0a241e79f3ddcb5148c94c03084dc8b9f54fbcc2636ef84b6"}
+log: {access: {format: "off"}}
+listeners:
+  - name: agents
+    address: 127.0.0.1:8080
+    routes:
+      - {match: {path_prefix: /declared}, target: {cluster: declared, service: http}}
+      - {match: {path_prefix: /disabled}, target: {cluster: disabled, service: http}}
+      - target: {cluster: managed, service: http}
+clusters:
+  - name: declared
+    directors:
+      - {name: d-1, address: 127.77.0.1, port: 931, services: {http: 901}}
+      - {name: d-2, address: 127.77.0.1, port: 933, services: {http: 901}}
+      - {name: d-3, address: 127.77.0.1, port: 935, services: {http: 901}}
+    access:
+      tokens: {enabled: true, list: [{name: leaked, digest: "sha256:62775442ed8c41e50263b102f26b8ca82394cdd9a8be5a0e0abfd08a8a231471", expires: unlimited}]}
+  - name: disabled
+    directors:
+      - {name: x-1, address: 127.77.0.1, port: 941, services: {http: 901}}
+      - {name: x-2, address: 127.77.0.1, port: 943, services: {http: 901}}
+      - {name: x-3, address: 127.77.0.1, port: 945, services: {http: 901}}
