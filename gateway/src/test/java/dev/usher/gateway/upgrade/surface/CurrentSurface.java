@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,14 +23,16 @@ public record CurrentSurface(
         ConfigFormat gatewayConfig,
         ConfigFormat sidecarConfig,
         List<MetricFamily> metrics) {
-    private static @Nullable CurrentSurface shared;
+    /// Holds a failure too, so that the tests after the first do not start the processes again.
+    private static @Nullable FutureTask<CurrentSurface> shared;
 
     /// @param folder an empty one, which is not needed afterwards
     public static synchronized CurrentSurface get(Path folder) throws Exception {
         if (shared == null) {
-            shared = read(folder);
+            shared = new FutureTask<>(() -> read(folder));
+            shared.run();
         }
-        return shared;
+        return shared.get();
     }
 
     public SurfaceList list(String name) {
