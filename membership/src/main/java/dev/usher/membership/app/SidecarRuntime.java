@@ -271,6 +271,10 @@ final class SidecarRuntime {
         var cluster = settings.cluster();
         if (cluster != null) {
             join(cluster, cluster.director(director).orElseThrow(), settings.probe());
+        } else if (initialState.getCluster().hasMesh() && controlChannel.identity() == null) {
+            // The control channel reads the identity on another thread, and reports it as an enrolment.
+            unusableConfiguration = initialState.getCluster();
+            LOG.log(Level.INFO, "{0}: waiting for its identity, which the stored configuration needs", director);
         } else if (initialState.hasCluster()) {
             applyConfiguration(initialState.getCluster());
         } else {

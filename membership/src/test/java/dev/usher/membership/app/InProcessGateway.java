@@ -33,14 +33,21 @@ final class InProcessGateway implements ControlChannelClient.Opener, ControlChan
     private final CompletableFuture<ControlChannelClientListener> listener = new CompletableFuture<>();
     private volatile Hello hello = Hello.getDefaultInstance();
     private volatile boolean closed;
+    private volatile @Nullable SidecarIdentity identity;
 
     InProcessGateway(String estate) {
         this.estate = estate;
     }
 
     void enrolAndConnect() throws Exception {
+        enrolAndConnect(KEYS);
+    }
+
+    void enrolAndConnect(MeshCredentials keys) throws Exception {
         var sidecar = listener.get(30, TimeUnit.SECONDS);
-        sidecar.onEnrolled(new SidecarIdentity(estate, KEYS.chain(), KEYS.key()));
+        var enrolled = new SidecarIdentity(estate, keys.chain(), keys.key());
+        identity = enrolled;
+        sidecar.onEnrolled(enrolled);
         sidecar.onConnected(ADDRESS, Welcome.newBuilder().setEstate(estate).build());
     }
 
@@ -97,7 +104,7 @@ final class InProcessGateway implements ControlChannelClient.Opener, ControlChan
 
     @Override
     public @Nullable SidecarIdentity identity() {
-        return null;
+        return identity;
     }
 
     @Override
