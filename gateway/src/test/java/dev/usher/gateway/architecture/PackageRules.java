@@ -85,7 +85,12 @@ record PackageRules(String root) {
             Map.entry("gateway.control.authentication", storeUserImports("authentication")),
             Map.entry(
                     "gateway.control.roster",
-                    List.of("gateway.core", "membership.protocol", "membership.mesh", "membership.time")),
+                    List.of(
+                            "gateway.core",
+                            "membership.protocol",
+                            "membership.discovery",
+                            "membership.mesh",
+                            "membership.time")),
             Map.entry(
                     "gateway.control.certificate",
                     List.of("gateway.core", "gateway.control.store", "membership.mesh", "membership.time")),
@@ -152,13 +157,19 @@ record PackageRules(String root) {
             Map.entry(
                     "membership.config",
                     List.of("membership.protocol", "membership.mesh", "membership.channel", "membership.configreader")),
-            Map.entry("membership.mesh", List.of("membership.time")),
+            Map.entry("membership.mesh", List.of("membership.protocol", "membership.time")),
+            Map.entry("membership.discovery", List.of("membership.protocol", "membership.mesh", "membership.time")),
             Map.entry(
                     "membership.channel",
                     List.of("membership.protocol", "membership.files", "membership.mesh", "membership.time")),
             Map.entry(
                     "membership.hazelcast",
-                    List.of("membership.protocol", "membership.config", "membership.mesh", "membership.time")),
+                    List.of(
+                            "membership.protocol",
+                            "membership.config",
+                            "membership.discovery",
+                            "membership.mesh",
+                            "membership.time")),
             Map.entry("membership.statemachine", List.of("membership.protocol")),
             Map.entry(
                     "membership.update",
@@ -177,7 +188,8 @@ record PackageRules(String root) {
 
     private static final Map<String, List<String>> LIBRARY_IMPORTERS = Map.ofEntries(
             Map.entry("com.cronutils", List.of("gateway.core.config")),
-            Map.entry("com.hazelcast", List.of("gateway.control.roster", "membership.hazelcast")),
+            Map.entry(
+                    "com.hazelcast", List.of("gateway.control.roster", "membership.discovery", "membership.hazelcast")),
             Map.entry("java.sql", List.of("gateway.control.store.sql")),
             Map.entry("javax.sql", List.of("gateway.control.store.sql")),
             Map.entry("org.flywaydb", List.of("gateway.control.store.sql")),

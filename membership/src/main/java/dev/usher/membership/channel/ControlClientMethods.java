@@ -20,11 +20,18 @@ final class ControlClientMethods {
             GrpcMessageEncoder.encoder(),
             GrpcMessageDecoder.decoder(EnrolReply.getDefaultInstance()));
 
-    static final ServiceMethod<FromGateway, FromSidecar> CONNECT = ServiceMethod.client(
-            CONTROL,
-            "Connect",
-            GrpcMessageEncoder.encoder(),
-            GrpcMessageDecoder.decoder(FromGateway.getDefaultInstance()));
+    static final ServiceMethod<FromGateway, FromSidecar> CONNECT = stream("Connect");
+
+    /// The control stream of gateways of release d903f89.
+    static final ServiceMethod<FromGateway, FromSidecar> ATTEND = stream("Attend");
 
     private ControlClientMethods() {}
+
+    private static ServiceMethod<FromGateway, FromSidecar> stream(String name) {
+        return ServiceMethod.client(
+                CONTROL,
+                name,
+                GrpcMessageEncoder.encoder(),
+                GrpcMessageDecoder.decoder(FromGateway.getDefaultInstance()));
+    }
 }

@@ -80,6 +80,9 @@ final class ControlStreamClient {
     private long lastSentNanos;
     private boolean connecting;
 
+    /// Whether this attempt calls `Attend`. The next one begins with `Connect` again, as the gateway may be upgraded.
+    private boolean callsAttend;
+
     ControlStreamClient(
             GrpcControlChannelClient controlChannel,
             ControlChannelClientSettings.GatewayAddress gateway,
@@ -104,7 +107,7 @@ final class ControlStreamClient {
         if (controlChannel.hasUnusedEnrolmentKey() && !(keyRejected && identity != null)) {
             controlChannel.enrol(this);
         } else if (identity != null && controlChannel.hasStatus()) {
-            openStream(identity);
+            openStream(identity, /* attend= */ false);
         }
     }
 
@@ -137,12 +140,13 @@ final class ControlStreamClient {
         }
     }
 
-    private void openStream(SidecarIdentity identity) {
+    private void openStream(SidecarIdentity identity, boolean attend) {
+        callsAttend = attend;
         attempt++;
         lastReceivedNanos = controlChannel.now();
         connecting = true;
         client = client(identity);
-        client.request(ControlClientMethods.CONNECT)
+        client.request(attend ? ControlClientMethods.ATTEND : ControlClientMethods.CONNECT)
                 .onSuccess(whileCurrent(this::sendHello))
                 .onFailure(whileCurrent(this::onFailure));
     }
@@ -179,7 +183,11 @@ final class ControlStreamClient {
 
     private void onStreamEnded(@Nullable GrpcStatus status, String message) {
         var problem = message.isEmpty() ? "no reason given" : message;
-        if (status == GrpcStatus.OK) {
+        var identity = controlChannel.identity();
+        if (status == GrpcStatus.UNIMPLEMENTED && !callsAttend && !connected && identity != null) {
+            closeConnection();
+            openStream(identity, /* attend= */ true);
+        } else if (status == GrpcStatus.OK) {
             disconnect("ended the stream", backoff.next());
         } else if (status == GrpcStatus.UNAUTHENTICATED || status == GrpcStatus.PERMISSION_DENIED) {
             disconnect("rejects this sidecar: " + problem, rejectedRetryDelay());

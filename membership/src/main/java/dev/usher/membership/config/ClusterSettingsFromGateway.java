@@ -127,13 +127,16 @@ public record ClusterSettingsFromGateway(
     }
 
     private static ProbeSettings probe(ProbeConfiguration received, SidecarConfigDirectorEntry ownDirector) {
-        var check = switch (received.getCheck()) {
+        boolean replaced = received.getTlsCheck() != ProbeConfiguration.Check.CHECK_UNSPECIFIED;
+        var check = switch (replaced ? received.getTlsCheck() : received.getCheck()) {
             case HTTP -> ProbeSettings.Protocol.HTTP;
             case TCP -> ProbeSettings.Protocol.TCP;
             case GRPC -> ProbeSettings.Protocol.GRPC;
             case CHECK_UNSPECIFIED, UNRECOGNIZED ->
-                throw new IllegalArgumentException(
-                        "probe.check: " + received.getCheckValue() + " (expected: HTTP, TCP or GRPC)");
+                throw new IllegalArgumentException((replaced
+                                ? "probe.tls_check: " + received.getTlsCheckValue()
+                                : "probe.check: " + received.getCheckValue())
+                        + " (expected: HTTP, TCP or GRPC)");
         };
         var service = text("probe.service", received.getService(), NameSyntax.EXPECTED, NameSyntax::parse);
         require(

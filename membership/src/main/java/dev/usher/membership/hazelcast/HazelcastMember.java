@@ -3,12 +3,15 @@ package dev.usher.membership.hazelcast;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.cluster.MembershipEvent;
 import com.hazelcast.cluster.MembershipListener;
+import com.hazelcast.config.Config;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.map.IMap;
 import dev.usher.membership.config.SidecarClusterSettings;
 import dev.usher.membership.config.SidecarConfigDirectorEntry;
+import dev.usher.membership.discovery.SidecarFinder;
 import dev.usher.membership.mesh.MeshRejectionCounter;
 import dev.usher.membership.mesh.RosterEntrySigner;
 import dev.usher.membership.mesh.SidecarMeshAddress;
@@ -17,6 +20,7 @@ import dev.usher.membership.mesh.SidecarToSidecarEncryption;
 import dev.usher.membership.protocol.DirectorQuorum;
 import dev.usher.membership.protocol.RosterConstants;
 import dev.usher.membership.protocol.RosterEntryCodec;
+import dev.usher.membership.protocol.RosterProtocol;
 import dev.usher.membership.protocol.proto.DirectorReport;
 import dev.usher.membership.time.Ticker;
 import dev.usher.membership.time.Timers;
@@ -46,7 +50,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Reports which Directors' sidecars are present and publishes this Director's roster entry. It makes no
 /// decisions: on either side of a split it goes on with the members it sees. *Thread-safe: Hazelcast is,
-/// and the last written entry is volatile.*
+/// and the fields that change are volatile.*
 public final class HazelcastMember {
 
     private static final Logger LOG = System.getLogger(HazelcastMember.class.getName());
@@ -64,6 +68,10 @@ public final class HazelcastMember {
     /// Within this time all members have noticed that one left.
     private static final long DEPARTURE_NOTICED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    private static final Duration PROTOCOL_CHECK_INTERVAL = Duration.ofSeconds(2);
+
+    private final String clusterName;
+    private final Config config;
     private final HazelcastInstance hazelcast;
     private final SidecarConfigDirectorEntry self;
     private final RosterEntryCodec codec;
@@ -71,18 +79,24 @@ public final class HazelcastMember {
     private final @Nullable SidecarMeshNode mesh;
     private final @Nullable MeshKeyRotation keyRotation;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("mesh-key-rotation").factory());
+            Thread.ofPlatform().daemon().name("member-timer").factory());
     private volatile byte @Nullable [] publishedEntry;
     private volatile CompletableFuture<?> lastWrite = CompletableFuture.completedFuture("nothing");
     private volatile boolean leaving;
+    private volatile SidecarFinder finder;
+    private volatile RosterProtocol protocol;
 
     private HazelcastMember(SidecarClusterSettings cluster, SidecarConfigDirectorEntry self, InetAddress address) {
         this.self = self;
         this.codec = new RosterEntryCodec(cluster.name());
         this.mesh = openMesh(cluster, self, address);
+        this.clusterName = cluster.name();
         try {
-            this.hazelcast = Hazelcast.newHazelcastInstance(
-                    HazelcastMemberConfig.build(cluster, self, mesh == null ? address : mesh.hazelcastAddress()));
+            this.finder = new SidecarFinder(clusterName, peers(cluster), mesh, Ticker.system());
+            this.protocol = RosterProtocolSelector.forJoin(finder, self.name());
+            this.config = HazelcastMemberConfig.build(
+                    cluster, self, mesh == null ? address : mesh.hazelcastAddress(), protocol);
+            this.hazelcast = Hazelcast.newHazelcastInstance(config);
         } catch (RuntimeException e) {
             closeMesh();
             throw e;
@@ -105,7 +119,36 @@ public final class HazelcastMember {
         member.hazelcast.getLifecycleService().addLifecycleListener(event -> member.onLifecycleEvent(event, listener));
         member.hazelcast.getCluster().addMembershipListener(member.membershipListener(listener));
         listener.onDirectorsChanged(member.presentDirectors());
+        if (member.protocol == RosterProtocol.V2) {
+            member.logProtocol();
+        }
+        Timers.on(member.timer).every(PROTOCOL_CHECK_INTERVAL, member::updateProtocol);
         return member;
+    }
+
+    /// Changes the protocol without leaving. Hazelcast compares cluster names only when a member joins, clusters
+    /// merge or a client connects, and each time reads its own from the object that it was started with.
+    private void updateProtocol() {
+        try {
+            var next = RosterProtocolSelector.forMember(
+                    finder, hazelcast.getCluster().getMembers(), protocol);
+            if (next != protocol && !leaving) {
+                protocol = next;
+                config.setClusterName(next.hazelcastClusterName(clusterName));
+                logProtocol();
+            }
+        } catch (HazelcastInstanceNotActiveException e) {
+            LOG.log(Level.DEBUG, "roster protocol not checked: {0}", e.getMessage());
+        }
+    }
+
+    private void logProtocol() {
+        LOG.log(
+                Level.INFO,
+                "cluster {0}: this sidecar now uses {1}{2}",
+                clusterName,
+                protocol,
+                protocol == RosterProtocol.V2 ? ", until all sidecars of release d903f89 are replaced" : "");
     }
 
     /// Whether a running member can apply the change from `before` to `after`; otherwise it must leave and
@@ -146,6 +189,7 @@ public final class HazelcastMember {
             }
         }
         updateMemberAddresses(cluster);
+        finder = new SidecarFinder(clusterName, peers(cluster), mesh, Ticker.system());
         if (keyRotation != null && cluster.security() instanceof SidecarToSidecarEncryption.MutualTls(var next)) {
             keyRotation.rotateTo(next, () -> isRunByAllPresent(cluster));
         }
@@ -279,7 +323,7 @@ public final class HazelcastMember {
         var bytes = report.toByteArray();
         return codec.encode(
                 bytes,
-                RosterEntrySigner.sign(keys.key(), bytes),
+                RosterEntrySigner.sign(keys.key(), bytes, protocol),
                 keys.chain().getFirst().getEncoded());
     }
 

@@ -14,6 +14,7 @@ import dev.usher.membership.config.SidecarConfigDirectorEntry;
 import dev.usher.membership.mesh.MeshTrafficType;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
 import dev.usher.membership.protocol.RosterConstants;
+import dev.usher.membership.protocol.RosterProtocol;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
@@ -71,15 +72,20 @@ final class HazelcastMemberConfig {
     private HazelcastMemberConfig() {}
 
     /// @param address of this machine, where Hazelcast listens; with a mesh a loopback address
-    static Config build(SidecarClusterSettings cluster, SidecarConfigDirectorEntry self, InetAddress address) {
+    static Config build(
+            SidecarClusterSettings cluster,
+            SidecarConfigDirectorEntry self,
+            InetAddress address,
+            RosterProtocol protocol) {
         var config = new Config();
-        config.setClusterName(RosterConstants.hazelcastClusterName(cluster.name()))
+        config.setClusterName(protocol.hazelcastClusterName(cluster.name()))
                 .setInstanceName(self.name())
                 .setProperty("hazelcast.local.localAddress", address.getHostAddress());
         PROPERTIES.forEach(config::setProperty);
         config.getMemberAttributeConfig()
                 .setAttribute(RosterConstants.ATTRIBUTE_ROLE, RosterConstants.ROLE_DIRECTOR)
-                .setAttribute(RosterConstants.ATTRIBUTE_DIRECTOR, self.name());
+                .setAttribute(RosterConstants.ATTRIBUTE_DIRECTOR, self.name())
+                .setAttribute(RosterConstants.ATTRIBUTE_PROTOCOLS, RosterConstants.PROTOCOLS);
         configureNetwork(config.getAdvancedNetworkConfig(), cluster, self);
         config.getJetConfig().setEnabled(false);
         config.getMetricsConfig().setEnabled(false);

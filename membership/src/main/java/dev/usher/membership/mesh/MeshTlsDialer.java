@@ -80,6 +80,16 @@ final class MeshTlsDialer {
         sockets.closeTunnels(director);
     }
 
+    /// See [SidecarMeshNode#callAsClient].
+    <T> T callAsClient(SidecarMeshNode.SocketCall<T> call) throws IOException {
+        var connection = connectToPeer(target, MeshTrafficType.CLIENT);
+        try {
+            return call.run(connection.tls());
+        } finally {
+            sockets.release(connection.plain());
+        }
+    }
+
     private void onAccepted(Socket local) {
         if (connectionLimit.tryAcquire()) {
             Thread.ofVirtual().name("mesh-out").start(() -> forward(local));
@@ -94,7 +104,7 @@ final class MeshTlsDialer {
 
     private void forward(Socket local) {
         try {
-            sockets.runTunnel(connectToPeer(target), local, director, this::onTunnelFailure);
+            sockets.runTunnel(connectToPeer(target, protocol), local, director, this::onTunnelFailure);
         } catch (MeshRejectedException e) {
             rejections.recordRejection(e.reason(), director, MeshTlsHandshaker.messageOf(e));
         } catch (IOException e) {
@@ -107,16 +117,16 @@ final class MeshTlsDialer {
 
     /// Falls back to the previous address: a peer that has not yet received its new configuration still
     /// listens there.
-    private AuthenticatedSocket connectToPeer(Target target) throws IOException {
+    private AuthenticatedSocket connectToPeer(Target target, MeshTrafficType traffic) throws IOException {
         try {
-            var connection = connectAndAuthenticate(target);
+            var connection = connectAndAuthenticate(target, traffic);
             forgetPreviousAddress(target);
             return connection;
         } catch (IOException e) {
             if (target.previous == null) {
                 throw e;
             }
-            return connectAndAuthenticate(target.previous);
+            return connectAndAuthenticate(target.previous, traffic);
         }
     }
 
@@ -126,11 +136,11 @@ final class MeshTlsDialer {
         }
     }
 
-    private AuthenticatedSocket connectAndAuthenticate(Target target) throws IOException {
+    private AuthenticatedSocket connectAndAuthenticate(Target target, MeshTrafficType traffic) throws IOException {
         var address = new InetSocketAddress(target.lookup.resolve(CONNECT_TIMEOUT), target.peer.port());
         var socket = sockets.connect(address, CONNECT_TIMEOUT);
         try {
-            var authenticated = handshaker.handshakeAsClient(socket, protocol);
+            var authenticated = handshaker.handshakeAsClient(socket, traffic);
             var identity = authenticated.peerIdentity();
             if (identity != null
                     && (identity.role() != MeshIdentity.Role.DIRECTOR

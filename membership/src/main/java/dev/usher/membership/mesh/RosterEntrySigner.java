@@ -1,33 +1,37 @@
 package dev.usher.membership.mesh;
 
-import java.nio.charset.StandardCharsets;
+import dev.usher.membership.protocol.RosterProtocol;
 import java.security.GeneralSecurityException;
 import java.security.Key;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
+import java.util.stream.Stream;
 
 /// Signs a sidecar's roster entries with its mesh key, and verifies such signatures.
 public final class RosterEntrySigner {
 
-    private static final byte[] SIGNATURE_PREFIX = "usher-report:".getBytes(StandardCharsets.US_ASCII);
-
     private RosterEntrySigner() {}
 
-    public static byte[] sign(PrivateKey key, byte[] report) throws GeneralSecurityException {
+    public static byte[] sign(PrivateKey key, byte[] report, RosterProtocol protocol) throws GeneralSecurityException {
         var signature = Signature.getInstance(algorithm(key));
         signature.initSign(key);
-        signature.update(SIGNATURE_PREFIX);
+        signature.update(protocol.signaturePrefix());
         signature.update(report);
         return signature.sign();
     }
 
-    /// Whether the private key of `key` made `signatureBytes` over `report`.
+    /// Whether the private key of `key` made `signatureBytes` over `report`. The prefix of each protocol
+    /// means the same, and a roster has entries with both while its sidecars change the protocol.
     static boolean verify(PublicKey key, byte[] report, byte[] signatureBytes) {
+        return Stream.of(RosterProtocol.values()).anyMatch(protocol -> verify(key, report, signatureBytes, protocol));
+    }
+
+    private static boolean verify(PublicKey key, byte[] report, byte[] signatureBytes, RosterProtocol protocol) {
         try {
             var signature = Signature.getInstance(algorithm(key));
             signature.initVerify(key);
-            signature.update(SIGNATURE_PREFIX);
+            signature.update(protocol.signaturePrefix());
             signature.update(report);
             return signature.verify(signatureBytes);
         } catch (GeneralSecurityException _) {
@@ -39,7 +43,7 @@ public final class RosterEntrySigner {
     static boolean isKeyPair(PrivateKey key, PublicKey publicKey) {
         try {
             return key.getAlgorithm().equals(publicKey.getAlgorithm())
-                    && verify(publicKey, SIGNATURE_PREFIX, sign(key, SIGNATURE_PREFIX));
+                    && verify(publicKey, new byte[0], sign(key, new byte[0], RosterProtocol.V3));
         } catch (GeneralSecurityException _) {
             return false;
         }

@@ -7,6 +7,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -46,6 +47,11 @@ public final class SidecarMeshNode implements AutoCloseable {
     private boolean closed;
 
     private record Ingress(MeshTlsListener connections, MovableMeshListener listener) {}
+
+    /// An exchange on a connection that the caller closes.
+    public interface SocketCall<T> {
+        T run(Socket socket) throws IOException;
+    }
 
     /// Cluster, own name, keys and peers of a mesh node.
     ///
@@ -146,6 +152,20 @@ public final class SidecarMeshNode implements AutoCloseable {
             egress.close();
             MeshHostResolver.unregister(MeshHostResolver.hostName(options.cluster, director), address);
         }
+    }
+
+    /// Runs `call` on a new connection to the port for Hazelcast clients of another Director's sidecar, once that has
+    /// proved who it is. Blocks. A rejection is thrown and not counted, as Hazelcast's own connections meet it too.
+    public <T> T callAsClient(String director, SocketCall<T> call) throws IOException {
+        return egressTo(director).callAsClient(call);
+    }
+
+    private synchronized MeshTlsDialer egressTo(String director) throws IOException {
+        var egress = egresses.get(director);
+        if (egress == null) {
+            throw new IOException(director + " (expected: one of the other Directors)");
+        }
+        return egress;
     }
 
     /// The loopback address where this sidecar's Hazelcast is to listen.

@@ -13,6 +13,11 @@ public final class RosterConstants {
     /// Member attribute with the name of the sidecar's Director.
     public static final String ATTRIBUTE_DIRECTOR = "director";
 
+    /// Member attribute of a sidecar that can change its [RosterProtocol], with the numbers of those that it has.
+    public static final String ATTRIBUTE_PROTOCOLS = "protocols";
+
+    public static final String PROTOCOLS = "2,3";
+
     public static final String ROLE_DIRECTOR = "director";
 
     /// Each sidecar publishes its roster entry at least this often, even if nothing changed.
@@ -21,12 +26,6 @@ public final class RosterConstants {
     private static final int BACKUPS_MAX = 6;
 
     private RosterConstants() {}
-
-    /// Hazelcast's name of a cluster. The number is the version of this protocol: members with different
-    /// ones never join each other.
-    public static String hazelcastClusterName(String cluster) {
-        return "usher-3-" + cluster;
-    }
 
     /// The port to which gateways connect in a cluster without TLS: the one after the members' port.
     public static int clientPort(int port) {

@@ -9,6 +9,7 @@ import com.hazelcast.client.config.RoutingMode;
 import com.hazelcast.core.HazelcastInstance;
 import dev.usher.membership.protocol.RosterConstants;
 import dev.usher.membership.protocol.RosterEntryCodec;
+import dev.usher.membership.protocol.RosterProtocol;
 import dev.usher.membership.protocol.proto.DirectorReport;
 import dev.usher.membership.protocol.proto.DirectorState;
 import dev.usher.membership.time.Eventually;
@@ -111,7 +112,7 @@ class SidecarClusterIT {
 
     private ClientConfig gatewayClientConfig() {
         var config = new ClientConfig();
-        config.setClusterName(RosterConstants.hazelcastClusterName("it"));
+        config.setClusterName(RosterProtocol.V3.hazelcastClusterName("it"));
         config.getNetworkConfig().getClusterRoutingConfig().setRoutingMode(RoutingMode.ALL_MEMBERS);
         config.getNetworkConfig().setAddresses(cluster.clientAddresses());
         config.getConnectionStrategyConfig().setReconnectMode(ReconnectMode.ASYNC);

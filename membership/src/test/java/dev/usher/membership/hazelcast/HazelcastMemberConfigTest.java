@@ -18,6 +18,7 @@ import dev.usher.membership.config.SidecarClusterSettings;
 import dev.usher.membership.config.SidecarConfigDirectorEntry;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
 import dev.usher.membership.protocol.RosterConstants;
+import dev.usher.membership.protocol.RosterProtocol;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -44,7 +45,7 @@ class HazelcastMemberConfigTest {
 
     @Test
     void membersAndClientsHaveSeparatePorts() {
-        var config = HazelcastMemberConfig.build(cluster, self, InetAddress.ofLiteral("10.0.0.11"));
+        var config = HazelcastMemberConfig.build(cluster, self, InetAddress.ofLiteral("10.0.0.11"), RosterProtocol.V3);
 
         var network = config.getAdvancedNetworkConfig();
         assertThat(network.isEnabled()).isTrue();
@@ -65,7 +66,7 @@ class HazelcastMemberConfigTest {
 
     @Test
     void allOtherMembersHoldABackupOfEachRosterEntry() {
-        var map = HazelcastMemberConfig.build(cluster, self, InetAddress.ofLiteral("10.0.0.11"))
+        var map = HazelcastMemberConfig.build(cluster, self, InetAddress.ofLiteral("10.0.0.11"), RosterProtocol.V3)
                 .getMapConfig(RosterConstants.MAP_NAME);
 
         assertThat(map.getBackupCount()).isEqualTo(2);

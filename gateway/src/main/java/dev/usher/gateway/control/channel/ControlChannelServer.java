@@ -58,11 +58,8 @@ public final class ControlChannelServer {
             "Enrol",
             GrpcMessageEncoder.encoder(),
             GrpcMessageDecoder.decoder(EnrolRequest.getDefaultInstance()));
-    private static final ServiceMethod<FromSidecar, FromGateway> CONNECT = ServiceMethod.server(
-            CONTROL,
-            "Connect",
-            GrpcMessageEncoder.encoder(),
-            GrpcMessageDecoder.decoder(FromSidecar.getDefaultInstance()));
+    private static final ServiceMethod<FromSidecar, FromGateway> CONNECT = streamMethod("Connect");
+    private static final ServiceMethod<FromSidecar, FromGateway> ATTEND = streamMethod("Attend");
 
     private final ControlChannelDependencies dependencies;
     private final DeclaredClusterAssigner declaredClusters;
@@ -107,7 +104,8 @@ public final class ControlChannelServer {
                 .removeEnabledProtocol(GrpcProtocol.WEB_TEXT);
         var grpc = GrpcServer.server(vertx, options)
                 .callHandler(ENROL, enrolmentHandler::handle)
-                .callHandler(CONNECT, streamHandler::handle);
+                .callHandler(CONNECT, call -> streamHandler.handle(call, /* firstRelease= */ false))
+                .callHandler(ATTEND, call -> streamHandler.handle(call, /* firstRelease= */ true));
         try {
             this.httpServer = ControlHttpServer.open(
                     vertx,
@@ -124,6 +122,14 @@ public final class ControlChannelServer {
             vertx.close().await();
             throw new IOException("control: " + settings.address() + " (" + problem.getMessage() + ")", problem);
         }
+    }
+
+    private static ServiceMethod<FromSidecar, FromGateway> streamMethod(String name) {
+        return ServiceMethod.server(
+                CONTROL,
+                name,
+                GrpcMessageEncoder.encoder(),
+                GrpcMessageDecoder.decoder(FromSidecar.getDefaultInstance()));
     }
 
     /// The file with the certificate chain that sidecars verify.

@@ -10,13 +10,11 @@ import dev.usher.membership.address.NameSyntax;
 import dev.usher.membership.log.LogThrottle;
 import dev.usher.membership.protocol.UpdateStepRules;
 import dev.usher.membership.protocol.proto.Ack;
-import dev.usher.membership.protocol.proto.Configure;
 import dev.usher.membership.protocol.proto.Directive;
 import dev.usher.membership.protocol.proto.DirectorState;
 import dev.usher.membership.protocol.proto.FromGateway;
 import dev.usher.membership.protocol.proto.FromSidecar;
 import dev.usher.membership.protocol.proto.Hello;
-import dev.usher.membership.protocol.proto.Release;
 import dev.usher.membership.protocol.proto.ShutdownNotice;
 import dev.usher.membership.protocol.proto.Status;
 import dev.usher.membership.protocol.proto.Undrain;
@@ -57,6 +55,7 @@ final class ControlStreamHandler {
     private final ControlChannelDependencies dependencies;
     private volatile SidecarConfigurations configurations;
     private final PendingDirectives pendingDirectives;
+    private final ConfigurationSender configurationSender;
     private final ControlConcurrencyLimit streamLimit;
 
     /// For callers without a certificate, as anybody can be one.
@@ -81,6 +80,8 @@ final class ControlStreamHandler {
         this.dependencies = dependencies;
         this.configurations = configurations;
         this.pendingDirectives = new PendingDirectives(dependencies.ticker());
+        this.configurationSender =
+                new ConfigurationSender((director, action) -> sendDirective(director, action, CONFIGURE_VALIDITY));
         this.streamLimit = new ControlConcurrencyLimit("streams", streamsMax);
         this.rejectionLog = new LogThrottle(dependencies.ticker());
         this.epoch = dependencies.authority().epoch();
@@ -108,8 +109,10 @@ final class ControlStreamHandler {
     }
 
     /// Handles a sidecar opening its control stream.
-    void handle(GrpcServerRequest<FromSidecar, FromGateway> call) {
-        var stream = new SidecarControlStream(call, this, ++lastStreamNumber);
+    ///
+    /// @param firstRelease whether it is one of the [FirstReleaseSidecars]
+    void handle(GrpcServerRequest<FromSidecar, FromGateway> call, boolean firstRelease) {
+        var stream = new SidecarControlStream(call, this, ++lastStreamNumber, firstRelease);
         if (stream.peer().publicKey() == null) {
             // Not counted, so that callers without a certificate cannot use up the streams of sidecars.
             rejectionLog.log(end -> LOG.log(Level.WARNING, "{0} rejected: no certificate{1}", stream, end));
@@ -179,7 +182,11 @@ final class ControlStreamHandler {
                 .recordSidecarCertificate(
                         director, Objects.requireNonNull(stream.peer().certificate()));
         if (previous == null) {
-            LOG.log(Level.INFO, "sidecar of {0} connected", stream);
+            LOG.log(
+                    Level.INFO,
+                    "sidecar of {0} connected{1}",
+                    stream,
+                    stream.isFirstRelease() ? "; it is of " + FirstReleaseSidecars.NAME : "");
         }
         if (shutdownDrainEnds.remove(director) != null) {
             dependencies.clusterStates().release(director, HoldReason.SHUTDOWN);
@@ -293,10 +300,11 @@ final class ControlStreamHandler {
         }
     }
 
-    /// Sends a directive to the sidecar of `director`, if it is connected.
+    /// Sends a directive to the sidecar of `director`, if it is connected. One without an id gets a new one.
     CompletableFuture<DirectiveResult> sendDirective(
             DirectorName director, Directive.Builder action, Duration validity) {
-        var directive = action.setId(UUID.randomUUID().toString())
+        var directive = action.clone()
+                .setId(action.getId().isEmpty() ? UUID.randomUUID().toString() : action.getId())
                 .setEstate(dependencies.authority().estateName())
                 .setEpoch(epoch)
                 .build();
@@ -343,20 +351,11 @@ final class ControlStreamHandler {
             }
         } else if (assignment.cluster() == null) {
             if (running > 0 && stream.shouldSendRevision(target)) {
-                var release = Release.newBuilder().setRevision(target);
-                sendDirective(stream.director(), Directive.newBuilder().setRelease(release), CONFIGURE_VALIDITY);
+                configurationSender.sendRelease(stream, target);
             }
         } else if (running < target && current.hasContentOf(assignment) && stream.shouldSendRevision(target)) {
             vertx.executeBlocking(() -> current.configuration(assignment, stream.publicKey()), false)
-                    .onSuccess(configuration -> {
-                        if (!stream.isEnded()) {
-                            var configure = Configure.newBuilder().setCluster(configuration);
-                            sendDirective(
-                                    stream.director(),
-                                    Directive.newBuilder().setConfigure(configure),
-                                    CONFIGURE_VALIDITY);
-                        }
-                    })
+                    .onSuccess(configuration -> configurationSender.sendConfiguration(stream, configuration))
                     .onFailure(
                             failure -> LOG.log(Level.ERROR, "cannot create the configuration for " + stream, failure));
         }

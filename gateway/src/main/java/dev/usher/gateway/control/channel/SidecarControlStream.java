@@ -49,6 +49,7 @@ final class SidecarControlStream {
     private final ControlChannelPeer peer;
     private final ControlStreamHandler handler;
     private final long number;
+    private final boolean firstRelease;
     private int queued;
     private boolean helloReceived;
     private boolean isEnded;
@@ -70,11 +71,16 @@ final class SidecarControlStream {
     private long lastSentRevisionNanos;
 
     /// @param number grows with each stream
-    SidecarControlStream(GrpcServerRequest<FromSidecar, FromGateway> call, ControlStreamHandler handler, long number) {
+    SidecarControlStream(
+            GrpcServerRequest<FromSidecar, FromGateway> call,
+            ControlStreamHandler handler,
+            long number,
+            boolean firstRelease) {
         this.call = call;
         this.peer = ControlChannelPeer.of(call.connection());
         this.handler = handler;
         this.number = number;
+        this.firstRelease = firstRelease;
         this.lastMessageNanos = handler.now();
         this.lastHeartbeatNanos = lastMessageNanos - HEARTBEAT_NANOS;
     }
@@ -247,7 +253,12 @@ final class SidecarControlStream {
     }
 
     Status status() {
-        return status;
+        return firstRelease ? FirstReleaseSidecars.withUpdateProblem(status) : status;
+    }
+
+    /// Whether it is one of the [FirstReleaseSidecars].
+    boolean isFirstRelease() {
+        return firstRelease;
     }
 
     /// Whether gateways configure this sidecar.

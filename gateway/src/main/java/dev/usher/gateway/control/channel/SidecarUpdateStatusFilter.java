@@ -22,6 +22,7 @@ final class SidecarUpdateStatusFilter {
                 .setConfigured(status.getConfigured())
                 .setChecksFail(status.getChecksFail())
                 .setCanUpdate(status.getCanUpdate())
+                .setUpdateProblem(line(status.getUpdateProblem(), PROBLEM_LENGTH_MAX))
                 .setDrainTimedOut(status.getDrainTimedOut());
         limited.getUpdateStepBuilder()
                 .setPhaseValue(step.getPhaseValue())

@@ -6,7 +6,7 @@ import com.hazelcast.client.config.RoutingMode;
 import com.hazelcast.config.ClassFilter;
 import com.hazelcast.config.JavaSerializationFilterConfig;
 import dev.usher.gateway.core.model.ClusterName;
-import dev.usher.membership.protocol.RosterConstants;
+import dev.usher.membership.protocol.RosterProtocol;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -41,11 +41,10 @@ final class HazelcastClientConfig {
         return "roster-client-" + cluster + "-";
     }
 
-    static ClientConfig of(RosterWatchTarget target) {
+    static ClientConfig of(RosterWatchTarget target, RosterProtocol protocol) {
         var config = new ClientConfig();
         config.setInstanceName(threadNamePrefix(target.cluster()) + CREATED.incrementAndGet());
-        config.setClusterName(
-                RosterConstants.hazelcastClusterName(target.cluster().value()));
+        config.setClusterName(protocol.hazelcastClusterName(target.cluster().value()));
         PROPERTIES.forEach(config::setProperty);
         config.getMetricsConfig().setEnabled(false);
         config.getNetworkConfig().setAddresses(target.addresses()).setConnectionTimeout(CONNECT_MILLIS);

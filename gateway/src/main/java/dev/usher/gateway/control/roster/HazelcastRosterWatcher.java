@@ -1,42 +1,23 @@
 package dev.usher.gateway.control.roster;
 
-import com.hazelcast.client.HazelcastClient;
-import com.hazelcast.client.config.ClientConfig;
-import com.hazelcast.cluster.Member;
-import com.hazelcast.cluster.MembershipEvent;
-import com.hazelcast.cluster.MembershipListener;
-import com.hazelcast.config.ListenerConfig;
-import com.hazelcast.core.EntryAdapter;
-import com.hazelcast.core.EntryEvent;
-import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.core.LifecycleEvent;
-import com.hazelcast.core.LifecycleEvent.LifecycleState;
-import com.hazelcast.core.LifecycleListener;
-import com.hazelcast.map.IMap;
 import dev.usher.gateway.core.model.ClusterName;
-import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.LastReadClusterRoster;
 import dev.usher.membership.log.ProblemMemory;
 import dev.usher.membership.mesh.MeshCredentials;
 import dev.usher.membership.mesh.MeshRejectionCounter;
 import dev.usher.membership.mesh.MeshRejectionReason;
 import dev.usher.membership.mesh.RosterEntryVerifier;
-import dev.usher.membership.mesh.SidecarMeshAddress;
 import dev.usher.membership.mesh.SidecarMeshNode;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
-import dev.usher.membership.protocol.RosterConstants;
 import dev.usher.membership.time.Ticker;
 import dev.usher.membership.time.Timers;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -51,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// It reads every second, and at once after each event of Hazelcast. Events alone do not suffice, as a
 /// client misses some right after it connected. While the cluster cannot be reached the last entries stay,
 /// marked as not connected. They also stay when the cluster's Directors change. *Thread-safe:* all state is
-/// confined to its thread, except for three flags and the counts.
+/// confined to its thread, except for two flags and the counts.
 public final class HazelcastRosterWatcher implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(HazelcastRosterWatcher.class.getName());
@@ -60,12 +41,6 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
 
     /// How long entries signed with the former keys are accepted after a change of keys.
     private static final Duration FORMER_KEYS_TRUSTED = Duration.ofMinutes(10);
-
-    /// Creates the Hazelcast clients, one after the other, on a platform thread. Creating one loads
-    /// hundreds of classes, and a virtual thread that waits for a class pins its carrier: if all carriers
-    /// are pinned while the holder of the class loader's lock waits for one, the whole process deadlocks.
-    private static final ExecutorService CLIENT_CREATOR = Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().daemon().name("roster-clients").factory());
 
     private final ClusterName cluster;
     private final Ticker ticker;
@@ -76,20 +51,11 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
     private final ProblemMemory meshProblems = new ProblemMemory();
     private final AtomicBoolean readRequested = new AtomicBoolean();
 
-    /// Whether the client is connected, by its last lifecycle event.
-    private volatile boolean connected;
-
     private volatile boolean closed;
 
     private RosterWatchTarget target;
     private @Nullable SidecarMeshNode mesh;
-    private @Nullable HazelcastInstance client;
-
-    /// Whether the client was created with other addresses than the target has now. That matters only while
-    /// it is not connected: a connected client learns the addresses of all members by itself.
-    private boolean addressesOutdated;
-
-    private boolean entryListenerAdded;
+    private @Nullable RosterClients clients;
     private int lastLoggedMembers = -1;
     private int lastPresentDirectors;
     private long lastReadNanos;
@@ -119,7 +85,6 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
         executor.execute(() -> {
             var before = target;
             target = next;
-            addressesOutdated |= !next.addresses().equals(before.addresses());
             entries.retain(next.directors());
             if (before.security() instanceof SidecarToSidecarEncryption.MutualTls(var formerKeys)
                     && next.security() instanceof SidecarToSidecarEncryption.MutualTls(var keys)) {
@@ -174,11 +139,11 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
         executor.shutdown();
     }
 
-    /// Closes client and mesh; the next reading opens new ones.
+    /// Closes clients and mesh; the next reading opens new ones.
     private void closeConnections() {
-        if (client != null) {
-            client.getLifecycleService().terminate();
-            client = null;
+        if (clients != null) {
+            clients.close();
+            clients = null;
         }
         if (mesh != null) {
             mesh.close();
@@ -229,15 +194,15 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
         var members = Map.<String, String>of();
         boolean available = false;
         try {
-            var currentClient = openClient();
-            if (connected) {
+            var currentClients = openClients();
+            if (currentClients.isConnected()) {
                 // Members are known even while the entry of one that just died cannot be read.
-                members = presentMembers(currentClient);
+                members = currentClients.presentMembers();
                 available = true;
                 lastReadNanos = ticker.nanos();
                 lastPresentDirectors =
                         (int) members.values().stream().distinct().count();
-                readEntries(currentClient, members);
+                readEntries(currentClients, members);
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -263,25 +228,7 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
         }
     }
 
-    private void onLifecycleEvent(LifecycleEvent event) {
-        var state = event.getState();
-        if (state == LifecycleState.CLIENT_CONNECTED || state == LifecycleState.CLIENT_DISCONNECTED) {
-            connected = state == LifecycleState.CLIENT_CONNECTED;
-            requestRead();
-        }
-    }
-
-    /// Returns the running client. Creates one if there is none, or if it is not connected and its
-    /// addresses are outdated.
-    private HazelcastInstance openClient() throws IOException, InterruptedException {
-        var existing = client;
-        if (existing != null && existing.getLifecycleService().isRunning()) {
-            if (connected || !addressesOutdated) {
-                return existing;
-            }
-            existing.getLifecycleService().terminate();
-        }
-        addressesOutdated = false;
+    private RosterClients openClients() throws IOException, InterruptedException {
         if (mesh == null && target.security() instanceof SidecarToSidecarEncryption.MutualTls(var keys)) {
             mesh = SidecarMeshNode.open(
                     new SidecarMeshNode.Options(cluster.value(), "gateway", keys, target.sidecars()),
@@ -290,54 +237,15 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
                     ticker);
             meshProblems.forget();
         }
-        connected = false;
-        entryListenerAdded = false;
-        // The client connects while it is created, so a listener that is added later could miss the event.
-        var config = HazelcastClientConfig.of(target)
-                .addListenerConfig(new ListenerConfig((LifecycleListener) this::onLifecycleEvent));
-        var created = createClient(config);
-        client = created;
-        created.getCluster().addMembershipListener(new MembershipListener() {
-            @Override
-            public void memberAdded(MembershipEvent event) {
-                requestRead();
-            }
-
-            @Override
-            public void memberRemoved(MembershipEvent event) {
-                requestRead();
-            }
-        });
-        return created;
+        var current = clients == null ? new RosterClients(target, mesh, ticker, this::requestRead) : clients;
+        clients = current;
+        current.reconcile(target);
+        return current;
     }
 
-    private static HazelcastInstance createClient(ClientConfig config) throws InterruptedException {
-        try {
-            return CLIENT_CREATOR
-                    .submit(() -> HazelcastClient.newHazelcastClient(config))
-                    .get();
-        } catch (ExecutionException e) {
-            throw new IllegalStateException(e.getCause());
-        }
-    }
-
-    private void readEntries(HazelcastInstance from, Map<String, String> members)
+    private void readEntries(RosterClients from, Map<String, String> members)
             throws InterruptedException, TimeoutException {
-        IMap<String, byte[]> roster = from.getMap(RosterConstants.MAP_NAME);
-        if (!entryListenerAdded) {
-            var anyEvent = new EntryAdapter<String, byte[]>() {
-                @Override
-                public void onEntryEvent(EntryEvent<String, byte[]> event) {
-                    requestRead();
-                }
-            };
-            roster.addEntryListener(anyEvent, false);
-            entryListenerAdded = true;
-        }
-        var readings = new HashMap<DirectorName, CompletableFuture<byte[]>>();
-        target.directors()
-                .forEach(director ->
-                        readings.put(director, roster.getAsync(director.value()).toCompletableFuture()));
+        var readings = from.readEntries();
         long deadline = ticker.nanos() + READ_TIMEOUT.toNanos();
         for (var reading : readings.entrySet()) {
             try {
@@ -348,19 +256,6 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
                 LOG.log(Level.DEBUG, "roster of " + cluster + ": entry of " + reading.getKey() + " not read", e);
             }
         }
-    }
-
-    /// The Director of each present member, by the member's id.
-    private Map<String, String> presentMembers(HazelcastInstance from) {
-        var directors = target.sidecars().stream().map(SidecarMeshAddress::name).toList();
-        var members = new HashMap<String, String>();
-        for (Member member : from.getCluster().getMembers()) {
-            var director = member.getAttribute(RosterConstants.ATTRIBUTE_DIRECTOR);
-            if (director != null && directors.contains(director)) {
-                members.put(member.getUuid().toString(), director);
-            }
-        }
-        return members;
     }
 
     private void logPresence(int members) {

@@ -10,15 +10,20 @@ import dev.usher.membership.mesh.RosterEntrySigner;
 import dev.usher.membership.mesh.RosterEntryVerifier;
 import dev.usher.membership.mesh.TestMeshAuthority;
 import dev.usher.membership.protocol.RosterEntryCodec;
+import dev.usher.membership.protocol.RosterProtocol;
 import dev.usher.membership.protocol.proto.DirectorReport;
 import dev.usher.membership.protocol.proto.DirectorState;
 import dev.usher.membership.time.Ticker;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.security.Signature;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Forged, replayed and malformed entries in the roster of a cluster with TLS do not change a Director's
 /// state; only its own sidecar's new reports do.
@@ -53,6 +58,28 @@ class ForgedRosterEntryTest {
         update(sign(authority.director(CLUSTER, "director-1"), report("a", 9, DirectorState.DRAINING)));
 
         assertThat(entry(entries).state()).isEqualTo(DirectorRosterEntry.State.DRAINING);
+    }
+
+    @Test
+    void aReportWithThePrefixOfTheFirstReleaseIsAccepted() throws GeneralSecurityException {
+        update(signWithPrefix("usher-word:", ownKeys));
+
+        assertThat(entry(entries).state()).isEqualTo(DirectorRosterEntry.State.DRAINING);
+    }
+
+    @Test
+    void aReportWithThePrefixOfTheFirstReleaseNeedsTheDirectorsOwnKeyToo() throws GeneralSecurityException {
+        update(signWithPrefix("usher-word:", authority.director(CLUSTER, "director-2")));
+
+        assertRejected(RosterRejectionReason.SIGNATURE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "usher-enrol:"})
+    void aSignatureForAnotherPurposeIsRejected(String prefix) throws GeneralSecurityException {
+        update(signWithPrefix(prefix, ownKeys));
+
+        assertRejected(RosterRejectionReason.SIGNATURE);
     }
 
     @Test
@@ -215,9 +242,19 @@ class ForgedRosterEntryTest {
         return encode(bytes, sign(keys, bytes), keys);
     }
 
+    /// A new report with the Director's own certificate, whoever signs it.
+    private byte[] signWithPrefix(String prefix, MeshCredentials signer) throws GeneralSecurityException {
+        var report = report("a", 9, DirectorState.DRAINING).toByteArray();
+        var signature = Signature.getInstance("SHA256withECDSA");
+        signature.initSign(signer.key());
+        signature.update(prefix.getBytes(StandardCharsets.US_ASCII));
+        signature.update(report);
+        return encode(report, signature.sign(), ownKeys);
+    }
+
     private static byte[] sign(MeshCredentials keys, byte[] report) {
         try {
-            return RosterEntrySigner.sign(keys.key(), report);
+            return RosterEntrySigner.sign(keys.key(), report, RosterProtocol.V3);
         } catch (GeneralSecurityException e) {
             throw new AssertionError(e);
         }

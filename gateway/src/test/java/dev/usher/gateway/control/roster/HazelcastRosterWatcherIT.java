@@ -11,6 +11,7 @@ import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.membership.mesh.SidecarMeshAddress;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
 import dev.usher.membership.protocol.RosterConstants;
+import dev.usher.membership.protocol.RosterProtocol;
 import dev.usher.membership.protocol.proto.DirectorState;
 import dev.usher.membership.time.FreePorts;
 import dev.usher.membership.time.Ticker;
@@ -168,7 +169,7 @@ class HazelcastRosterWatcherIT {
         await("entry of the first", roster -> hasState(roster, FIRST, State.HEALTHY));
         DeserialisationDetector.READ.set(0);
 
-        var config = HazelcastClientConfig.of(sidecars.target());
+        var config = HazelcastClientConfig.of(sidecars.target(), RosterProtocol.V3);
         config.getConnectionStrategyConfig().setAsyncStart(false);
         var attacker = HazelcastClient.newHazelcastClient(config);
         try {

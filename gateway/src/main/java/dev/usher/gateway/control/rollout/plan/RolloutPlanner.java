@@ -123,7 +123,9 @@ final class RolloutPlanner {
     }
 
     static String noDriver(ObservedDirector director) {
-        return "the sidecar of " + director.name() + " has no update driver (expected: section update in its file)";
+        var problem = Objects.requireNonNull(director.sidecar()).getUpdateProblem();
+        return "the sidecar of " + director.name() + " "
+                + (problem.isEmpty() ? "has no update driver (expected: section update in its file)" : problem);
     }
 
     static String notAdjacent(ObservedDirector director, String version) {

@@ -1,0 +1,164 @@
+package dev.usher.gateway.control.roster;
+
+import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.membership.discovery.RunningSidecar;
+import dev.usher.membership.discovery.SidecarFinder;
+import dev.usher.membership.mesh.SidecarMeshNode;
+import dev.usher.membership.protocol.RosterProtocol;
+import dev.usher.membership.time.Ticker;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Keeps a Hazelcast client for each roster protocol that sidecars of one cluster use, and joins what they see.
+///
+/// That is one client, except while the sidecars change their protocol or are of releases that have none in
+/// common. *Confined to the watcher's thread; a search runs on another, and sets two thread-safe fields.*
+final class RosterClients implements AutoCloseable {
+
+    private static final System.Logger LOG = System.getLogger(HazelcastRosterWatcher.class.getName());
+    private static final Duration SEARCH_INTERVAL = Duration.ofSeconds(5);
+
+    private final @Nullable SidecarMeshNode mesh;
+    private final Ticker ticker;
+    private final Runnable onEvent;
+    private final Map<RosterProtocol, RosterClient> clients = new EnumMap<>(RosterProtocol.class);
+    private final AtomicBoolean searching = new AtomicBoolean();
+
+    /// By the last search that found any sidecar.
+    private volatile Set<RosterProtocol> protocolsInUse = Set.of(RosterProtocol.V3);
+
+    private RosterWatchTarget target;
+    private SidecarFinder finder;
+    private long nextSearchNanos;
+
+    /// @param mesh null in a cluster without TLS
+    /// @param onEvent called on any thread when there may be something new to read
+    RosterClients(RosterWatchTarget target, @Nullable SidecarMeshNode mesh, Ticker ticker, Runnable onEvent) {
+        this.target = target;
+        this.mesh = mesh;
+        this.ticker = ticker;
+        this.onEvent = onEvent;
+        this.finder = new SidecarFinder(target.cluster().value(), target.sidecars(), mesh, ticker);
+        this.nextSearchNanos = ticker.nanos();
+    }
+
+    /// Opens the clients that `next` needs, and closes those that it no longer needs. Called before each reading.
+    void reconcile(RosterWatchTarget next) throws InterruptedException {
+        if (!next.sidecars().equals(target.sidecars())) {
+            finder = new SidecarFinder(next.cluster().value(), next.sidecars(), mesh, ticker);
+        }
+        target = next;
+        var inUse = protocolsInUse;
+        for (var protocol : RosterProtocol.values()) {
+            var client = clients.get(protocol);
+            if (client != null && (!client.canReach(target) || (!inUse.contains(protocol) && isRedundant(client)))) {
+                clients.remove(protocol);
+                client.close();
+                logChange(protocol, "no longer read");
+            }
+            if (inUse.contains(protocol) && !clients.containsKey(protocol)) {
+                clients.put(protocol, new RosterClient(target, protocol, onEvent));
+                logChange(protocol, "read");
+            }
+        }
+        searchIfDue();
+    }
+
+    /// Whether another client sees all that this one sees.
+    private boolean isRedundant(RosterClient client) {
+        var members = client.presentMembers(target).keySet();
+        return connectedClients().stream()
+                .anyMatch(other -> !other.equals(client)
+                        && other.presentMembers(target).keySet().containsAll(members));
+    }
+
+    private void logChange(RosterProtocol protocol, String change) {
+        if (protocol == RosterProtocol.V2) {
+            LOG.log(
+                    Level.INFO,
+                    "roster of {0}: {1} with {2}, that of release d903f89",
+                    target.cluster(),
+                    change,
+                    protocol);
+        }
+    }
+
+    /// Asks the absent sidecars, which may use another protocol. While the old one is read it also asks one member
+    /// of each client, which stays connected when its members change their protocol but cannot connect again.
+    private void searchIfDue() {
+        if (ticker.nanos() - nextSearchNanos < 0) {
+            return;
+        }
+        nextSearchNanos = ticker.nanos() + SEARCH_INTERVAL.toNanos();
+        var asked = new HashSet<>(finder.directors());
+        asked.removeAll(presentMembers().values());
+        if (clients.containsKey(RosterProtocol.V2)) {
+            clients.values()
+                    .forEach(client -> client.presentMembers(target).values().stream()
+                            .findFirst()
+                            .ifPresent(asked::add));
+        }
+        var currentFinder = finder;
+        if (!asked.isEmpty() && searching.compareAndSet(false, true)) {
+            Thread.ofVirtual().name("roster-search").start(() -> search(currentFinder, asked));
+        }
+    }
+
+    private void search(SidecarFinder currentFinder, Set<String> asked) {
+        try {
+            var found = currentFinder.find(asked::contains);
+            if (!found.isEmpty()) {
+                protocolsInUse = found.stream().map(RunningSidecar::protocol).collect(Collectors.toUnmodifiableSet());
+                onEvent.run();
+            }
+        } finally {
+            searching.set(false);
+        }
+    }
+
+    boolean isConnected() {
+        return !connectedClients().isEmpty();
+    }
+
+    /// The Director of each present member, by the member's id.
+    Map<String, String> presentMembers() {
+        var members = new HashMap<String, String>();
+        clients.values().forEach(client -> members.putAll(client.presentMembers(target)));
+        return members;
+    }
+
+    /// Starts to read each Director's value from a client that sees its sidecar, or else from any connected one.
+    Map<DirectorName, CompletableFuture<byte[]>> readEntries() {
+        var connected = connectedClients();
+        var readings = new HashMap<DirectorName, CompletableFuture<byte[]>>();
+        for (var client : connected) {
+            client.presentMembers(target).values().stream()
+                    .map(DirectorName::new)
+                    .forEach(director -> readings.computeIfAbsent(director, client::read));
+        }
+        if (!connected.isEmpty()) {
+            target.directors().forEach(director -> readings.computeIfAbsent(director, connected.getFirst()::read));
+        }
+        return readings;
+    }
+
+    private List<RosterClient> connectedClients() {
+        return clients.values().stream().filter(RosterClient::isConnected).toList();
+    }
+
+    @Override
+    public void close() {
+        clients.values().forEach(RosterClient::close);
+        clients.clear();
+    }
+}

@@ -1,0 +1,148 @@
+package dev.usher.membership.discovery;
+
+import dev.usher.membership.address.HostLookup;
+import dev.usher.membership.mesh.SidecarMeshAddress;
+import dev.usher.membership.mesh.SidecarMeshNode;
+import dev.usher.membership.protocol.RosterConstants;
+import dev.usher.membership.protocol.RosterProtocol;
+import dev.usher.membership.time.Ticker;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionService;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Asks sidecars of one cluster for their roster protocol and the members that they see. *Immutable.*
+public final class SidecarFinder {
+
+    private static final Logger LOG = System.getLogger(SidecarFinder.class.getName());
+    private static final Duration SEARCH_MAX = Duration.ofSeconds(3);
+
+    /// How long the others may take after the first answer, so that one that hangs does not delay a join.
+    private static final Duration LATER_ANSWERS_MAX = Duration.ofMillis(500);
+
+    private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(1_500);
+
+    /// A search that takes so long has met a sidecar that accepts connections; the mesh allows 2 s for a handshake.
+    private static final Duration SLOW_SEARCH = Duration.ofSeconds(2);
+
+    private static final int SLOW_SEARCHES_MAX = 3;
+
+    private final String cluster;
+    private final Map<String, Peer> peers;
+    private final @Nullable SidecarMeshNode mesh;
+    private final Ticker ticker;
+
+    private record Peer(SidecarMeshAddress address, HostLookup lookup) {}
+
+    /// @param mesh null in a cluster without TLS
+    public SidecarFinder(
+            String cluster, List<SidecarMeshAddress> sidecars, @Nullable SidecarMeshNode mesh, Ticker ticker) {
+        this.cluster = cluster;
+        this.peers = sidecars.stream()
+                .collect(Collectors.toUnmodifiableMap(
+                        SidecarMeshAddress::name, each -> new Peer(each, new HostLookup(each.address()))));
+        this.mesh = mesh;
+        this.ticker = ticker;
+    }
+
+    /// The names of the cluster's Directors.
+    public Set<String> directors() {
+        return peers.keySet();
+    }
+
+    /// Like [#find], but repeats a search that has found nothing in its time, for at most 9 s in all. The first one
+    /// of a process on a busy machine may need that time to load classes.
+    public Set<RunningSidecar> findWithRetries(Predicate<String> isAsked) {
+        for (int searches = 1; ; searches++) {
+            long start = ticker.nanos();
+            var found = find(isAsked);
+            if (!found.isEmpty() || ticker.nanos() - start < SLOW_SEARCH.toNanos() || searches == SLOW_SEARCHES_MAX) {
+                return found;
+            }
+        }
+    }
+
+    /// The sidecars of configured Directors that the asked ones see, themselves included. Blocks for at most 3 s.
+    ///
+    /// @param isAsked by a Director's name
+    public Set<RunningSidecar> find(Predicate<String> isAsked) {
+        var asked = peers.values().stream()
+                .filter(peer -> isAsked.test(peer.address.name()))
+                .toList();
+        var threads = Executors.newVirtualThreadPerTaskExecutor();
+        try {
+            var answers = new ExecutorCompletionService<List<RunningSidecar>>(threads);
+            asked.forEach(peer -> answers.submit(() -> ask(peer)));
+            return collect(answers, asked.size());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return Set.of();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e.getCause());
+        } finally {
+            // The interrupt closes the socket on which a virtual thread waits.
+            threads.shutdownNow();
+        }
+    }
+
+    private Set<RunningSidecar> collect(CompletionService<List<RunningSidecar>> answers, int count)
+            throws InterruptedException, ExecutionException {
+        var found = new HashSet<RunningSidecar>();
+        long deadline = ticker.nanos() + SEARCH_MAX.toNanos();
+        for (int answered = 0; answered < count; answered++) {
+            var answer = answers.poll(deadline - ticker.nanos(), TimeUnit.NANOSECONDS);
+            if (answer == null) {
+                break;
+            }
+            if (found.addAll(answer.get())) {
+                long now = ticker.nanos();
+                deadline = now + Math.min(deadline - now, LATER_ANSWERS_MAX.toNanos());
+            }
+        }
+        return found;
+    }
+
+    private List<RunningSidecar> ask(Peer peer) {
+        try {
+            for (var protocol : RosterProtocol.values()) {
+                var members = members(peer, protocol.hazelcastClusterName(cluster));
+                if (!members.isEmpty()) {
+                    return members.stream()
+                            .map(attributes -> RunningSidecar.of(attributes, protocol))
+                            .filter(sidecar -> peers.containsKey(sidecar.director()))
+                            .toList();
+                }
+            }
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "cluster {0}: no answer from {1}: {2}", cluster, peer.address.name(), e.getMessage());
+        }
+        return List.of();
+    }
+
+    private List<Map<String, String>> members(Peer peer, String hazelcastClusterName) throws IOException {
+        if (mesh != null) {
+            return mesh.callAsClient(
+                    peer.address.name(), socket -> HazelcastMemberListCall.send(socket, hazelcastClusterName));
+        }
+        try (var socket = new Socket()) {
+            var address = new InetSocketAddress(
+                    peer.lookup.resolve(CONNECT_TIMEOUT), RosterConstants.clientPort(peer.address.port()));
+            socket.connect(address, (int) CONNECT_TIMEOUT.toMillis());
+            return HazelcastMemberListCall.send(socket, hazelcastClusterName);
+        }
+    }
+}
