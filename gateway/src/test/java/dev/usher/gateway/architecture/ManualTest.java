@@ -1,0 +1,73 @@
+package dev.usher.gateway.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.gateway.core.config.GatewayConfiguration;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Checks the links of all Markdown files, and the first configuration that a new user copies.
+class ManualTest {
+
+    private final Path project = SourceFileRules.projectDirectory();
+
+    @Test
+    void everyRelativeLinkAndAnchorResolves() throws IOException {
+        assertThat(new MarkdownPages(project).brokenLinks()).isEmpty();
+    }
+
+    @Test
+    void theTableOfTheReadmeLeadsToEveryPage() throws IOException {
+        assertThat(new MarkdownPages(project).unreachablePages()).isEmpty();
+    }
+
+    @Test
+    void theReadmeAndGettingStartedShowTheSameValidConfiguration() throws IOException {
+        var yaml = Files.readString(project.resolve("README.md")).replaceFirst("(?s).*?```yaml\n(.*?)```.*", "$1");
+
+        var loaded = GatewayConfiguration.parse("usher.yaml", yaml, project, _ -> null);
+
+        assertThat(loaded.value().clusters().getFirst().directors()).hasSize(3);
+        assertThat(project.resolve("docs/getting-started.md")).content().contains(yaml);
+    }
+
+    @Test
+    void missingFilesAndHeadingsAreFound(@TempDir Path folder) throws IOException {
+        Files.writeString(folder.resolve("README.md"), """
+                # Top
+                [a](#top) [b](page.md#1-a-nodes-data_dir) [c](page.md#twice-1) [d](https://example.com/#x) `[e](code.md)`
+                [f](gone.md) [g](#gone) [h](page.md#comment) ![i](gone.png) [j](..)
+                """);
+        Files.writeString(folder.resolve("page.md"), """
+                ## 1. A node's `data_dir`
+                ## Twice
+                ## Twice
+                ```sh
+                # comment
+                [k](block.md)
+                ```
+                """);
+
+        assertThat(new MarkdownPages(folder).brokenLinks())
+                .containsExactly(
+                        "README.md: gone.md",
+                        "README.md: #gone",
+                        "README.md: page.md#comment",
+                        "README.md: gone.png",
+                        "README.md: ..");
+    }
+
+    @Test
+    void aPageThatOnlyTheTextOfTheReadmeLinksToIsUnreachable(@TempDir Path folder) throws IOException {
+        var docs = Files.createDirectory(folder.resolve("docs"));
+        Files.writeString(folder.resolve("README.md"), "[a](docs/aside.md)\n\n| [b](docs/listed.md) |\n");
+        Files.writeString(docs.resolve("listed.md"), "[c](linked.md) [back](../README.md)");
+        Files.writeString(docs.resolve("linked.md"), "");
+        Files.writeString(docs.resolve("aside.md"), "");
+
+        assertThat(new MarkdownPages(folder).unreachablePages()).containsExactly("docs/aside.md");
+    }
+}
