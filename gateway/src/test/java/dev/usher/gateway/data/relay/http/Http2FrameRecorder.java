@@ -156,12 +156,12 @@ final class Http2FrameRecorder extends Http2Connection {
 
     @Override
     void onStreamError(int streamId, Http2Error error, String problem) {
-        events.add(Http2FrameEvent.of(FrameType.ERROR, streamId, error, problem));
+        events.add(Http2FrameEvent.of(FrameType.ERROR, streamId, error));
     }
 
     @Override
     void closeWithError(Http2Error error, String problem) {
-        events.add(Http2FrameEvent.of(FrameType.ERROR, 0, error, problem));
+        events.add(Http2FrameEvent.of(FrameType.ERROR, 0, error));
         super.closeWithError(error, problem);
     }
 
