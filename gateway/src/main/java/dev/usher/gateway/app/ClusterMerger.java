@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Merges the clusters that the configuration file declares with those of the store.
@@ -54,7 +55,10 @@ final class ClusterMerger {
         addDeclared(declared, copy, next, clusters);
         addStored(copy, next, clusters);
         previous = next;
-        var inClusters = clusters.stream()
+        var stored = copy.clusters().stream()
+                .filter(row -> !shadowed.contains(row.name()))
+                .map(ClusterRow::settings);
+        var inClusters = Stream.concat(clusters.stream(), stored)
                 .flatMap(cluster -> cluster.directors().stream())
                 .map(DirectorSettings::name)
                 .collect(Collectors.toSet());

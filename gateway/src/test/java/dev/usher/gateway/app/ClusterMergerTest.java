@@ -152,6 +152,14 @@ class ClusterMergerTest {
                 .isEqualTo(declared);
     }
 
+    /// A rollout would wait for a gateway that has the sidecar's connection, but does not know its cluster.
+    @Test
+    void theDirectorsOfAClusterThatIsNotServedAreNotStandalone() {
+        var served = merger.merge(declared, stored(unreadable(), token(null)));
+
+        assertThat(served.standaloneDirectors()).isEmpty();
+    }
+
     @Test
     void sidecarsOfAClusterThatIsNotUnderstoodAreLeftToNewerGateways() {
         var understood = new SidecarAssignmentRow(new DirectorName("e-1"), DECLARED, 3, "sha256:1");

@@ -128,10 +128,19 @@ class MixedGatewaysIT {
                 LIMIT,
                 () -> today.changeCluster(WEIGHTED).status() == 200);
         try (var connection = server.connect(database)) {
-            RecordedInstallation.execute(connection, "update gateway set seen = 0 where name = 'old'");
+            RecordedInstallation.execute(connection, "update gateway set seen = seen - 7200000 where name = 'old'");
+            cutConnections(database);
+            try (var last = connection.prepareStatement(
+                            "select version from schema_history order by installed_rank desc");
+                    var rows = last.executeQuery()) {
+                rows.next();
+                assertThat(rows.getString(1))
+                        .as("for a gateway that was cut off for two hours")
+                        .isEqualTo("5");
+            }
+            RecordedInstallation.execute(connection, "delete from gateway where name = 'old'");
         }
         cutConnections(database);
-        restrictThrough(today, LIMIT);
         var late = install(Release.D903F89, "late");
         late.use(database);
         assertThat(late.start(Release.D903F89).output()).contains("version 13 (expected: at most 5");

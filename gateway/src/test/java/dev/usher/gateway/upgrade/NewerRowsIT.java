@@ -142,10 +142,11 @@ class NewerRowsIT {
                 "update member set services = json_set(services, '$.otlp', 'srv') where director = 'm-3'");
         Eventually.holds("the rows are read", LIMIT, () -> rowsNotUnderstood() == 2);
 
+        var ofRollout = installation.api.post("/api/v1/clusters/managed/rollout/start", "{\"version\": \"1.2.0\"}");
         var ofDirector = installation.api.post("/api/v1/directors/spare/enable", "");
         var ofCluster = installation.changeCluster("{\"retry\": {\"budget_percent\": 11}}");
 
-        assertThat(List.of(ofDirector, ofCluster)).allSatisfy(response -> {
+        assertThat(List.of(ofRollout, ofDirector, ofCluster)).allSatisfy(response -> {
             assertThat(response.status()).as(response.body()).isEqualTo(409);
             assertThat(response.json().getString("code")).isEqualTo("written_by_newer_version");
         });

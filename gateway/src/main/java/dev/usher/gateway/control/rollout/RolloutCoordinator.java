@@ -62,6 +62,10 @@ final class RolloutCoordinator {
     private boolean missedChanges;
 
     private boolean mustWrite;
+
+    /// Whether the store had no such cluster, or one that this version does not understand. Nothing was recorded then.
+    private boolean lastRoundWithoutCluster;
+
     private long term;
     private long lastRoundNanos;
     private long storeAwayNanos;
@@ -70,7 +74,7 @@ final class RolloutCoordinator {
 
     /// @param directive to send to the Director of the open step; null for none
     private record Round(
-            StoredClusterUpdate stored, @Nullable Directive directive) {}
+            StoredClusterUpdate stored, @Nullable Directive directive, boolean withoutCluster) {}
 
     RolloutCoordinator(ClusterName name, RolloutDependencies dependencies, Executor ownThread) {
         this.name = name;
@@ -121,6 +125,9 @@ final class RolloutCoordinator {
 
     /// Tries the decision on what was read last; the one that counts is made again in the transaction.
     private boolean hasWork(ClusterUpdateRecord state, ClusterSettings cluster, ObservedCluster observed, long now) {
+        if (lastRoundWithoutCluster && ticker.nanos() - lastRoundNanos < ROUND_NANOS) {
+            return false;
+        }
         if (state.active() != null
                 ? ticker.nanos() - lastRoundNanos >= ROUND_NANOS
                 : !ledgers.unsaved().isEmpty()) {
@@ -165,7 +172,8 @@ final class RolloutCoordinator {
             lastRoundNanos = ticker.nanos();
             round = store.writeInternalState(transaction -> decide(transaction, self, unsaved));
         } else {
-            round = store.read(transaction -> new Round(StoredClusterUpdate.read(transaction, name, ticker), null));
+            round = store.read(
+                    transaction -> new Round(StoredClusterUpdate.read(transaction, name, ticker), null, false));
         }
         return round.thenAcceptAsync(
                         result -> {
@@ -187,7 +195,7 @@ final class RolloutCoordinator {
         var before = StoredClusterUpdate.read(transaction, name, ticker);
         var cluster = dependencies.repository().cluster(transaction, name).orElse(null);
         if (cluster == null) {
-            return new Round(before, null);
+            return new Round(before, null, true);
         }
         // There is no estate before a gateway has had a control channel, and then no sidecar to send an order to.
         var estate = transaction.estate().orElse(new CertificateAuthorityAndEnrolmentRows.EstateRow("", 0));
@@ -201,7 +209,8 @@ final class RolloutCoordinator {
                 before.withState(result.state()),
                 order == null
                         ? null
-                        : directive(order, estate.name(), result.state().lease()));
+                        : directive(order, estate.name(), result.state().lease()),
+                false);
     }
 
     private static Directive directive(Update order, String estate, CoordinatorLease lease) {
@@ -222,6 +231,7 @@ final class RolloutCoordinator {
         }
         stored = round.stored;
         missedChanges = false;
+        lastRoundWithoutCluster = round.withoutCluster;
         term = state.lease().holder().equals(dependencies.self().toString())
                 ? state.lease().term()
                 : 0;

@@ -1,11 +1,13 @@
 package dev.usher.gateway.control.rollout;
 
 import dev.usher.gateway.control.change.ChangeAuthor;
+import dev.usher.gateway.control.change.ChangePlan;
 import dev.usher.gateway.control.change.ChangeResult;
 import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.control.rollout.plan.ClusterUpdateRecord;
 import dev.usher.gateway.control.rollout.plan.OperatorRolloutRules;
 import dev.usher.gateway.control.store.ActivityLogEntry;
+import dev.usher.gateway.control.store.RowNotUnderstoodException;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.config.RolloutStartRequestBody;
@@ -55,7 +57,13 @@ public final class RolloutEditor {
         return store.writeInternalState(transaction -> {
             var cluster = repository.cluster(transaction, name).orElse(null);
             if (cluster == null) {
-                return new ChangeResult.NotFound<>();
+                return transaction.rowProblems().stream()
+                        .filter(row -> row.isAboutCluster(name.value()))
+                        .findFirst()
+                        .map(row -> ChangePlan.<RolloutView>rejected(
+                                new RowNotUnderstoodException("cluster " + name, row.problem())))
+                        .orElseGet(ChangePlan::notFound)
+                        .outcome();
             }
             var stored = StoredClusterUpdate.read(transaction, name, ticker);
             var observed = observer.observe(cluster, stored, transaction);

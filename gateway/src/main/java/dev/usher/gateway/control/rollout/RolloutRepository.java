@@ -56,7 +56,7 @@ public final class RolloutRepository {
         }
         return transaction
                 .cluster(name)
-                .filter(row -> row.unreadable() == null)
+                .filter(_ -> transaction.rowProblems().stream().noneMatch(row -> row.isAboutCluster(name.value())))
                 .map(row -> row.settings()
                         .withDirectors(served.orElse(row.settings()).directors()));
     }

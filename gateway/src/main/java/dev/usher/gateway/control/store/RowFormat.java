@@ -340,7 +340,8 @@ public record RowFormat<T>(
         sources.forEach(source -> columns.understood("sources", _ -> IpRange.parse(source)));
         return new TokenRow(
                 columns.text("id"),
-                new ClusterName(columns.text("cluster")),
+                // No cluster has the token's id as its name.
+                columns.understood("cluster", ClusterName::new).orElseGet(() -> new ClusterName(columns.text("id"))),
                 columns.understood("name", TokenName::new).orElseGet(() -> new TokenName(columns.text("id"))),
                 columns.understood("digest", TokenDigest::parse)
                         .orElseThrow(() -> new IllegalArgumentException("the token is left out")),

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.gateway.control.cluster.ClusterFixtures;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ManagementMode;
+import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.gateway.core.model.TokenName;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -33,6 +36,23 @@ class RowFormatTest {
         assertThat(read.revision()).isEqualTo(4);
         assertThat(read.unreadable()).isNotNull();
         assertThat(RowFormat.CLUSTER.toColumns().apply(read)).isEqualTo(columns);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cluster, tenants/acme", "name, tenants/acme", "listeners, 7", "sources, 7"})
+    void aRevocationNeedsNothingButItsDigest(String column, String value) {
+        var digest = new TokenDigest(1, 2, 3, 4);
+        var token =
+                new TokenRow("a1", CLUSTER.name(), new TokenName("ci"), digest, 1, null, 2L, Set.of(), List.of(), null);
+        var columns = new HashMap<>(RowFormat.TOKEN.toColumns().apply(token));
+        columns.put(column, value);
+        var reader = new TolerantRowReader();
+
+        var read = reader.read(RowFormat.TOKEN, columns::get);
+
+        assertThat(read.map(TokenRow::digest)).contains(digest);
+        assertThat(read.map(TokenRow::revokedEpochMillis)).contains(2L);
+        assertThat(reader.problems()).singleElement().asString().startsWith("token a1: " + column);
     }
 
     /// Policies that are not usable leave the last ones in use, so that TLS to Directors is never weakened.

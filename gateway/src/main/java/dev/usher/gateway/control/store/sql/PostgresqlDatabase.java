@@ -73,7 +73,7 @@ final class PostgresqlDatabase implements SqlDatabase {
         try (var statement = connection.createStatement()) {
             statement.execute(SESSION_TIMEOUTS);
             checkIdentity(connection);
-            FirstReleaseSchemaVersion.update(connection, currentMillisSql());
+            FirstReleaseSchemaVersion.update(connection);
             connection.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
             connection.setReadOnly(use == ConnectionUse.READING);
             connection.setAutoCommit(false);

@@ -41,7 +41,7 @@ class SqlReadTransaction implements ReadTransaction {
 
     /// How long after its last heartbeat sidecars still get a gateway's address: it may be restarting, or being
     /// repaired.
-    static final long KNOWN_GATEWAY_MILLIS = 3_600_000;
+    private static final long KNOWN_GATEWAY_MILLIS = 3_600_000;
 
     /// A gateway that is cut off for a moment, or starts again, still has to read what is stored meanwhile.
     private static final long RUNNING_GATEWAY_MILLIS = 30_000;
