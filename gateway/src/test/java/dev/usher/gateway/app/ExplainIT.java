@@ -65,18 +65,28 @@ class ExplainIT {
     @Tag("full")
     @Test
     void everyRefusalAndEveryChoiceIsExplainedAsItHappened() throws IOException {
+        explainAll(REQUESTS / 5);
+    }
+
+    @Tag("soak")
+    @Test
+    void aFullHistoryIsExplainedAsItHappened() throws IOException {
+        explainAll(REQUESTS);
+    }
+
+    private void explainAll(int requests) throws IOException {
         start();
         var random = new Random(15);
         var phases = new ArrayList<List<Sent>>();
-        phases.add(send(random, 0));
+        phases.add(send(random, 0, requests));
         phases.getLast().stream().limit(200).forEach(this::assertPredicted);
         gateway.edit("consistent_hash", "least_requests", "name: d-3,", "name: d-3, weight: 0,");
-        phases.add(send(random, 1));
+        phases.add(send(random, 1, requests));
         gateway.edit("least_requests", "weighted", "127.0.0.1-127.0.0.3", "127.0.0.2-127.0.0.4");
         gateway.process().adminApi().post("/api/v1/directors/d-1/drain", "{}");
-        phases.add(send(random, 2));
+        phases.add(send(random, 2, requests));
         gateway.edit("body_size: 8B", "body_size: 8B, requests_per_second_per_token: 5");
-        phases.add(send(random, 3));
+        phases.add(send(random, 3, requests));
 
         var excluded = List.of(Set.of(), Set.of("d-3 weight_zero"), Set.of("d-1 draining", "d-3 weight_zero"));
         for (int phase = 0; phase < phases.size(); phase++) {
@@ -85,13 +95,13 @@ class ExplainIT {
             }
         }
         var all = phases.stream().flatMap(List::stream).toList();
-        assertThat(all).hasSize(REQUESTS).extracting(Sent::cause).containsAll(STAGES.keySet());
+        assertThat(all).hasSize(requests).extracting(Sent::cause).containsAll(STAGES.keySet());
         assertThat(all).extracting(Sent::director).contains("d-1", "d-2", "d-3");
     }
 
-    private List<Sent> send(Random random, int phase) throws IOException {
+    private List<Sent> send(Random random, int phase, int requests) throws IOException {
         var sent = new ArrayList<Sent>();
-        for (int connection = 0; connection < REQUESTS / 4 / 50; connection++) {
+        for (int connection = 0; connection < requests / 4 / 50; connection++) {
             var source = "127.0.0." + (1 + random.nextInt(4));
             try (var client = RawClient.connectFrom(source, port)) {
                 for (int i = 0; i < 50; i++) {

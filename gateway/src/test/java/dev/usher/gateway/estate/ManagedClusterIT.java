@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests a managed cluster with separate processes: each sidecar has only a gateway's address and a key.
-@Tag("full")
+@Tag("soak")
 @Order(1)
 class ManagedClusterIT {
 

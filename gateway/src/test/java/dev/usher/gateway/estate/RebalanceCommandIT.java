@@ -53,6 +53,7 @@ class RebalanceCommandIT {
     }
 
     @Test
+    @Tag("soak")
     void itWorksWithoutAStore() throws IOException {
         try (var gateway = gateway("edge-1", port, "")) {
             assertRebalances(gateway, gateway);

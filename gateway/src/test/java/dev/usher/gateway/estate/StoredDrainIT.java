@@ -75,6 +75,7 @@ class StoredDrainIT {
     /// Each drain also sends new configurations to the sidecars, which reads the store; the API does not
     /// wait.
     @Test
+    @Tag("soak")
     void drainsAreAnsweredWhileSidecarsAreReconfigured() throws IOException {
         var file = folder.resolve("usher.db");
         createCluster(new DatabaseLocation.Sqlite(file));
@@ -108,6 +109,7 @@ class StoredDrainIT {
     }
 
     @Test
+    @Tag("soak")
     void otherGatewaysFollowADrain() throws Exception {
         try (var server = TestPostgresql.start()) {
             var database = server.createDatabase();

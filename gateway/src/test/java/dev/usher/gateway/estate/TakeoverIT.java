@@ -98,6 +98,7 @@ class TakeoverIT {
     }
 
     @Test
+    @Tag("soak")
     void theNewProcessCountsTheLossesThatNoScrapeHasShown() throws Exception {
         try (var gateway = new ReplaceableGateway(folder)) {
             gateway.edit("drain_timeout: 5m", "drain_timeout: 1s");
@@ -176,6 +177,7 @@ class TakeoverIT {
     }
 
     @Test
+    @Tag("soak")
     void reloadTellsTheResultAndReplacesTheProcessOnlyWhenNecessary() throws Exception {
         try (var gateway = new ReplaceableGateway(folder)) {
             assertFails(gateway.start("reload"), 1, "no gateway listens");

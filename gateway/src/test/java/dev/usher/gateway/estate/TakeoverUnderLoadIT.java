@@ -41,21 +41,15 @@ class TakeoverUnderLoadIT {
     @TempDir
     private Path folder = Path.of("");
 
-    @Test
-    void twoUpgradesFailNoRequest() throws Exception {
-        upgrade(ReplaceableGateway::takeOver, 2);
-    }
-
     @Tag("soak")
     @Test
     void twentyUpgradesFailNoRequest() throws Exception {
         upgrade(ReplaceableGateway::takeOver, 20);
     }
 
-    @Tag("full")
     @Test
-    void anUpgradeFromTheLastReleaseFailsNoRequest() throws Exception {
-        upgrade(gateway -> gateway.start(Release.LAST), 1);
+    void anUpgradeFromTheLastReleaseAndTheNextOneFailNoRequest() throws Exception {
+        upgrade(gateway -> gateway.start(Release.LAST), 2);
     }
 
     private void upgrade(Function<ReplaceableGateway, JavaProcess> first, int times) throws Exception {

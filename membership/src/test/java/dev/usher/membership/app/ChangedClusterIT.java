@@ -133,6 +133,7 @@ class ChangedClusterIT {
     /// Without TLS, Hazelcast itself listens on the port, so the sidecars have to rejoin one after the
     /// other.
     @Test
+    @Tag("soak")
     void withoutTlsAMajorityStaysWhenAllPortsChange() throws Exception {
         startAll(false, 1, 2, 3);
         resetCount();

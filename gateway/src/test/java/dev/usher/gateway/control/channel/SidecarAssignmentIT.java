@@ -36,7 +36,6 @@ class SidecarAssignmentIT {
     /// Time limit for a change to reach all its sidecars.
     private static final Duration CHANGE_LIMIT = Duration.ofSeconds(3);
 
-    private static final int CLUSTERS = 30;
     private static final int SIZE = 3;
 
     @TempDir
@@ -47,11 +46,23 @@ class SidecarAssignmentIT {
     private final List<ControlChannelClientSettings.GatewayAddress> addresses = new ArrayList<>();
     private final List<StateMachineSidecar> sidecars = new ArrayList<>();
     private String database = "";
+    private int clusters;
     private int calls;
     private long newestRevision;
 
     @Test
     void sidecarsRunTheCurrentRevisionWithinSecondsWhenClustersAreRecreated() throws Exception {
+        recreate(3);
+    }
+
+    @Tag("soak")
+    @Test
+    void soDoThoseOfThirtyClusters() throws Exception {
+        recreate(30);
+    }
+
+    private void recreate(int count) throws Exception {
+        clusters = count;
         var vertx = Vertx.vertx();
         try (var server = TestPostgresql.start()) {
             var authority = new TestCertificates();
@@ -59,13 +70,13 @@ class SidecarAssignmentIT {
                 gateways.add(gateway(name, server, authority));
             }
             gateways.forEach(GatewayProcess::awaitReady);
-            IntStream.range(0, CLUSTERS * SIZE).forEach(number -> sidecars.add(sidecar(vertx, number)));
+            IntStream.range(0, clusters * SIZE).forEach(number -> sidecars.add(sidecar(vertx, number)));
             Eventually.holds(
                     "all are connected with both",
                     TIMEOUT,
                     () -> sidecars.stream().allMatch(sidecar -> sidecar.connectedGatewayCount() == gateways.size()));
             for (int round = 0; round < 2; round++) {
-                for (int cluster = 0; cluster < CLUSTERS; cluster++) {
+                for (int cluster = 0; cluster < clusters; cluster++) {
                     // In the second round each cluster has one Director of the next cluster.
                     createEditAndDelete(cluster, members(cluster, round));
                 }
@@ -77,9 +88,9 @@ class SidecarAssignmentIT {
         }
     }
 
-    private static List<Integer> members(int cluster, int round) {
+    private List<Integer> members(int cluster, int round) {
         return IntStream.range(0, SIZE)
-                .mapToObj(number -> (cluster * SIZE + number + round) % (CLUSTERS * SIZE))
+                .mapToObj(number -> (cluster * SIZE + number + round) % (clusters * SIZE))
                 .toList();
     }
 

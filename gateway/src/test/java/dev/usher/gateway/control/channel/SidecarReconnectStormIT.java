@@ -38,7 +38,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /// 225 sidecars lose their connections at the same moment and reconnect, while Agents send requests through
 /// the gateway's data plane.
 @Isolated("loads the machine")
-@Tag("full")
+@Tag("soak")
 class SidecarReconnectStormIT {
 
     private static final System.Logger LOG = System.getLogger(SidecarReconnectStormIT.class.getName());

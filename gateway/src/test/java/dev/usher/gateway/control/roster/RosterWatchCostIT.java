@@ -22,7 +22,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /// Measures the threads and heap that a gateway needs for each watched cluster, with several watchers of
 /// one cluster.
 @Isolated("counts the threads and the heap of the whole JVM")
-@Tag("full")
+@Tag("soak")
 class RosterWatchCostIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);

@@ -27,12 +27,8 @@ final class FailureScenarios {
     private static final Duration JOIN_LIMIT = Duration.ofSeconds(90);
 
     /// One of each kind: killed process, hanging process, partition, restart of all sidecars, packet loss.
-    private static final Set<String> REPRESENTATIVE = Set.of(
-            "Director and sidecar killed",
-            "Director hangs",
-            "network partition with a gateway on each side",
-            "all sidecars killed, then started",
-            "5 % packet loss and 50 ms delay between members and to gateways");
+    private static final Set<String> REPRESENTATIVE =
+            Set.of("Director and sidecar killed", "Director hangs", "network partition with a gateway on each side");
 
     private final NamespaceEstate estate;
     private final NamespaceNetwork network;

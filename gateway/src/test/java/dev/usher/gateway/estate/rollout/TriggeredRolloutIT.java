@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /// Tests rollouts that the `update` section starts, with three Directors behind one gateway on SQLite.
-@Tag("full")
+@Tag("soak")
 @Isolated
 class TriggeredRolloutIT {
     private static final String CLUSTER = "west";
@@ -37,7 +37,6 @@ class TriggeredRolloutIT {
     }
 
     @Test
-    @Tag("soak")
     void aScheduledRolloutStartsAndSurvivesAKilledSidecar() {
         try (var rollout = new RolloutScenario(estate, CLUSTER)) {
             long period = TimeUnit.SECONDS.toMillis(30);
@@ -57,7 +56,6 @@ class TriggeredRolloutIT {
     }
 
     @Test
-    @Tag("soak")
     void anImmediateRolloutThatFailedStartsAgainOnlyOnRequest() {
         try (var rollout = new RolloutScenario(estate, CLUSTER)) {
             rollout.holdInstallations().setUpdate(JsonObject.of("method", "immediate", "health_timeout", "10s"));

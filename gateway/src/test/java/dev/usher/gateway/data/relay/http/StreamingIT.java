@@ -46,7 +46,7 @@ class StreamingIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("soak")
     void bodiesOf2GibibytesPassInBothDirections() throws Exception {
         upload(2048 * MEBIBYTE, false);
         upload(2048 * MEBIBYTE, true);
@@ -253,6 +253,7 @@ class StreamingIT {
     }
 
     @Test
+    @Tag("soak")
     void unreadResponsesStopTheReadingOfRequests() throws Exception {
         int requests = 60_000;
         var request = "GET / HTTP/1.1\r\nHost: a\r\nX-Pad: " + "x".repeat(400) + "\r\n\r\n";

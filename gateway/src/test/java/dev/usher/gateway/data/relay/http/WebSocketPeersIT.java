@@ -115,8 +115,10 @@ class WebSocketPeersIT {
     @Test
     void pythonTalksToVertx() throws Exception {
         var vertx = Vertx.vertx();
-        var server = vertx.createHttpServer(
-                        new HttpServerOptions().addWebSocketSubProtocol("echo").setMaxWebSocketFrameSize(LARGE))
+        var server = vertx.createHttpServer(new HttpServerOptions()
+                        .addWebSocketSubProtocol("echo")
+                        .setMaxWebSocketFrameSize(LARGE)
+                        .setMaxWebSocketMessageSize(LARGE))
                 .webSocketHandler(WebSocketPeersIT::echo)
                 .listen(0, "127.0.0.1")
                 .toCompletionStage()
