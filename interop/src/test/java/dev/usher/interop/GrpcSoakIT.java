@@ -22,6 +22,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /// only those in flight at that Director. The calls come from gRPC's own case `rpc_soak` and from [GrpcLoad], whose
 /// endless stream ends at the deadline of a drain.
 @Isolated
+@Tag("soak")
 class GrpcSoakIT {
 
     private static final Duration CALL_INTERVAL = Duration.ofMillis(100);
@@ -49,7 +50,6 @@ class GrpcSoakIT {
         drainAndKillDuring(200);
     }
 
-    @Tag("soak")
     @Test
     void aMinuteOfDrainsAndKillsCostsOnlyTheCallsInFlight() {
         drainAndKillDuring(600);
@@ -75,7 +75,6 @@ class GrpcSoakIT {
     }
 
     /// The endless stream keeps each old process until its `drain_timeout`, and is then opened again.
-    @Tag("soak")
     @Test
     void twentyUpgradesOfTheGatewayCostNoCall() {
         directors = directorPorts.stream().map(this::startDirector).toList();

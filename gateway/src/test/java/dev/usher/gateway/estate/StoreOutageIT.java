@@ -130,6 +130,7 @@ class StoreOutageIT {
 
     /// Until the backup is restored the database is empty, which must not be taken for the current state.
     @Test
+    @Tag("soak")
     void theStoreCopyIsServedUntilABackupIsRestored() throws Exception {
         try (var server = TestPostgresql.start()) {
             var database = server.createDatabase();

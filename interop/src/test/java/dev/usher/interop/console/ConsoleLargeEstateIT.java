@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -74,6 +75,7 @@ class ConsoleLargeEstateIT extends BrowserTestCase {
     }
 
     @Test
+    @Tag("soak")
     void aSearchFindsTheOldestOfAMillionEntries() {
         var page = openAndCount("/activity?object_type=Cluster");
         assertThat(row(page, "Change 1000000")).isVisible();

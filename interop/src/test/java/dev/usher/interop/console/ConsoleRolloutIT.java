@@ -17,11 +17,13 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /// Updates the Directors of a real quickstart in the console.
 @Isolated("gives a Director three seconds to start")
+@Tag("soak")
 class ConsoleRolloutIT extends BrowserTestCase {
 
     @Test

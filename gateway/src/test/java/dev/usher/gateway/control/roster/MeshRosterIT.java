@@ -32,6 +32,7 @@ class MeshRosterIT {
     private Path folder;
 
     @Test
+    @Tag("soak")
     void clustersWithSharedAndWithIssuedKeysWorkSideBySide() throws IOException {
         try (var shared = SidecarCluster.prepare(folder, "Shared_1.it", Tls.SHARED_KEYS);
                 var issued = SidecarCluster.prepare(folder, "issued-it", Tls.OWN_KEYS);
