@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 /// A network namespace for each node, and one with the bridge that connects them, where nftables can drop
@@ -20,8 +21,11 @@ final class NamespaceNetwork implements AutoCloseable {
             }
             """;
 
+    /// Numbers the networks of this JVM, whose test classes run side by side.
+    private static final AtomicInteger NETWORKS = new AtomicInteger();
+
     private final String prefix =
-            StaleNamespaceCleanup.PREFIX + ProcessHandle.current().pid() + "-";
+            StaleNamespaceCleanup.PREFIX + ProcessHandle.current().pid() + "-" + NETWORKS.incrementAndGet() + "_";
     private final Map<String, Node> nodes = new LinkedHashMap<>();
 
     /// A simulated machine.

@@ -8,14 +8,14 @@ import java.util.regex.Pattern;
 /// and the PID of the test.
 final class StaleNamespaceCleanup {
 
-    /// First part of each namespace's name, before the test's PID and the node's name.
+    /// First part of each namespace's name, before the test's PID, the network's number and the node's name.
     static final String PREFIX = "usher-";
 
     private static final Pattern NAME = Pattern.compile(PREFIX + "(\\d+)-\\w+");
 
     private StaleNamespaceCleanup() {}
 
-    static void removeStale() {
+    static synchronized void removeStale() {
         SystemCommand.run("ip", "netns", "list").lines().forEach(line -> {
             var name = NAME.matcher(line.split(" ", 2)[0]);
             if (name.matches() && !Files.exists(Path.of("/proc", name.group(1)))) {
