@@ -6,12 +6,15 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientConfig;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.RequestOptions;
+import io.vertx.core.net.ClientSSLOptions;
 import io.vertx.core.net.PemTrustOptions;
+import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
@@ -45,14 +48,18 @@ final class CheckClient implements AutoCloseable {
         this.inputs = inputs;
         this.source = source;
         var http2 = inputs.protocol() == HttpProtocol.HTTP2;
-        this.client = vertx.createHttpClient(new HttpClientOptions()
+        var config = new HttpClientConfig(new HttpClientOptions()
                 .setProtocolVersion(http2 ? HttpVersion.HTTP_2 : HttpVersion.HTTP_1_1)
                 .setHttp2ClearTextUpgrade(false)
+                .setUseAlpn(http2));
+        // Vert.x ignores the local address of HttpClientOptions.
+        config.getTcpConfig().setLocalAddress(SocketAddress.inetSocketAddress(0, source));
+        var tls = new ClientSSLOptions()
                 .setUseAlpn(http2)
-                .setLocalAddress(source)
                 .setTrustOptions(
                         new PemTrustOptions().addCertPath(inputs.certificate().toString()))
-                .setEnabledSecureTransportProtocols(Set.of("TLSv1.3")));
+                .setEnabledSecureTransportProtocols(Set.of("TLSv1.3"));
+        this.client = vertx.createHttpClient(config, tls);
     }
 
     /// Sends a request like those of the load generators; without a token if `token` is empty.
