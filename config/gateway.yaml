@@ -463,6 +463,9 @@ clusters:
       prefer_local_zone: false
       # That is: this percentage of the zone's weight. With less, all zones are used. 1..100. Default: 50.
       local_zone_min_percent: 50
+      # Slow Directors get traffic too while less than this percentage of those that answer is well; with 0 only while
+      # none is well. 0..100. Default: 50.
+      panic_threshold: 50
       # When one service of a Director gets no more from a gateway.
       circuit_breaker:
         # While it has so many requests, streams or unframed TCP connections in flight; if all have, the answer is 503.
@@ -492,11 +495,15 @@ clusters:
       path: /health
       # From the start of one check to the next. 10ms..5m. Default: 500ms.
       interval: 500ms
-      # Of one check. 10ms..5m. Default: 400ms.
+      # A Director whose checks take longer is slow: it keeps its exchanges, but others get the new ones. 10ms..5m.
+      # Default: 400ms.
       timeout: 400ms
+      # A slow Director that answers neither a check nor traffic for this long, and at least for `timeout`, is unhealthy.
+      # 10ms..5m. Default: 10s.
+      silence_timeout: 10s
       # Successful checks in a row that make a Director healthy again. 1..100. Default: 2.
       healthy_after: 2
-      # Failed checks in a row that make it unhealthy. 1..100. Default: 2.
+      # Failed checks in a row that make it unhealthy, and late ones that make it slow. 1..100. Default: 2.
       unhealthy_after: 2
     # How many requests may be retried at another Director.
     retry:

@@ -47,7 +47,7 @@ probe:
   port: 8080                          # required; or `service: http` for the port of this service of each Director
   path: /health
   interval: 1s                        # 100ms..1m; after a failure the next checks follow at once until the result is clear
-  timeout: 1s                         # 10ms..1m, for the whole check
+  timeout: 1s                         # 10ms..1m, for the whole check; after checks that took longer, one may take 10s
   healthy_after: 2                    # successes in a row that end the unhealthy state
   unhealthy_after: 2                  # failures in a row
 

@@ -63,6 +63,29 @@ tests:
       - {eval_time: 30m, alertname: UsherMessagesTruncated, exp_alerts: []}
       - {eval_time: 30m, alertname: UsherAccessLogIncomplete, exp_alerts: []}
 
+  - name: one slow Director is named, and a slow cluster is one alert
+    interval: 1m
+    input_series:
+      - {series: 'usher_director_condition{instance="a", cluster="west", director="d1", condition="slow"}', values: 1x20}
+      - {series: 'usher_cluster_panic{instance="a", cluster="west"}', values: 0x9 1x10}
+    alert_rule_test:
+      - {eval_time: 8m, alertname: UsherClusterSlow, exp_alerts: []}
+      - eval_time: 8m
+        alertname: UsherDirectorSlow
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: west, director: d1}
+            exp_annotations:
+              summary: "d1 of west is slow, and gets no new traffic."
+              runbook_url: docs/operate/runbooks.md#usherdirectorslow
+      - {eval_time: 18m, alertname: UsherDirectorSlow, exp_alerts: []}
+      - eval_time: 18m
+        alertname: UsherClusterSlow
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: west}
+            exp_annotations:
+              summary: "So many Directors of west are slow that the slow ones get traffic too."
+              runbook_url: docs/operate/runbooks.md#usherclusterslow
+
   - name: old losses and the reset of their counters are quiet
     interval: 1m
     input_series:

@@ -137,7 +137,7 @@ groups:
       - alert: UsherClusterDown
         expr: |
           count by (cluster) (usher_cluster_condition{condition="down"})
-          unless on (cluster) usher_director_state{state="healthy"} == 1
+          unless on (cluster) usher_director_state{state=~"healthy|slow"} == 1
         for: 1m
         keep_firing_for: 3m
         labels: {severity: critical}
@@ -178,6 +178,28 @@ groups:
             {{ $labels.instance }} cannot use {{ $value }} of the Directors of {{ $labels.cluster }} that another gateway
             finds healthy.
           runbook_url: docs/operate/runbooks.md#usherdirectorunreachable
+
+      - alert: UsherClusterSlow
+        expr: max by (cluster) (usher_cluster_panic) == 1
+        for: 2m
+        keep_firing_for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            So many Directors of {{ $labels.cluster }} are slow that the slow ones get traffic too.
+          runbook_url: docs/operate/runbooks.md#usherclusterslow
+
+      - alert: UsherDirectorSlow
+        expr: |
+          count by (cluster, director) (usher_director_condition{condition="slow"})
+          unless on (cluster) usher_cluster_panic == 1
+        for: 5m
+        keep_firing_for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            {{ $labels.director }} of {{ $labels.cluster }} is slow, and gets no new traffic.
+          runbook_url: docs/operate/runbooks.md#usherdirectorslow
 
       - alert: UsherDirectorLeftDrained
         expr: count by (cluster, director) (usher_director_condition{condition=~"draining|drained"})

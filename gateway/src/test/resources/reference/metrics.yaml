@@ -41,6 +41,7 @@ metrics:
   usher_build_info: This gauge is always 1; its labels name the versions of the gateway and of Java.
   usher_bytes_total: The number of bytes received from clients and sent to them. For HTTP it counts the bodies.
   usher_cluster_condition: This gauge is 1 for the most severe finding about a cluster, which the console and `usher get clusters` show too.
+  usher_cluster_panic: This gauge is 1 while slow Directors of a cluster get traffic because too few are well, and otherwise 0.
   usher_cluster_quorum: This gauge is 1 if the gateway sees the sidecars of a majority of a cluster's Directors, and otherwise 0.
   usher_cluster_quorum_state: This gauge is 1 for the state of a cluster's quorum, which is `reached`, `lost`, `forming`, `awaiting_configuration`, or `unused` in a cluster without sidecars.
   usher_cluster_sidecars_needed: The number of sidecars that make a majority of a cluster.
@@ -56,7 +57,7 @@ metrics:
   usher_devices_silent: The number of source addresses with an account that have sent nothing for much longer than usual.
   usher_director_condition: This gauge is 1 for the condition of a Director, which the console and `usher get directors` show too.
   usher_director_in_flight: The number of requests, streams and connections that this gateway has open at a Director.
-  usher_director_requests_total: The number of exchanges with a Director that have ended, by whether the Director failed them.
+  usher_director_requests_total: The number of exchanges with a Director that have ended, by whether the Director failed or refused them.
   usher_director_state: This gauge is 1 for the current state of a Director, and 0 for the other states.
   usher_director_weight: The weight with which a Director is chosen now. It is lower during slow start, and 0 while the Director gets no new exchanges.
   usher_flow_malformed_datagrams_total: The number of flow datagrams that were relayed although their sets could not be read to the end.

@@ -135,7 +135,8 @@ public class PickBenchmark {
                         false))
                 .toList();
         var oneSecond = Duration.ofSeconds(1);
-        var healthCheck = new HealthSettings(HealthSettings.CheckKind.TCP, SERVICE, "/", oneSecond, oneSecond, 2, 2);
+        var healthCheck = new HealthSettings(
+                HealthSettings.CheckKind.TCP, SERVICE, "/", oneSecond, oneSecond, Duration.ofSeconds(10), 2, 2);
         var cluster = new Cluster(
                 name, true, directors, null, false, TokenDigestIndex.EMPTY, policy, healthCheck, RetrySettings.DEFAULT);
         var directorStates = new DirectorStateRegistry();

@@ -118,7 +118,8 @@ public class TokenBenchmark {
         var name = new ClusterName("benchmark");
         var service = new ServiceName("http");
         var oneSecond = Duration.ofSeconds(1);
-        var healthCheck = new HealthSettings(HealthSettings.CheckKind.TCP, service, "/", oneSecond, oneSecond, 2, 2);
+        var healthCheck = new HealthSettings(
+                HealthSettings.CheckKind.TCP, service, "/", oneSecond, oneSecond, Duration.ofSeconds(10), 2, 2);
         var cluster = new Cluster(
                 name,
                 true,

@@ -54,7 +54,8 @@ public final class SampleClusters {
 
     /// An HTTP health check of `/health`, with thresholds of 2.
     public static HealthSettings healthCheck(Duration interval, Duration timeout) {
-        return new HealthSettings(HealthSettings.CheckKind.HTTP, HTTP, "/health", interval, timeout, 2, 2);
+        return new HealthSettings(
+                HealthSettings.CheckKind.HTTP, HTTP, "/health", interval, timeout, Duration.ofSeconds(10), 2, 2);
     }
 
     /// The cluster `eu-west`, without allow-list and tokens.

@@ -66,7 +66,14 @@ public final class SampleExchanges {
             boolean tokensRequired,
             TokenDigestIndex tokens) {
         var healthCheck = new HealthSettings(
-                HealthSettings.CheckKind.TCP, HTTP, "/", Duration.ofMillis(500), Duration.ofSeconds(1), 2, 2);
+                HealthSettings.CheckKind.TCP,
+                HTTP,
+                "/",
+                Duration.ofMillis(500),
+                Duration.ofSeconds(1),
+                Duration.ofSeconds(10),
+                2,
+                2);
         return new Cluster(
                 new ClusterName(name),
                 enabled,

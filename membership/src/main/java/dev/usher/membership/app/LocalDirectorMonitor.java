@@ -7,6 +7,7 @@ import dev.usher.membership.probe.Probe;
 import dev.usher.membership.probe.ProbeIntervalAndThresholds;
 import dev.usher.membership.probe.ProbeResult;
 import dev.usher.membership.probe.ProbeTarget;
+import dev.usher.membership.probe.ProbeTimeouts;
 import dev.usher.membership.probe.ProbedHealth;
 import dev.usher.membership.probe.UnverifiedTls;
 import dev.usher.membership.statemachine.SidecarEvent;
@@ -25,6 +26,8 @@ final class LocalDirectorMonitor {
 
     private static final Logger LOG = System.getLogger(LocalDirectorMonitor.class.getName());
 
+    private static final Duration SILENCE_TIMEOUT = Duration.ofSeconds(10);
+
     private final SidecarTaskExecutor loop;
     private final String director;
     private final Supplier<String> versionReader;
@@ -34,6 +37,7 @@ final class LocalDirectorMonitor {
     private volatile DirectorUpdater.@Nullable HealthCheck healthCheck;
     private int generation; // Changes with each start and stop: results of closed probes are ignored.
     private boolean healthKnown;
+    private boolean reportedUp;
     private boolean readingVersion;
     private boolean readVersionAgain;
 
@@ -81,7 +85,7 @@ final class LocalDirectorMonitor {
         var startedGeneration = ++generation;
         periodicProbe = PeriodicProbe.start(
                 newParameters.target(),
-                newParameters.timeout(),
+                new ProbeTimeouts(newParameters.timeout(), SILENCE_TIMEOUT),
                 newParameters.schedule(),
                 loop.timers(),
                 (health, result) -> loop.post(() -> handleHealthChange(startedGeneration, health, result)));
@@ -114,7 +118,12 @@ final class LocalDirectorMonitor {
         if (startedGeneration != generation) {
             return;
         }
-        var up = health == ProbedHealth.UP;
+        // Slowness is left to the gateways, which see whether other Directors are better.
+        var up = health != ProbedHealth.DOWN;
+        if (health == ProbedHealth.SILENT || healthKnown && up == reportedUp) {
+            return;
+        }
+        reportedUp = up;
         LOG.log(
                 up ? Level.INFO : Level.WARNING,
                 "{0} is {1}: {2}",

@@ -9,7 +9,6 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Probes one target at an interval until closed, and keeps its current health.
@@ -26,20 +25,22 @@ public final class PeriodicProbe implements AutoCloseable {
     /// Shared, as a limit of this machine concerns all targets.
     private static final LogThrottle LOCAL_LIMITS = new LogThrottle(Ticker.system());
 
-    private final Supplier<ProbeResult> probe;
+    private final TimedProbe probe;
     private final ProbeIntervalAndThresholds schedule;
     private final Timers timers;
     private final Executor executor;
     private final ProbeListener listener;
 
-    private HealthThresholdCounter counter = HealthThresholdCounter.INITIAL;
+    private HealthEvidence evidence = HealthEvidence.NONE;
     private @Nullable ScheduledTask timer;
+    private long lastDurationNanos;
+    private boolean lastIgnored;
     private boolean probing;
     private boolean probeAgain;
     private volatile boolean closed;
 
     PeriodicProbe(
-            Supplier<ProbeResult> probe,
+            TimedProbe probe,
             ProbeIntervalAndThresholds schedule,
             Timers timers,
             Executor executor,
@@ -52,18 +53,17 @@ public final class PeriodicProbe implements AutoCloseable {
     }
 
     /// Starts to probe `target` on virtual threads.
-    ///
-    /// @param timeout of each probe
     public static PeriodicProbe start(
             ProbeTarget target,
-            Duration timeout,
+            ProbeTimeouts timeouts,
             ProbeIntervalAndThresholds schedule,
             Timers timers,
             ProbeListener listener) {
-        var probe = new Probe(target, timeout, Ticker.system());
+        var ticker = Ticker.system();
+        var probe = new TimedProbe(timeout -> new Probe(target, timeout, ticker).run(), timeouts, ticker, timers);
         var name = "probe-" + target.host() + ":" + target.port();
         Executor executor = task -> Thread.ofVirtual().name(name).start(task);
-        var periodicProbe = new PeriodicProbe(probe::run, schedule, timers, executor, listener);
+        var periodicProbe = new PeriodicProbe(probe, schedule, timers, executor, listener);
         periodicProbe.checkNow();
         return periodicProbe;
     }
@@ -112,12 +112,16 @@ public final class PeriodicProbe implements AutoCloseable {
     }
 
     /// Null if the result says nothing about the target: the probe threw an exception, or this machine could
-    /// not open a connection. The latter is a failure if the health was never known, as otherwise it may never
-    /// be.
+    /// not open a connection or run in time. The latter is a failure if the health was never known, as otherwise it
+    /// may never be.
     private @Nullable ProbeResult runProbe() {
         try {
-            var result = probe.get();
-            if (result.cause() != Cause.LOCAL_LIMIT || !healthKnown()) {
+            // Only answers during this check count.
+            listener.takeTrafficAnswered();
+            var result = probe.run(nextTimeout(), healthKnown());
+            lastDurationNanos = result.durationNanos();
+            lastIgnored = result.cause() == Cause.LOCAL_LIMIT && healthKnown();
+            if (!lastIgnored) {
                 return result;
             }
             LOCAL_LIMITS.log(suppressed -> LOG.log(
@@ -132,21 +136,44 @@ public final class PeriodicProbe implements AutoCloseable {
         }
     }
 
+    /// A slow target gets about twice the time of its last check, so that it is soon found silent if it stops.
+    /// So does a target whose last check was ignored.
+    private Duration nextTimeout() {
+        var timeouts = probe.timeouts();
+        if (evidence.needsLongCheck()) {
+            return timeouts.silence();
+        }
+        if (evidence.health() == ProbedHealth.SLOW || lastIgnored) {
+            return Duration.ofNanos(
+                    Math.min(timeouts.silence().toNanos(), timeouts.slow().toNanos() + 2 * lastDurationNanos));
+        }
+        return timeouts.slow();
+    }
+
     private boolean healthKnown() {
-        return counter.health() != ProbedHealth.UNKNOWN || listener.healthKnown();
+        return evidence.health() != ProbedHealth.UNKNOWN || listener.healthKnown();
     }
 
     private void applyResult(ProbeResult result) {
-        var before = counter.health();
-        counter = counter.withResult(result.ok(), schedule);
+        var before = evidence.health();
+        evidence = evidenceAfter(result);
         try {
             listener.onResult(result);
-            if (counter.health() != before) {
-                listener.onHealthChanged(counter.health(), result);
+            if (evidence.health() != before) {
+                listener.onHealthChanged(evidence.health(), result);
             }
         } catch (RuntimeException | Error e) {
             LOG.log(Level.ERROR, "Listener of health checks threw an exception; checks continue.", e);
         }
+    }
+
+    private HealthEvidence evidenceAfter(ProbeResult result) {
+        if (result.cause() == Cause.TIMEOUT) {
+            return listener.takeTrafficAnswered()
+                    ? evidence.withAnswer(false, schedule)
+                    : evidence.withTimeout(schedule);
+        }
+        return result.ok() ? evidence.withAnswer(probe.isInTime(result), schedule) : evidence.withFailure(schedule);
     }
 
     /// Starts the timer for the next probe. Returns false if that must follow at once.
@@ -154,7 +181,7 @@ public final class PeriodicProbe implements AutoCloseable {
         if (closed) {
             return true;
         }
-        if (result != null && (probeAgain || counter.needsImmediateCheck())) {
+        if (result != null && (probeAgain || evidence.needsImmediateCheck())) {
             return false;
         }
         probing = false;

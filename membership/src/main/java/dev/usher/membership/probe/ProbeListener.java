@@ -11,6 +11,12 @@ public interface ProbeListener {
     /// Called after each check, before [#onHealthChanged].
     default void onResult(ProbeResult result) {}
 
+    /// Whether the target has answered live traffic since the previous call. Then it is not silent, although a check
+    /// may have timed out.
+    default boolean takeTrafficAnswered() {
+        return false;
+    }
+
     /// Whether earlier checks with other settings have found out the health.
     default boolean healthKnown() {
         return false;

@@ -27,7 +27,7 @@ public record ProbeResult(Cause cause, String description, long durationNanos) {
         UNRESOLVED,
         /// No route to the host.
         UNREACHABLE,
-        /// This machine could not open a connection, which says nothing about the target.
+        /// This machine could not open a connection or run in time, which says nothing about the target.
         LOCAL_LIMIT
     }
 

@@ -27,7 +27,7 @@ class PeriodicProbeTest {
     private int checks;
 
     private final PeriodicProbe periodicProbe = new PeriodicProbe(
-            this::check,
+            new TimedProbe(_ -> check(), new ProbeTimeouts(Duration.ofMillis(400), Duration.ofSeconds(10)), time, time),
             new ProbeIntervalAndThresholds(Duration.ofMillis(500), 2, 3),
             time,
             tasks::add,
@@ -67,7 +67,7 @@ class PeriodicProbeTest {
 
     @Test
     void checksATargetThatIsDownAtTheInterval() {
-        nextCause = Cause.TIMEOUT;
+        nextCause = Cause.REFUSED;
         start();
         var checksUntilDown = checks;
 

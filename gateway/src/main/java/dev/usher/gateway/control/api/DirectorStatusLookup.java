@@ -59,7 +59,7 @@ record DirectorStatusLookup(Map<DirectorName, DirectorStatus> statuses) {
         var status = status(view.settings().name());
         var standing = view.eligibility();
         return status != null
-                && status.healthy()
+                && (status.healthy() || status.servesWhileSlow())
                 && (standing == Eligibility.ELIGIBLE || standing == Eligibility.DRAINING);
     }
 }

@@ -54,6 +54,7 @@ public record ClusterConditionRules(
                         byOutage(),
                         byQuorum(),
                         byFailedDirectors(),
+                        bySlowDirectors(),
                         byDrains(),
                         byRollout(now),
                         byDrift(),
@@ -114,6 +115,17 @@ public record ClusterConditionRules(
                 minority ? Severity.ERROR : Severity.WARNING,
                 reason,
                 times(state).min(Long::compare).orElse(null));
+    }
+
+    private Condition bySlowDirectors() {
+        var slow = in(State.SLOW);
+        return slow.isEmpty()
+                ? Condition.HEALTHY
+                : new Condition(
+                        State.SLOW,
+                        Severity.WARNING,
+                        subject(slow, "is", "are") + " slow. " + servingText(),
+                        times(State.SLOW).min(Long::compare).orElse(null));
     }
 
     /// Drains leave a majority, unless they were forced, or made at two gateways while the store was unreachable.

@@ -21,6 +21,7 @@ public record Condition(
         STARTING,
         FORMING,
         DEGRADED,
+        SLOW,
         REQUESTS_FAILING,
         SERVICE_MISSING,
         NO_QUORUM,

@@ -60,7 +60,16 @@ record DirectorConditionRules(
         if (starting) {
             return new Condition(State.STARTING, Severity.ACTIVE, "Waits for its health checks to pass.", null);
         }
-        if (status != null && !status.healthy()) {
+        if (status != null && status.slow() && eligibility == Eligibility.ELIGIBLE) {
+            return new Condition(
+                    State.SLOW,
+                    Severity.WARNING,
+                    status.servesWhileSlow()
+                            ? "Its health checks take too long. It gets traffic, as too few others are well."
+                            : "Its health checks take too long. It gets no new traffic while others are well.",
+                    status.healthSinceEpochMillis());
+        }
+        if (status != null && !status.healthy() && !status.slow()) {
             return new Condition(
                     State.DOWN,
                     Severity.ERROR,

@@ -132,7 +132,11 @@ public final class InventoryConditions {
             var facts = member(director, cluster, quorum, rollout == null ? null : rollout.step());
             var status = facts.status();
             members.put(director.settings().name(), facts.condition());
-            serving += director.eligibility() == Eligibility.ELIGIBLE && status != null && status.healthy() ? 1 : 0;
+            serving += director.eligibility() == Eligibility.ELIGIBLE
+                            && status != null
+                            && (status.healthy() || status.servesWhileSlow())
+                    ? 1
+                    : 0;
         }
         directors.putAll(members);
         if (cluster.row().unreadable() != null && serving == 0) {

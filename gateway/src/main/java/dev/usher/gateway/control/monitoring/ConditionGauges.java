@@ -78,7 +78,7 @@ public final class ConditionGauges {
 
     /// Why a Director is down, as one of a few words. A status's reason has addresses and the Director's own text.
     static String cause(@Nullable DirectorStatus status) {
-        if (status == null || status.healthy()) {
+        if (status == null || status.healthy() || status.slow()) {
             return "sidecar_check";
         }
         if (status.health().equals("ejected")) {

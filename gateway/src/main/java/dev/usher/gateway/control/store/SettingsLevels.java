@@ -68,7 +68,8 @@ public final class SettingsLevels {
                     "services.*.tls.server_name",
                     "update.time_zone",
                     "update.canary",
-                    "update.allow_version_skip"));
+                    "update.allow_version_skip"),
+            Set.of("balancing.panic_threshold", "health.silence_timeout"));
 
     /// The level that this version reads.
     public static final int CURRENT = LEVELS.size();

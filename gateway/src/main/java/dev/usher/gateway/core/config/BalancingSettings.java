@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 /// @param slowStart how long a Director that returns takes to reach its full weight; may be zero
 /// @param prefersLocalZone whether each gateway uses only the Directors of its own zone while it can
 /// @param localZoneMinPercent how much of that zone's weight must be available for this
+/// @param panicThresholdPercent slow Directors serve too while less than this share of those that answer is well
 public record BalancingSettings(
         BalancingPolicy policy,
         HashSource hashOn,
@@ -26,6 +27,7 @@ public record BalancingSettings(
         Duration slowStart,
         boolean prefersLocalZone,
         int localZoneMinPercent,
+        int panicThresholdPercent,
         CircuitBreaker circuitBreaker) {
 
     public static final BalancingSettings DEFAULT = of(BalancingPolicy.LEAST_REQUESTS);
@@ -80,7 +82,8 @@ public record BalancingSettings(
 
     /// The defaults with `policy`.
     public static BalancingSettings of(BalancingPolicy policy) {
-        return new BalancingSettings(policy, HashSource.SOURCE, 150, Duration.ZERO, false, 50, CircuitBreaker.DEFAULT);
+        return new BalancingSettings(
+                policy, HashSource.SOURCE, 150, Duration.ZERO, false, 50, 50, CircuitBreaker.DEFAULT);
     }
 
     /// Leaves the other keys of the section to the caller.
@@ -101,6 +104,7 @@ public record BalancingSettings(
                 section.duration("slow_start", DEFAULT.slowStart, Duration.ZERO, Duration.ofHours(1)),
                 section.bool("prefer_local_zone", DEFAULT.prefersLocalZone),
                 section.integer("local_zone_min_percent", DEFAULT.localZoneMinPercent, 1, 100),
+                section.integer("panic_threshold", DEFAULT.panicThresholdPercent, 0, 100),
                 Objects.requireNonNullElse(
                         section.section("circuit_breaker", CircuitBreaker::read).orNull(), CircuitBreaker.DEFAULT));
     }
@@ -122,6 +126,7 @@ public record BalancingSettings(
         values.put("slow_start", DurationAndSizeFormat.format(slowStart));
         values.put("prefer_local_zone", prefersLocalZone);
         values.put("local_zone_min_percent", localZoneMinPercent);
+        values.put("panic_threshold", panicThresholdPercent);
         values.put(
                 "circuit_breaker",
                 new TreeMap<>(

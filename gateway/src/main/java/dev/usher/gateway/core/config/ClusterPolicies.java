@@ -87,7 +87,6 @@ public record ClusterPolicies(
     private static BalancingSection readBalancing(ConfigSection section) {
         var settings = BalancingSettings.read(section);
         var rebalance = section.section("rebalance", RebalanceSettings::read).orNull();
-        section.rejectUnsupported("panic_threshold");
         section.rejectUnknownKeys();
         return new BalancingSection(settings, rebalance == null ? RebalanceSettings.DEFAULT : rebalance);
     }
@@ -141,6 +140,9 @@ public record ClusterPolicies(
         healthValues.put("path", health.path());
         healthValues.put("interval", DurationAndSizeFormat.format(health.interval()));
         healthValues.put("timeout", DurationAndSizeFormat.format(health.timeout()));
+        if (!health.silenceTimeout().equals(HealthSettings.DEFAULT.silenceTimeout())) {
+            healthValues.put("silence_timeout", DurationAndSizeFormat.format(health.silenceTimeout()));
+        }
         healthValues.put("healthy_after", health.healthyAfter());
         healthValues.put("unhealthy_after", health.unhealthyAfter());
         sections.put("health", healthValues);

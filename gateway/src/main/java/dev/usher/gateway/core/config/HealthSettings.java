@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /// @param service the service whose port is checked
 /// @param path what an HTTP check requests
 /// @param interval from one check to the next while all succeed
-/// @param timeout limit for one check
+/// @param timeout a Director whose checks take longer is slow
+/// @param silenceTimeout a slow Director that answers nothing for this long is unhealthy
 /// @param healthyAfter how many successful checks in a row make a Director healthy
 /// @param unhealthyAfter how many failed checks in a row make it unhealthy
 public record HealthSettings(
@@ -21,6 +22,7 @@ public record HealthSettings(
         String path,
         Duration interval,
         Duration timeout,
+        Duration silenceTimeout,
         int healthyAfter,
         int unhealthyAfter) {
 
@@ -35,7 +37,14 @@ public record HealthSettings(
     }
 
     static final HealthSettings DEFAULT = new HealthSettings(
-            CheckKind.HTTP, new ServiceName("http"), "/health", Duration.ofMillis(500), Duration.ofMillis(400), 2, 2);
+            CheckKind.HTTP,
+            new ServiceName("http"),
+            "/health",
+            Duration.ofMillis(500),
+            Duration.ofMillis(400),
+            Duration.ofSeconds(10),
+            2,
+            2);
 
     private static final Duration MIN = Duration.ofMillis(10);
     private static final Duration MAX = Duration.ofMinutes(5);
@@ -47,6 +56,7 @@ public record HealthSettings(
         var path = section.value("path", RouteMatch.PATH_EXPECTED, RouteMatch::parsePath, DEFAULT.path);
         var interval = section.duration("interval", DEFAULT.interval, MIN, MAX);
         var timeout = section.duration("timeout", DEFAULT.timeout, MIN, MAX);
+        var silenceTimeout = section.duration("silence_timeout", DEFAULT.silenceTimeout, MIN, MAX);
         var healthyAfter = section.integer("healthy_after", DEFAULT.healthyAfter, 1, 100);
         var unhealthyAfter = section.integer("unhealthy_after", DEFAULT.unhealthyAfter, 1, 100);
         section.deferCheck(() -> {
@@ -56,6 +66,7 @@ public record HealthSettings(
             }
         });
         section.rejectUnknownKeys();
-        return new HealthSettings(check, service, path, interval, timeout, healthyAfter, unhealthyAfter);
+        return new HealthSettings(
+                check, service, path, interval, timeout, silenceTimeout, healthyAfter, unhealthyAfter);
     }
 }

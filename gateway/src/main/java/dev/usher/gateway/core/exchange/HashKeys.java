@@ -2,6 +2,7 @@ package dev.usher.gateway.core.exchange;
 
 import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.net.UrlPathNormaliser;
 
 /// The keys by which exchanges are hashed to Directors. Gateways of different versions must agree, so these functions
 /// must never change. *Stateless.*
@@ -24,6 +25,35 @@ public final class HashKeys {
             case HEADER -> request.hashOfField(balancing.hashOn().header());
         };
         return key == 0 ? of(exchange.routed().source()) : key;
+    }
+
+    /// The key of a request with a channel of Splunk's HTTP Event Collector, whose acknowledgements only one Director
+    /// knows; 0 for other requests. A cluster that hashes keeps its own key.
+    public static long ofChannel(AuthenticatedExchange exchange, RoutableRequest request) {
+        long channel = request.hashOfField("x-splunk-request-channel");
+        if (channel == 0) {
+            channel = request.hashOfQueryParameter("channel");
+            if (channel == 0 || !request.pathStartsWith("/services/collector")) {
+                return 0;
+            }
+        }
+        long configured = of(exchange, request);
+        return configured == 0 ? channel : configured;
+    }
+
+    /// The key of the first parameter `name` in a query that begins with its `?` at `start`; 0 if there is none.
+    public static long ofQueryParameter(byte[] bytes, int start, int end, String name) {
+        int from = start + 1;
+        for (int to = from; to <= end; to++) {
+            if (to == end || bytes[to] == '&') {
+                int value = from + name.length() + 1;
+                if (value < to && bytes[value - 1] == '=' && UrlPathNormaliser.startsWith(bytes, from, to, name)) {
+                    return of(bytes, value, to);
+                }
+                from = to + 1;
+            }
+        }
+        return 0;
     }
 
     public static long of(IpAddress source) {

@@ -26,4 +26,9 @@ public interface RoutableRequest {
     default long hashOfField(String name) {
         return 0;
     }
+
+    /// The same for a parameter of the query.
+    default long hashOfQueryParameter(String name) {
+        return 0;
+    }
 }

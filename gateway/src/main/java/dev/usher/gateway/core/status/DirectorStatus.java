@@ -5,13 +5,12 @@ import dev.usher.gateway.core.model.DirectorName;
 
 /// Health, load and failure counts of one Director, as this gateway's data plane sees it at one moment.
 ///
-/// @param healthy whether it may be picked, by the gateway's own health checks and live traffic alone
-/// @param health the state's name: `healthy`, `unhealthy`, `ejected` or `unknown`
+/// @param healthy whether it is well, by the gateway's own health checks and live traffic alone
+/// @param health the state's name: `healthy`, `slow`, `unhealthy`, `ejected` or `unknown`
 /// @param reason why, as a text; may be empty
 /// @param inFlight exchanges that it has now
 /// @param requests exchanges sent to it since the gateway started
-/// @param failures how many of those it failed
-/// @param errorResponses how many of the others it answered with 5xx or UNAVAILABLE
+/// @param failures how many of those it failed or refused
 /// @param healthSinceEpochMillis since when it has this health, by the wall clock
 public record DirectorStatus(
         ClusterName cluster,
@@ -22,6 +21,16 @@ public record DirectorStatus(
         int inFlight,
         long requests,
         long failures,
-        long errorResponses,
+
         long healthSinceEpochMillis,
-        DirectorRotationStatus rotation) {}
+        DirectorRotationStatus rotation) {
+
+    public boolean slow() {
+        return health.equals("slow");
+    }
+
+    /// Whether it is slow and gets new exchanges all the same, as too few others are well.
+    public boolean servesWhileSlow() {
+        return slow() && rotation.weight() > 0;
+    }
+}

@@ -17,7 +17,10 @@ public enum ExclusionReason {
     WEIGHT_ZERO("its weight is 0, and others are available"),
     OTHER_ZONE("it is in another zone, and the gateway's own is available"),
     REBALANCING("the stream is moved to another Director"),
-    HASH_LOAD_LIMIT("the hash leads to it, but its load is above hash_load_limit");
+    HASH_LOAD_LIMIT("the hash leads to it, but its load is above hash_load_limit"),
+    SLOW("its health checks take too long, and others are better"),
+    REFUSING("it has lately refused more requests than the others"),
+    OTHER_CHANNEL("the request's Splunk HEC channel belongs to another Director");
 
     private final String code = name().toLowerCase(Locale.ROOT);
     private final String description;

@@ -4,8 +4,10 @@ import dev.usher.gateway.core.config.BalancingSettings;
 import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
 import dev.usher.gateway.core.status.ExclusionReason;
 import dev.usher.gateway.data.state.DirectorChoice;
+import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.ServiceRotation;
 import dev.usher.gateway.data.state.WeightedTurns;
+import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
 
 /// Picks one of the Directors that remain in a [DirectorChoice], by the cluster's balancing policy. One for each
@@ -19,16 +21,40 @@ public final class DirectorPicker {
     /// at once would be enough to split a client of an idle cluster.
     static final int HASH_IN_FLIGHT_ALWAYS_ALLOWED = 8;
 
+    /// A Director's refusal rate may be so much above the lowest by chance.
+    private static final int REFUSAL_TOLERANCE = EndpointHealth.ALL_REFUSED * 15 / 100;
+
+    /// A Director that refuses everything stays in a tenth of the choices, which shows when it has recovered.
+    private static final int PASS_OVER_MAX = EndpointHealth.ALL_REFUSED * 90 / 100;
+
+    /// Steep enough to outweigh that quick refusals make a Director look idle.
+    private static final int PASS_OVER_FACTOR = 3;
+
     private final ServiceRotation service;
     private final BalancingSettings settings;
     private final RandomGenerator random;
     private final RendezvousTable table;
 
+    /// Without slow starts, each step of which would move channels.
+    private final RendezvousTable channels;
+
     public DirectorPicker(ServiceRotation service, RandomGenerator random) {
         this.service = service;
         this.settings = service.cluster().cluster().balancing();
         this.random = random;
-        this.table = new RendezvousTable(service);
+        this.table = new RendezvousTable(service, service::shares);
+        var fullShares = service.fullShares();
+        this.channels = new RendezvousTable(service, () -> fullShares);
+    }
+
+    /// Excludes all Directors but the one that a channel belongs to, however slow or busy that one is.
+    ///
+    /// @param key from [HashKeys#ofChannel]; 0 excludes nobody
+    public void keepChannel(DirectorChoice choice, long key) {
+        if (key != 0 && choice.remaining() != 0) {
+            service.applyWeightsAndZones(choice);
+            choice.excludeAllBut(1L << channels.first(key, choice.remaining()), ExclusionReason.OTHER_CHANNEL);
+        }
     }
 
     /// Picks a Director and notes it in `choice`.
@@ -36,14 +62,50 @@ public final class DirectorPicker {
     /// @param key from [HashKeys]; only `consistent_hash` uses it
     /// @return its index, or -1 when none remains
     public int pick(DirectorChoice choice, long key) {
+        if (settings.policy() != BalancingPolicy.CONSISTENT_HASH) {
+            passOverRefusing(choice);
+        }
+        return pickByPolicy(choice, key, EndpointHealth::load);
+    }
+
+    /// The same for a WebSocket, a syslog connection or a UDP session. These stay for long and may send at any time,
+    /// so they are spread by their number, idle or not.
+    public int pickForLongLived(DirectorChoice choice, long key) {
+        return pickByPolicy(choice, key, EndpointHealth::inFlight);
+    }
+
+    /// Excludes Directors at random, the more often the more they refuse compared with the best one.
+    private void passOverRefusing(DirectorChoice choice) {
+        int lowest = EndpointHealth.ALL_REFUSED;
+        int highest = 0;
+        for (long bits = choice.remaining(); bits != 0; bits &= bits - 1) {
+            int rate = endpoint(Long.numberOfTrailingZeros(bits)).refusalRate();
+            lowest = Math.min(lowest, rate);
+            highest = Math.max(highest, rate);
+        }
+        for (long bits = highest == 0 ? 0 : choice.remaining(); bits != 0; bits &= bits - 1) {
+            int excess = endpoint(Long.numberOfTrailingZeros(bits)).refusalRate() - lowest - REFUSAL_TOLERANCE;
+            if (excess > 0
+                    && random.nextInt(EndpointHealth.ALL_REFUSED)
+                            < Math.min(PASS_OVER_MAX, PASS_OVER_FACTOR * excess)) {
+                choice.prefer(~Long.lowestOneBit(bits), ExclusionReason.REFUSING);
+            }
+        }
+    }
+
+    private EndpointHealth endpoint(int index) {
+        return service.endpoints().endpoint(index);
+    }
+
+    private int pickByPolicy(DirectorChoice choice, long key, ToIntFunction<EndpointHealth> load) {
         long candidates = choice.remaining();
         if (Long.bitCount(candidates) == 1) {
             choice.setPicked(Long.numberOfTrailingZeros(candidates), -1);
         } else if (candidates != 0) {
             switch (settings.policy()) {
                 case ROUND_ROBIN, WEIGHTED -> choice.setPicked(nextInTurn(candidates), -1);
-                case LEAST_REQUESTS -> pickLessBusyOfTwo(choice);
-                case CONSISTENT_HASH -> choice.setPicked(firstBelowLoadLimit(choice, key), -1);
+                case LEAST_REQUESTS -> pickLessBusyOfTwo(choice, load);
+                case CONSISTENT_HASH -> choice.setPicked(firstBelowLoadLimit(choice, key, load), -1);
             }
         }
         return choice.picked();
@@ -63,13 +125,12 @@ public final class DirectorPicker {
                 : at(candidates, WeightedTurns.pointOf(position, totalShare(candidates)));
     }
 
-    private void pickLessBusyOfTwo(DirectorChoice choice) {
+    private void pickLessBusyOfTwo(DirectorChoice choice, ToIntFunction<EndpointHealth> load) {
         int first = draw(choice.remaining());
         int second = draw(choice.remaining() & ~(1L << first));
-        var cluster = service.cluster();
         var shares = service.shares();
-        boolean secondIsLessBusy = (long) cluster.directorState(second).inFlight() * shares[first]
-                < (long) cluster.directorState(first).inFlight() * shares[second];
+        boolean secondIsLessBusy = (long) load.applyAsInt(endpoint(second)) * shares[first]
+                < (long) load.applyAsInt(endpoint(first)) * shares[second];
         choice.setPicked(secondIsLessBusy ? second : first, secondIsLessBusy ? first : second);
     }
 
@@ -81,18 +142,18 @@ public final class DirectorPicker {
 
     /// Consistent hashing with bounded loads (Mirrokni, Thorup and Zadimoghaddam 2016). As the limit is at least the
     /// fair share, some Director is below it.
-    private int firstBelowLoadLimit(DirectorChoice choice, long key) {
+    private int firstBelowLoadLimit(DirectorChoice choice, long key, ToIntFunction<EndpointHealth> load) {
         long candidates = choice.remaining();
         int index = table.first(key, candidates);
-        while (Long.bitCount(choice.remaining()) > 1 && isAboveLoadLimit(index, candidates)) {
+        while (Long.bitCount(choice.remaining()) > 1 && isAboveLoadLimit(index, candidates, load)) {
             choice.exclude(1L << index, ExclusionReason.HASH_LOAD_LIMIT);
             index = table.first(key, choice.remaining());
         }
         return index;
     }
 
-    private boolean isAboveLoadLimit(int index, long candidates) {
-        int own = service.inFlight(index);
+    private boolean isAboveLoadLimit(int index, long candidates, ToIntFunction<EndpointHealth> load) {
+        int own = load.applyAsInt(endpoint(index));
         if (own < HASH_IN_FLIGHT_ALWAYS_ALLOWED || settings.hashLoadLimitPercent() == 0) {
             return false;
         }
@@ -101,7 +162,7 @@ public final class DirectorPicker {
         long totalShare = 0;
         for (long bits = candidates; bits != 0; bits &= bits - 1) {
             int each = Long.numberOfTrailingZeros(bits);
-            inFlight += service.inFlight(each);
+            inFlight += load.applyAsInt(endpoint(each));
             totalShare += shares[each];
         }
         return 100L * own * totalShare >= settings.hashLoadLimitPercent() * inFlight * shares[index];

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.balance;
 
 import dev.usher.gateway.core.exchange.HashKeys;
 import dev.usher.gateway.data.state.ServiceRotation;
+import java.util.function.Supplier;
 
 /// Ranks the Directors of a service for each hash key, by weighted rendezvous hashing (Schindelhauer and Schomaker
 /// 2005). The ranking depends only on names and weights, so all gateways agree; and when a Director leaves or its
@@ -17,13 +18,15 @@ final class RendezvousTable {
     private static final int INDEX_MASK = (1 << INDEX_BITS) - 1;
 
     private final ServiceRotation service;
+    private final Supplier<int[]> shares;
 
     /// For each bucket the indexes of the Directors, the best one in the lowest bits; 0 if not computed yet.
     private long[] rankings = {};
 
     private int[] rankedShares = {};
 
-    RendezvousTable(ServiceRotation service) {
+    RendezvousTable(ServiceRotation service, Supplier<int[]> shares) {
+        this.shares = shares;
         this.service = service;
     }
 
@@ -38,8 +41,8 @@ final class RendezvousTable {
 
     @SuppressWarnings("ReferenceEquality") // The array is replaced when a share changes.
     private long ranking(int bucket) {
-        if (rankedShares != service.shares()) {
-            rankedShares = service.shares();
+        if (rankedShares != shares.get()) {
+            rankedShares = shares.get();
             rankings = new long[BUCKETS];
         }
         if (rankings[bucket] == 0) {

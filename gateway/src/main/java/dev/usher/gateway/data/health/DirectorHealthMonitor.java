@@ -130,18 +130,30 @@ final class DirectorHealthMonitor implements ProbeListener {
     }
 
     @Override
-    public void onResult(ProbeResult result) {
-        // Only changes of health matter here.
+    public boolean takeTrafficAnswered() {
+        return director.takeTrafficAnswered();
     }
 
     @Override
     public void onHealthChanged(dev.usher.membership.probe.ProbedHealth health, ProbeResult result) {
         switch (health) {
             case UNKNOWN ->
-                throw new IllegalStateException("health of " + director + ": UNKNOWN (expected: UP or DOWN)");
+                throw new IllegalStateException("health of " + director + ": UNKNOWN (expected: a known one)");
             case UP -> {
                 if (recordHealth(DirectorHealth.UP, result)) {
                     report("up", true, reason(result, check));
+                }
+            }
+            case SLOW -> {
+                if (recordHealth(DirectorHealth.SLOW, result)) {
+                    report("slow", false, reason(result, check));
+                }
+            }
+            case SILENT -> {
+                // New check settings do not give a Director that is down another silence timeout.
+                if (director.healthCheckStatus().health() != DirectorHealth.DOWN
+                        && recordHealth(DirectorHealth.SILENT, result)) {
+                    report("silent", false, reason(result, check));
                 }
             }
             case DOWN -> {
@@ -190,7 +202,7 @@ final class DirectorHealthMonitor implements ProbeListener {
 
     private static String reason(ProbeResult result, HealthCheckTargetAndSchedule check) {
         var cause = result.cause().name().toLowerCase(Locale.ROOT);
-        return result.ok()
+        return result.ok() && result.durationNanos() <= check.timeouts().slow().toNanos()
                 ? cause + " " + check.hostAndPort()
                 : cause + " " + check.hostAndPort() + ", " + result.description();
     }

@@ -21,7 +21,7 @@ interface HealthCheckScheduler {
     /// Real checks over the network, on virtual threads.
     static HealthCheckScheduler overNetwork(Timers timers) {
         return (check, listener) -> {
-            var probe = PeriodicProbe.start(check.target(), check.timeout(), check.schedule(), timers, listener);
+            var probe = PeriodicProbe.start(check.target(), check.timeouts(), check.schedule(), timers, listener);
             return new RepeatedCheck() {
                 @Override
                 public void runNow() {

@@ -7,7 +7,7 @@ import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.membership.address.HostAndPort;
 import dev.usher.membership.probe.ProbeIntervalAndThresholds;
 import dev.usher.membership.probe.ProbeTarget;
-import java.time.Duration;
+import dev.usher.membership.probe.ProbeTimeouts;
 import java.util.HashMap;
 import java.util.Map;
 import javax.net.ssl.X509ExtendedKeyManager;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param tls for the checks of single services; those without TLS are absent
 record HealthCheckTargetAndSchedule(
         ProbeTarget target,
-        Duration timeout,
+        ProbeTimeouts timeouts,
         ProbeIntervalAndThresholds schedule,
         Map<ServiceName, HealthCheckTls> tls) {
 
@@ -47,7 +47,8 @@ record HealthCheckTargetAndSchedule(
         };
         var schedule = new ProbeIntervalAndThresholds(
                 parameters.interval(), parameters.healthyAfter(), parameters.unhealthyAfter());
-        return new HealthCheckTargetAndSchedule(target, parameters.timeout(), schedule, Map.copyOf(tls));
+        var timeouts = new ProbeTimeouts(parameters.timeout(), parameters.silenceTimeout());
+        return new HealthCheckTargetAndSchedule(target, timeouts, schedule, Map.copyOf(tls));
     }
 
     /// Whether both check the same host and port, so that a result of one holds for the other.
@@ -67,7 +68,7 @@ record HealthCheckTargetAndSchedule(
                 ? this
                 : new HealthCheckTargetAndSchedule(
                         new ProbeTarget.Tcp(address.host(), address.port(), tls.get(address.service())),
-                        timeout,
+                        timeouts,
                         schedule,
                         tls);
     }

@@ -165,7 +165,6 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
                 state.inFlight(),
                 state.requests(),
                 state.failures(),
-                state.errorResponses(),
                 nowMillis - ageMillis,
                 rotation);
     }

@@ -43,7 +43,7 @@ final class PrometheusMetricsCollector {
 
     /// Values of the `state` label in a Director's metrics.
     private static final List<String> DIRECTOR_STATES =
-            List.of("unknown", "healthy", "ejected", "unhealthy", "draining", "disabled", "withdrawn");
+            List.of("unknown", "healthy", "slow", "ejected", "unhealthy", "draining", "disabled", "withdrawn");
 
     private final GatewayMeters meters;
     private final List<MetricSnapshot.Builder<?>> metrics = new ArrayList<>();
@@ -204,14 +204,20 @@ final class PrometheusMetricsCollector {
         var states = gauge("usher_director_state", "1 for the current state of a Director, 0 for the others.");
         var weights =
                 gauge("usher_director_weight", "Weight in force of a Director; 0 while it gets no new exchanges.");
+        var inPanic = new HashMap<ClusterName, Boolean>();
         for (var status : meters.directorStatuses.get()) {
+            inPanic.merge(status.cluster(), status.servesWhileSlow(), Boolean::logicalOr);
             weights.add(
                     status.rotation().weight(),
                     labels(status.cluster()).add("director", status.director().value()));
         }
+        var panic =
+                gauge("usher_cluster_panic", "1 while slow Directors get traffic because too few are well, else 0.");
+        inPanic.forEach((cluster, slowServe) -> panic.add(slowServe ? 1 : 0, labels(cluster)));
         var inFlight = gauge("usher_director_in_flight", "Exchanges in flight at a Director.");
         var requests = counter(
-                "usher_director_requests", "Finished exchanges with a Director, by whether the Director failed them.");
+                "usher_director_requests",
+                "Finished exchanges with a Director, by whether the Director failed or refused them.");
         for (var cluster : meters.snapshots.current().clusters().values()) {
             for (var director : cluster.directors()) {
                 var state = meters.directorStates.of(director);

@@ -166,9 +166,12 @@ final class HypotheticalRun {
         }
         var made = service.rotation().startChoice(0);
         if (isHttp || settings.protocol() instanceof TcpListenerSettings tcp && tcp.syslog() == null) {
+            service.picker().keepChannel(made, HashKeys.ofChannel(exchange, request));
             service.rotation().applyCircuitBreaker(made);
+            service.rotation().applyPreferences(made);
+        } else {
+            service.rotation().applyPreferencesForMessages(made);
         }
-        service.rotation().applyPreferences(made);
         choice = made;
         if (made.remaining() == 0) {
             return cluster.noDirectorCause(made);

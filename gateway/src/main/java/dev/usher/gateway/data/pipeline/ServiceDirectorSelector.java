@@ -64,7 +64,7 @@ final class ServiceDirectorSelector implements DirectorSelector {
         var rotation = service.rotation();
         var choice = rotation.startChoice(0);
         if (relaysMessages) {
-            rotation.applyPreferences(choice);
+            rotation.applyPreferencesForMessages(choice);
         } else {
             rotation.applyCircuitBreaker(choice);
         }
@@ -76,7 +76,9 @@ final class ServiceDirectorSelector implements DirectorSelector {
         if (!relaysMessages) {
             rotation.applyPreferences(choice);
         }
-        int index = service.picker().pick(choice, key);
+        int index = relaysMessages
+                ? service.picker().pickForLongLived(choice, key)
+                : service.picker().pick(choice, key);
         lastChoice = choice;
         return index < 0 ? null : service.endpoints().endpoint(index);
     }

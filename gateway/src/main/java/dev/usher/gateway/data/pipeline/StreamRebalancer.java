@@ -13,6 +13,7 @@ import dev.usher.gateway.data.observability.GatewayMeters;
 import dev.usher.gateway.data.relay.http.HttpExchange;
 import dev.usher.gateway.data.relay.http.LongLivedStreamCloser;
 import dev.usher.gateway.data.state.ClusterRotationReader;
+import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.ServiceRotation;
 import dev.usher.membership.time.Timers;
@@ -174,7 +175,8 @@ public final class StreamRebalancer {
 
     private static ServiceState stateOf(ServiceRotation rotation, long now) {
         var service = new ServiceState(new HashMap<>(), new HashMap<>());
-        long candidates = rotation.cluster().candidates();
+        // A slow Director keeps its streams, and gets none from the others.
+        long candidates = rotation.cluster().withHealth(rotation.cluster().candidates(), DirectorHealth.UP);
         long preferred = rotation.inRotation();
         for (int i = 0; i < rotation.cluster().directorCount(); i++) {
             if (rotation.hasService(i)) {

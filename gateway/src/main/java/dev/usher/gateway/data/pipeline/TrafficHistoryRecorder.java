@@ -89,8 +89,7 @@ public final class TrafficHistoryRecorder {
     private TrafficSample.Measurements measure(DirectorRuntimeState director, TrafficSample sample) {
         var before = counted.getOrDefault(director, Totals.ZERO);
         // The sum of requests misses an exchange that is just ending.
-        var now = new Totals(
-                Math.max(before.requests, director.requests()), director.failures() + director.errorResponses());
+        var now = new Totals(Math.max(before.requests, director.requests()), director.failures());
         counted.put(director, now);
         var measured = sample.of(director);
         measured.requests = now.requests - before.requests;

@@ -71,6 +71,8 @@ final class UpstreamConnector implements UpstreamConnectionPool.ConnectCallback 
         if (choice.remaining() == 0 && healthy != 0) {
             failure = RejectionCause.DIRECTOR_WITHOUT_HTTP2;
         }
+        var request = exchange.requestHead();
+        service.picker().keepChannel(choice, HashKeys.ofChannel(exchange.authenticated(), request));
         rotation.applyCircuitBreaker(choice);
         rotation.applyPreferences(choice);
         if (tried.all() == 0) {
@@ -81,7 +83,10 @@ final class UpstreamConnector implements UpstreamConnectionPool.ConnectCallback 
             choice.prefer(~tried.selectableAgain(), ExclusionReason.ALREADY_TRIED);
         }
         exchange.summary().setChoice(choice);
-        return service.picker().pick(choice, HashKeys.of(exchange.authenticated(), exchange.requestHead()));
+        long key = HashKeys.of(exchange.authenticated(), request);
+        return request.isWebSocketUpgrade()
+                ? service.picker().pickForLongLived(choice, key)
+                : service.picker().pick(choice, key);
     }
 
     private RejectionCause noDirectorCause(ClusterConnectionPools cluster) {

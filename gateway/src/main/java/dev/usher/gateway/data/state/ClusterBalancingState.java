@@ -58,8 +58,8 @@ public final class ClusterBalancingState {
         return cluster.directors().get(index);
     }
 
-    /// The Directors that may be picked now, as a bit set of their indexes: eligible, and their health
-    /// checks pass.
+    /// The Directors that may be picked now, as a bit set of their indexes: eligible, and well or
+    /// only slow.
     public long candidates() {
         long bits = 0;
         for (int i = 0; i < directorStates.length; i++) {
@@ -68,6 +68,20 @@ public final class ClusterBalancingState {
             }
         }
         return bits;
+    }
+
+    /// Those of `directors` whose health checks have found `health`.
+    public long withHealth(long directors, DirectorHealth health) {
+        long found = 0;
+        for (long bits = directors; bits != 0; bits &= bits - 1) {
+            if (directorStates[Long.numberOfTrailingZeros(bits)]
+                            .healthCheckStatus()
+                            .health()
+                    == health) {
+                found |= Long.lowestOneBit(bits);
+            }
+        }
+        return found;
     }
 
     /// Why a Director that is not among the [#candidates] is not.

@@ -79,7 +79,8 @@ public final class ClusterRotationReader {
                     0, reason, endpoint.address().service() + ": " + reason.description(), null);
         }
         var check = service.cluster().directorState(index).healthCheckStatus();
-        var detail = reason.description() + (reason == ExclusionReason.UNHEALTHY ? ": " + check.reason() : "");
+        var detail = reason.description()
+                + (reason == ExclusionReason.UNHEALTHY || reason == ExclusionReason.SLOW ? ": " + check.reason() : "");
         return new DirectorRotationStatus(0, reason, detail, null);
     }
 

@@ -24,8 +24,11 @@ public final class DirectorChoice {
     private final int[] shares;
     private long remaining;
 
-    /// Four bits for each Director: 0, or its reason's ordinal plus one. That holds 16 Directors and 15 reasons.
+    /// A code for each of 16 Directors: 0, or its reason's ordinal plus one. These are the lower four bits of each.
     private long reasons;
+
+    /// The fifth bit of each code.
+    private int highReasonBits;
 
     private int picked = -1;
     private int runnerUp = -1;
@@ -49,7 +52,10 @@ public final class DirectorChoice {
     @SuppressWarnings("EnumOrdinal") // Never leaves this object.
     public void excludeAllBut(long kept, ExclusionReason reason) {
         for (long excluded = remaining & ~kept; excluded != 0; excluded &= excluded - 1) {
-            reasons |= (reason.ordinal() + 1L) << REASON_BITS * Long.numberOfTrailingZeros(excluded);
+            int index = Long.numberOfTrailingZeros(excluded);
+            int code = reason.ordinal() + 1;
+            reasons |= (long) (code & REASON_MASK) << REASON_BITS * index;
+            highReasonBits |= code >>> REASON_BITS << index;
         }
         remaining &= kept;
     }
@@ -79,7 +85,8 @@ public final class DirectorChoice {
 
     /// Null if the Director was not excluded.
     public @Nullable ExclusionReason reason(int index) {
-        int code = (int) (reasons >>> REASON_BITS * index) & REASON_MASK;
+        int code =
+                (int) (reasons >>> REASON_BITS * index) & REASON_MASK | (highReasonBits >>> index & 1) << REASON_BITS;
         return code == 0 ? null : REASONS[code - 1];
     }
 

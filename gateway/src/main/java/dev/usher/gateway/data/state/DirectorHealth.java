@@ -6,9 +6,16 @@ public enum DirectorHealth {
     UNKNOWN("unknown"),
     /// Health checks pass.
     UP("healthy"),
+
+    /// It answers, but its health checks take too long; gets new exchanges only if too few others are up.
+    SLOW("slow"),
+
+    /// It has just stopped answering; keeps its exchanges, and gets new ones only if no other Director answers.
+    SILENT("slow"),
     /// Health checks pass, but live traffic has ejected a service that refused connections or failed.
     EJECTED("ejected"),
-    /// Several health checks in a row failed; gets no exchanges, and those in flight were cut.
+    /// Several health checks in a row failed, or it was silent for too long; gets no exchanges, and those in flight
+    /// were cut.
     DOWN("unhealthy");
 
     private final String label;

@@ -22,10 +22,10 @@ public final class DirectorRuntimeState {
     final AtomicInteger inFlight = new AtomicInteger();
 
     final LongAdder successes = new LongAdder();
-    private final LongAdder errorResponses = new LongAdder();
     final LongAdder failures = new LongAdder();
     private final ConcurrentHashMap<EndpointHealth.Address, EndpointHealth> endpoints = new ConcurrentHashMap<>();
     private volatile HealthStatus healthCheckStatus = HealthStatus.NOT_CHECKED;
+    private volatile boolean trafficAnswered;
 
     DirectorRuntimeState(ClusterName cluster, DirectorName name) {
         this.cluster = cluster;
@@ -55,24 +55,32 @@ public final class DirectorRuntimeState {
         return successes.sum();
     }
 
-    /// Exchanges that it failed: no connection, broken off, or no answer in time; never decreases.
+    /// Exchanges that it failed: no connection, broken off, no answer in time, or a refusal; never decreases.
     public long failures() {
         return failures.sum();
     }
 
-    /// Those of the successes that it answered with 5xx or UNAVAILABLE; never decreases.
-    public long errorResponses() {
-        return errorResponses.sum();
+    /// Notes that it has answered live traffic, whatever the answer was.
+    public void recordTrafficAnswered() {
+        if (!trafficAnswered) {
+            trafficAnswered = true;
+        }
     }
 
-    public void countErrorResponse() {
-        errorResponses.increment();
+    /// Whether it has answered live traffic since the previous call.
+    public boolean takeTrafficAnswered() {
+        boolean answered = trafficAnswered;
+        trafficAnswered = false;
+        return answered;
     }
 
-    /// Whether its health checks pass. A service of it may still be ejected
+    /// Whether its health checks have found it well or only slow. A service of it may still be ejected
     /// ([EndpointOutlierDetector#selectable]).
     public boolean passesHealthChecks() {
-        return healthCheckStatus.health == DirectorHealth.UP;
+        return switch (healthCheckStatus.health) {
+            case UP, SLOW, SILENT -> true;
+            case UNKNOWN, EJECTED, DOWN -> false;
+        };
     }
 
     /// Its health by health checks alone.

@@ -10,8 +10,14 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Health checks test a Director as a whole ([DirectorRuntimeState]); this is about one port, so that a
 /// failing service takes no other out of rotation. *Thread-safe:* shared by all event loops; a success
-/// costs two reads.
+/// costs only reads.
 public final class EndpointHealth {
+
+    /// The [#refusalRate] of an endpoint that refuses every request.
+    public static final int ALL_REFUSED = 1_000;
+
+    /// About so many of the latest responses make up the [#refusalRate].
+    private static final int RATE_RESPONSES = 16;
 
     private final DirectorRuntimeState director;
     private final Address address;
@@ -20,6 +26,11 @@ public final class EndpointHealth {
 
     /// Changed by [InFlightSlot] only.
     final AtomicInteger inFlight = new AtomicInteger();
+
+    /// Those in flight that are idle. Changed by [InFlightSlot] only.
+    final AtomicInteger idle = new AtomicInteger();
+
+    private final AtomicInteger refusalRate = new AtomicInteger();
 
     /// When it was last seen out of rotation; null if it never was.
     private volatile @Nullable Long slowStartNanos;
@@ -79,6 +90,25 @@ public final class EndpointHealth {
         return inFlight.get();
     }
 
+    /// The number of exchanges in flight for this service that are not idle.
+    public int load() {
+        return Math.max(0, inFlight.get() - idle.get());
+    }
+
+    /// The share of its latest responses that were refusals or errors, from 0 to [#ALL_REFUSED].
+    public int refusalRate() {
+        return refusalRate.get();
+    }
+
+    /// Records a complete response. If two event loops do so at once, one response is left out of the rate.
+    public void recordResponse(boolean refused) {
+        director.recordTrafficAnswered();
+        int rate = refusalRate.get();
+        if (refused || rate != 0) {
+            refusalRate.set(rate + Math.floorDiv((refused ? ALL_REFUSED : 0) - rate, RATE_RESPONSES));
+        }
+    }
+
     void restartSlowStart(long nowNanos) {
         slowStartNanos = nowNanos;
     }
@@ -99,6 +129,7 @@ public final class EndpointHealth {
 
     /// Records a request that did not fail.
     public void recordSuccess() {
+        director.recordTrafficAnswered();
         if (failuresInARow.get() != 0) {
             failuresInARow.set(0);
         }
@@ -161,6 +192,7 @@ public final class EndpointHealth {
     /// Ends the ejection and forgets all failures, as health checks decide from now on.
     public void reset() {
         ejection.set(null);
+        refusalRate.set(0);
         failuresInARow.set(0);
     }
 

@@ -6,6 +6,9 @@ public final class InFlightSlot {
 
     private final EndpointHealth endpoint;
     private boolean held = true;
+    private boolean idle;
+    private long sentBytes;
+    private long receivedBytes;
 
     private InFlightSlot(EndpointHealth endpoint) {
         this.endpoint = endpoint;
@@ -16,6 +19,32 @@ public final class InFlightSlot {
         endpoint.director().inFlight.incrementAndGet();
         endpoint.inFlight.incrementAndGet();
         return new InFlightSlot(endpoint);
+    }
+
+    /// The same for a syslog connection or a UDP session. These are balanced by their number, and are no load.
+    public static InFlightSlot acquireIdle(EndpointHealth endpoint) {
+        var slot = acquire(endpoint);
+        slot.setIdle(true);
+        return slot;
+    }
+
+    /// An idle exchange is no load for the balancer, but drains wait for it.
+    public void setIdle(boolean nowIdle) {
+        if (held && idle != nowIdle) {
+            idle = nowIdle;
+            endpoint.idle.addAndGet(nowIdle ? 1 : -1);
+        }
+    }
+
+    /// To be called periodically with the bytes so far. The exchange is idle while none pass and it does not wait for
+    /// the Director.
+    public void recordProgress(long sent, long received, boolean waitsForDirector) {
+        if (received > receivedBytes) {
+            director().recordTrafficAnswered();
+        }
+        setIdle(!waitsForDirector && sent == sentBytes && received == receivedBytes);
+        sentBytes = sent;
+        receivedBytes = received;
     }
 
     public DirectorRuntimeState director() {
@@ -31,6 +60,7 @@ public final class InFlightSlot {
     /// @param failed whether the Director failed the exchange
     public void release(boolean failed) {
         if (held) {
+            setIdle(false);
             held = false;
             endpoint.inFlight.decrementAndGet();
             director().inFlight.decrementAndGet();

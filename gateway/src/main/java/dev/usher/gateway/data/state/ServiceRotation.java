@@ -80,8 +80,30 @@ public final class ServiceRotation {
         }
     }
 
-    /// Excludes Directors with weight 0 and those of other zones, as long as enough others remain.
+    /// Excludes slow Directors, those with weight 0 and those of other zones, as long as enough others remain.
     public void applyPreferences(DirectorChoice choice) {
+        choice.prefer(fastEnough(choice.remaining()), ExclusionReason.SLOW);
+        applyWeightsAndZones(choice);
+    }
+
+    /// The same for syslog messages and datagrams, which wait in their queues while all Directors are silent.
+    public void applyPreferencesForMessages(DirectorChoice choice) {
+        choice.excludeAllBut(fastEnough(choice.remaining()), ExclusionReason.SLOW);
+        applyWeightsAndZones(choice);
+    }
+
+    /// Those of `directors` that are well, and below the panic threshold the slow ones too. Silent ones do not count,
+    /// as they may be cut off from the network.
+    private long fastEnough(long directors) {
+        long well = cluster.withHealth(directors, DirectorHealth.UP);
+        long answering = well | cluster.withHealth(directors & ~well, DirectorHealth.SLOW);
+        boolean panic = well == 0
+                || FULL_PERCENT * Long.bitCount(well) < settings.panicThresholdPercent() * Long.bitCount(answering);
+        return panic ? answering : well;
+    }
+
+    /// Excludes Directors with weight 0 and those of other zones, as long as enough others remain.
+    public void applyWeightsAndZones(DirectorChoice choice) {
         choice.prefer(withWeight, ExclusionReason.WEIGHT_ZERO);
         if (isLocalZoneAvailable(choice.remaining())) {
             choice.excludeAllBut(local, ExclusionReason.OTHER_ZONE);
@@ -90,7 +112,7 @@ public final class ServiceRotation {
 
     /// The Directors that should have long-lived connections: as by a choice, but whatever they have in flight.
     public long inRotation() {
-        long healthy = endpoints.selectable(cluster.candidates());
+        long healthy = fastEnough(endpoints.selectable(cluster.candidates()));
         long weighted = (healthy & withWeight) == 0 ? healthy : healthy & withWeight;
         return isLocalZoneAvailable(weighted) ? weighted & local : weighted;
     }
@@ -128,7 +150,7 @@ public final class ServiceRotation {
         if (settings.slowStart().isZero()) {
             return;
         }
-        long candidates = cluster.candidates();
+        long candidates = fastEnough(cluster.candidates());
         for (long bits = withService; bits != 0; bits &= bits - 1) {
             int index = Long.numberOfTrailingZeros(bits);
             var endpoint = endpoints.endpoint(index);
@@ -181,6 +203,13 @@ public final class ServiceRotation {
 
     public boolean hasService(int index) {
         return (withService & 1L << index) != 0;
+    }
+
+    /// The share of each Director after its slow start.
+    public int[] fullShares() {
+        return IntStream.range(0, cluster.directorCount())
+                .map(index -> FULL_PERCENT * fullWeight(index))
+                .toArray();
     }
 
     /// The weight after a slow start. Directors with weight 0 share equally what is left to them.

@@ -1530,7 +1530,7 @@ components:
               description: When this gateway last noticed that a backup was restored; null if it has not since its start
     ExclusionReason:
       description: Why a Director does not get an exchange; null if it can
-      enum: [disabled, draining, withdrawn, not_checked, unhealthy, no_service, already_tried, ejected, no_http2, circuit_open, weight_zero, other_zone, rebalancing, hash_load_limit, null]
+      enum: [disabled, draining, withdrawn, not_checked, unhealthy, no_service, already_tried, ejected, no_http2, circuit_open, weight_zero, other_zone, rebalancing, hash_load_limit, slow, refusing, other_channel, null]
     Explanation:
       type: object
       description: Its other keys are those of the access log
@@ -1579,8 +1579,8 @@ components:
         expires_at: {$ref: "#/components/schemas/Time"}
     ConditionState:
       anyOf:
-        - {description: Of a Director, enum: [healthy, connected, requests_failing, starting, down, not_connected, never_connected, draining, drained, updating, rolled_back, outdated_configuration, disabled]}
-        - {description: Of a cluster, enum: [healthy, requests_failing, service_missing, forming, degraded, no_quorum, down, updating, update_paused, update_waiting, update_failed, outdated_configuration, certificate_expiring, token_expiring, no_valid_token, disabled]}
+        - {description: Of a Director, enum: [healthy, slow, connected, requests_failing, starting, down, not_connected, never_connected, draining, drained, updating, rolled_back, outdated_configuration, disabled]}
+        - {description: Of a cluster, enum: [healthy, requests_failing, service_missing, forming, degraded, slow, no_quorum, down, updating, update_paused, update_waiting, update_failed, outdated_configuration, certificate_expiring, token_expiring, no_valid_token, disabled]}
     Condition:
       type: object
       description: Whether it needs an operator, as this gateway sees it

@@ -316,7 +316,6 @@ class AdminCommandsIT {
                 0,
                 0,
                 0,
-                0,
                 new DirectorRotationStatus(100, null, "", null));
     }
 }

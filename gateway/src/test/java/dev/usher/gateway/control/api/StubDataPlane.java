@@ -41,7 +41,6 @@ final class StubDataPlane implements DataPlaneDirectorStatuses {
                 inFlight.getOrDefault(name, 0),
                 10,
                 1,
-                0,
                 1_800_000_000_000L,
                 new DirectorRotationStatus(100, null, "", null));
     }

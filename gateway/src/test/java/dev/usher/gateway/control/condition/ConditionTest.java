@@ -32,6 +32,7 @@ class ConditionTest {
             standalone unknown  | connected ok null
             unused              | healthy ok null
             unused down         | down error 2
+            slow                | slow warning 2
             down lost           | down error 2
             unhealthy           | down error null
             down starting       | starting active null
@@ -58,6 +59,7 @@ class ConditionTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             up,up,up            | UNUSED  | healthy ok       |
+            slow,slow,up        | UNUSED  | slow warning     | d-1 and d-2 are slow. 3 of 3 Directors take traffic.
             up,draining down,up | REACHED | healthy ok       |
             draining,draining,up | UNUSED | degraded warning | d-1 and d-2 are drained. 1 of 3 Directors takes traffic.
             up,down,up          | REACHED | degraded warning | d-2 is down. The next failure loses quorum.
@@ -155,11 +157,10 @@ class ConditionTest {
         var status = new DirectorStatus(
                 ClusterFixtures.CLUSTER,
                 name,
-                !words.contains("down"),
-                "",
+                !words.contains("down") && !words.contains("slow"),
+                words.contains("slow") ? "slow" : "",
                 "",
                 words.contains("busy") ? 1 : 0,
-                0,
                 0,
                 0,
                 2,

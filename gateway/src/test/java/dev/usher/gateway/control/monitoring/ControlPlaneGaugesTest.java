@@ -144,7 +144,6 @@ class ControlPlaneGaugesTest {
                 0,
                 0,
                 0,
-                0,
                 new DirectorRotationStatus(100, null, "", null));
 
         assertThat(ConditionGauges.cause(status)).isEqualTo(cause);

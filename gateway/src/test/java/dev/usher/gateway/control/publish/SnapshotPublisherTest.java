@@ -178,7 +178,14 @@ class SnapshotPublisherTest {
                         CLUSTER, director(number), "127.0.0.1", Map.of(HTTP, 9000 + number), Eligibility.ELIGIBLE, 0))
                 .toList();
         var health = new HealthSettings(
-                HealthSettings.CheckKind.HTTP, HTTP, "/health", Duration.ofMillis(500), Duration.ofMillis(400), 2, 2);
+                HealthSettings.CheckKind.HTTP,
+                HTTP,
+                "/health",
+                Duration.ofMillis(500),
+                Duration.ofMillis(400),
+                Duration.ofSeconds(10),
+                2,
+                2);
         var token = new Token(new TokenName("branch"), new TokenDigest(1, 2, 3, 4), Long.MAX_VALUE, Set.of(), null);
         var cluster = new Cluster(
                 CLUSTER,

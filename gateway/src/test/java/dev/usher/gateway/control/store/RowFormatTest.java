@@ -59,7 +59,7 @@ class RowFormatTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
                     true  | {"spool": {"size": "1GiB"}}
-                    true  | {"balancing": {"policy": "by_moon", "panic_threshold": 50}}
+                    true  | {"balancing": {"policy": "by_moon", "tide_threshold": 50}}
                     true  | {"update": {"mode": "manual"}}
                     true  | {"health": {"slow_after": "1s"}, "services": {"http": {"headers": {}}}}
                     false | {"health": {"check": "quic"}}

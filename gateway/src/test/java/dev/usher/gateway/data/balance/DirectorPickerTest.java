@@ -171,7 +171,8 @@ class DirectorPickerTest {
     private static boolean isCandidate(ClusterBalancingState cluster, long excluded, int index) {
         return (excluded & 1L << index) == 0
                 && cluster.director(index).eligibility() == Eligibility.ELIGIBLE
-                && cluster.directorState(index).healthStatus().health() == DirectorHealth.UP;
+                && List.of(DirectorHealth.UP, DirectorHealth.SLOW, DirectorHealth.SILENT)
+                        .contains(cluster.directorState(index).healthStatus().health());
     }
 
     private static void occupy(ClusterBalancingState cluster, int index, int exchanges) {

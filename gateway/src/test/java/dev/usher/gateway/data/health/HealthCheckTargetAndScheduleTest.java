@@ -55,7 +55,14 @@ class HealthCheckTargetAndScheduleTest {
     /// @param service the one that has `tls`
     private static ProbeTarget check(CheckKind kind, String service, @Nullable DirectorTls tls) {
         var health = new HealthSettings(
-                kind, SampleClusters.HTTP, "/health", Duration.ofMillis(500), Duration.ofMillis(400), 2, 2);
+                kind,
+                SampleClusters.HTTP,
+                "/health",
+                Duration.ofMillis(500),
+                Duration.ofMillis(400),
+                Duration.ofSeconds(10),
+                2,
+                2);
         var director = SampleClusters.director("director-1", 1);
         var cluster = new Cluster(
                 SampleClusters.EU_WEST,

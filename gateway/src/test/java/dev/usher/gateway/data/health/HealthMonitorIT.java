@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
+import dev.usher.gateway.core.config.HealthSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.status.DirectorEvent;
@@ -69,12 +70,13 @@ class HealthMonitorIT {
     }
 
     @Test
-    void aHungDirectorIsDown() throws InterruptedException {
+    void aHungDirectorIsDownAfterTheSilenceTimeout() throws InterruptedException {
         startAndAwaitHealthy(OFTEN, Duration.ofMillis(400));
 
         responsesHang = true;
 
         assertThat(nextChange().reason()).startsWith("timeout 127.0.0.1:");
+        assertThat(nextChange().reason()).endsWith("no answer in 1000ms");
         assertThat(cutCauses.take()).isEqualTo(RejectionCause.DIRECTOR_TIMEOUT);
     }
 
@@ -125,7 +127,15 @@ class HealthMonitorIT {
                 1,
                 SampleClusters.cluster(
                         BalancingPolicy.LEAST_REQUESTS,
-                        SampleClusters.healthCheck(interval, timeout),
+                        new HealthSettings(
+                                HealthSettings.CheckKind.HTTP,
+                                SampleClusters.HTTP,
+                                "/health",
+                                interval,
+                                timeout,
+                                Duration.ofSeconds(1),
+                                2,
+                                2),
                         List.of(director()))));
         assertThat(nextChange().healthy()).isTrue();
     }

@@ -300,7 +300,7 @@ class HealthMonitorTest {
         apply(SampleClusters.healthCheck(Duration.ofSeconds(5), Duration.ofSeconds(1)), SampleClusters.directors(2));
 
         assertThat(state(1).passesHealthChecks()).isTrue();
-        assertThat(checks.firstRunning(1).check.timeout()).isEqualTo(Duration.ofSeconds(1));
+        assertThat(checks.firstRunning(1).check.timeouts().slow()).isEqualTo(Duration.ofSeconds(1));
         assertThat(checks.started.getFirst().stopped).isTrue();
     }
 
@@ -352,6 +352,7 @@ class HealthMonitorTest {
                 "/",
                 CHECK.interval(),
                 CHECK.timeout(),
+                CHECK.silenceTimeout(),
                 CHECK.healthyAfter(),
                 CHECK.unhealthyAfter());
 

@@ -104,14 +104,16 @@ class DirectorProtocolIT {
     }
 
     @Test
-    void aDirectorThatAnswersUnavailableIsEjectedUnlessItSaysWhenToRetry() throws Exception {
-        assertThat(ejectedWhenOneAnswers("grpc-status: 14")).isTrue();
-        assertThat(ejectedWhenOneAnswers("grpc-status: 14", "grpc-status-details-bin: AA"))
-                .isFalse();
+    void grpcRefusalsAreCountedAndEjectNobody() throws Exception {
+        assertThat(failuresWhenOneAnswers("grpc-status: 14")).isGreaterThan(5);
+        assertThat(failuresWhenOneAnswers("grpc-status: 14", "grpc-status-details-bin: AA"))
+                .isGreaterThan(5);
+        assertThat(failuresWhenOneAnswers("grpc-status: 8")).isGreaterThan(5);
+        assertThat(failuresWhenOneAnswers("grpc-status: 3")).isZero();
     }
 
     /// Sends calls to two Directors in turn, of which only the second one succeeds.
-    private static boolean ejectedWhenOneAnswers(String... statusFields) throws Exception {
+    private static long failuresWhenOneAnswers(String... statusFields) throws Exception {
         try (var first = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
                 var second = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
                 var gateway = TestGatewayOptions.with()
@@ -122,17 +124,18 @@ class DirectorProtocolIT {
             var servers = List.of(
                     Thread.ofVirtual().start(() -> answerAll(first, statusFields)),
                     Thread.ofVirtual().start(() -> answerAll(second, "grpc-status: 0")));
-            for (int id = 1; id <= 2 * 12; id += 2) {
+            for (int id = 1; id <= 2 * 200; id += 2) {
                 client.request(id, "POST", "/", true, GRPC);
                 client.response(id);
             }
-            boolean ejected = gateway.ejected().contains(gateway.directorState("one"));
+            gateway.awaitIdle();
+            assertThat(gateway.ejected()).isEmpty();
             gateway.dataPlane().closeIdleUpstream(gateway.directorState("one"));
             gateway.dataPlane().closeIdleUpstream(gateway.directorState("two"));
             for (var server : servers) {
                 server.join();
             }
-            return ejected;
+            return gateway.directorState("one").failures();
         }
     }
 

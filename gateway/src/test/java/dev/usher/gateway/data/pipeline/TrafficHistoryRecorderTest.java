@@ -41,8 +41,7 @@ class TrafficHistoryRecorderTest {
     @Test
     void aStepIsKeptForFifteenMinutes() {
         acquire().release(true);
-        acquire().release(false);
-        director.countErrorResponse();
+        acquire().release(true);
         var open = acquire();
         time.advance(TrafficSeries.STEP);
         open.release(false);

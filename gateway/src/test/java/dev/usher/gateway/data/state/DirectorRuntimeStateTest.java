@@ -66,7 +66,7 @@ class DirectorRuntimeStateTest {
     }
 
     @ParameterizedTest
-    @EnumSource(value = DirectorHealth.class, mode = Mode.EXCLUDE, names = "UP")
+    @EnumSource(value = DirectorHealth.class, mode = Mode.EXCLUDE, names = {"UP", "SLOW", "SILENT"})
     void liveTrafficDoesNotOverruleHealthChecks(DirectorHealth health) {
         var status = new HealthStatus(health, "checked", 5);
         state.updateHealthCheckStatus(status);

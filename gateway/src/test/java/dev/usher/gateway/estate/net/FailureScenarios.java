@@ -27,8 +27,10 @@ final class FailureScenarios {
     private static final Duration JOIN_LIMIT = Duration.ofSeconds(90);
 
     /// One of each kind: killed process, hanging process, partition, restart of all sidecars, packet loss.
-    private static final Set<String> REPRESENTATIVE =
-            Set.of("Director and sidecar killed", "Director hangs", "network partition with a gateway on each side");
+    private static final Set<String> REPRESENTATIVE = Set.of(
+            "Director and sidecar killed",
+            "Director and sidecar hang",
+            "network partition with a gateway on each side");
 
     private final NamespaceEstate estate;
     private final NamespaceNetwork network;

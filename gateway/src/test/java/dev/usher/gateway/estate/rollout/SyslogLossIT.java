@@ -104,7 +104,7 @@ class SyslogLossIT {
         awaitInUse(machine);
         setHealthTimeout("1s");
         machine.signalDirector("STOP");
-        awaitState(machine, "unhealthy", "withdrawn");
+        awaitState(machine, "slow");
         awaitProgress("SIGSTOP");
         setHealthTimeout("10s");
     }

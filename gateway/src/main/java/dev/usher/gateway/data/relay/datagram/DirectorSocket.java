@@ -59,7 +59,7 @@ final class DirectorSocket {
             throw failure;
         }
         this.segmented = socket.supportsSegments();
-        this.slot = InFlightSlot.acquire(endpoint);
+        this.slot = InFlightSlot.acquireIdle(endpoint);
         this.lastWriteNanos = context.nowNanos - READ_NANOS;
     }
 
@@ -137,7 +137,7 @@ final class DirectorSocket {
     /// Closes the socket once it is settled; until then replies are relayed.
     void retire() {
         var ejection = endpoint().ejection();
-        if (isDirectorDown() || ejection != null && ejection.udp()) {
+        if (isDirectorDownOrSilent() || ejection != null && ejection.udp()) {
             close(true);
         } else if (isSettled()) {
             close(false);
@@ -155,13 +155,15 @@ final class DirectorSocket {
             slot.release(failed);
             if (failed) {
                 owner.onDirectorFailed(
-                        this, recent.within(isDirectorDown() ? UNREAD_IF_DOWN : UNREAD_IF_REFUSED, context.nowNanos));
+                        this,
+                        recent.within(isDirectorDownOrSilent() ? UNREAD_IF_DOWN : UNREAD_IF_REFUSED, context.nowNanos));
             }
         }
     }
 
-    private boolean isDirectorDown() {
-        return endpoint().director().healthCheckStatus().health() == DirectorHealth.DOWN;
+    private boolean isDirectorDownOrSilent() {
+        var health = endpoint().director().healthCheckStatus().health();
+        return health == DirectorHealth.DOWN || health == DirectorHealth.SILENT;
     }
 
     private void onReady() {

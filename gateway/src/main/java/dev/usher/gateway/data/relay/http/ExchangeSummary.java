@@ -9,6 +9,7 @@ import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.LatencyHistogram;
 import dev.usher.gateway.data.state.TrafficCounters;
 import dev.usher.gateway.data.state.TrafficCounters.Count;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Timings, byte counts and outcome of one exchange, for metrics and the access log. [HttpExchange] fills in
@@ -16,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 public final class ExchangeSummary {
     /// A method may be as long as the whole head, and thousands are kept for `explain` and in spans.
     private static final int METHOD_LENGTH_MAX = 32;
+
+    /// UNKNOWN, RESOURCE_EXHAUSTED, INTERNAL and UNAVAILABLE.
+    private static final Set<Integer> GRPC_REFUSALS = Set.of(2, 8, 13, 14);
 
     /// The client's address, as reported by trusted proxies.
     IpAddress source;
@@ -172,7 +176,13 @@ public final class ExchangeSummary {
         }
     }
 
-    boolean isServerError() {
+    /// Whether the Director has answered that it is busy or has failed, as opposed to a mistake in the request.
+    boolean isRefusal() {
+        return completed
+                && (status == 429 || status >= 500 || grpcStatus != null && GRPC_REFUSALS.contains(grpcStatus));
+    }
+
+    private boolean isServerError() {
         return status >= 500 || grpcUnavailable;
     }
 

@@ -253,11 +253,12 @@ public final class HttpExchange {
 
     void onResponseEnd() {
         summary.completed = true;
-        if (summary.grpcUnavailable) {
-            reportFailure("answered grpc-status 14, UNAVAILABLE");
-        } else if (failureReason != null) {
+        if (slot != null) {
+            slot.endpoint().recordResponse(summary.isRefusal());
+        }
+        if (failureReason != null) {
             reportFailure(failureReason);
-        } else if (slot != null && !isServerFailure(summary.status)) {
+        } else if (slot != null && !isServerFailure(summary.status) && !summary.grpcUnavailable) {
             slot.endpoint().recordSuccess();
         }
         client.flush();
@@ -278,6 +279,7 @@ public final class HttpExchange {
     void onWebSocketOpened(HttpHead response) {
         onResponseStart(response.status);
         Objects.requireNonNull(slot).endpoint().recordSuccess();
+        slot.setIdle(true);
         webSocket = new WebSocketRelay(this, Objects.requireNonNull(director), context);
         boolean subprotocolRequired = request.head().otherSubprotocolsEnd > 0;
         request.compactHead();
@@ -365,6 +367,7 @@ public final class HttpExchange {
     /// Cuts the exchange if its time is up; not while it only waits for its response, as the client would repeat a
     /// request that the Director is processing.
     void checkCut(long now) {
+        recordProgress();
         checkClientSpeed(now);
         if (ended || request.complete() && !responseStarted) {
             return;
@@ -376,6 +379,15 @@ public final class HttpExchange {
             webSocket.drain(cause);
         } else if (cause != null) {
             cut(cause);
+        }
+    }
+
+    private void recordProgress() {
+        if (slot != null && webSocket != null) {
+            slot.recordProgress(webSocket.bytesFromClient(), webSocket.bytesFromDirector(), false);
+        } else if (slot != null && director != null) {
+            boolean waits = request.complete() && !responseStarted || pendingBytes() > 0;
+            slot.recordProgress(client.receivedBytes(), director.receivedBytes(), waits);
         }
     }
 
@@ -472,10 +484,7 @@ public final class HttpExchange {
         callbacks.onEnded(this);
         request.release();
         if (slot != null) {
-            slot.release(directorFailed);
-            if (summary.isServerError() && summary.completed && !directorFailed) {
-                slot.director().countErrorResponse();
-            }
+            slot.release(directorFailed || summary.isRefusal());
         }
     }
 

@@ -402,6 +402,11 @@ public final class HttpHead implements RoutableRequest {
         return i < 0 || isListedInConnection(i) ? 0 : HashKeys.of(bytes, valueStart[i], valueEnd[i]);
     }
 
+    @Override
+    public long hashOfQueryParameter(String name) {
+        return HashKeys.ofQueryParameter(bytes, pathEnd, queryEnd, name);
+    }
+
     /// A field that is listed in Connection does not count, as the Director does not get it.
     @Override
     public boolean hasField(String name, String value) {

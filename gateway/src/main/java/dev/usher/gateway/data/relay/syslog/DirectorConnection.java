@@ -53,7 +53,7 @@ final class DirectorConnection implements TcpPeer.Listener {
     }
 
     DirectorConnection(EndpointHealth endpoint, TcpRelayCallbacks callbacks, Owner owner) {
-        this.slot = InFlightSlot.acquire(endpoint);
+        this.slot = InFlightSlot.acquireIdle(endpoint);
         this.callbacks = callbacks;
         this.owner = owner;
     }

@@ -35,6 +35,9 @@ public final class ByteRelay implements TcpRelay {
     /// While memory is short, a connection that holds bytes and passes none on for this long is cut.
     private static final long STALL_NANOS = Duration.ofSeconds(5).toNanos();
 
+    /// A connection that has passed nothing for this long is no load for the balancer.
+    private static final long NO_LOAD_NANOS = Duration.ofSeconds(1).toNanos();
+
     private final TcpPeer device;
     private final TcpRelayCallbacks callbacks;
     private final ListenerTimeouts timeouts;
@@ -171,6 +174,9 @@ public final class ByteRelay implements TcpRelay {
     public void runPeriodicTasks(long nowNanos) {
         long pending = reportBuffered();
         long idleNanos = nowNanos - lastActivityNanos;
+        if (director != null) {
+            director.slot.setIdle(pending == 0 && idleNanos >= NO_LOAD_NANOS);
+        }
         boolean halfClosed = (deviceEnded || directorEnded) && pending == 0;
         if (idleNanos >= timeouts.idle().toNanos()
                 || halfClosed && idleNanos >= timeouts.response().toNanos()) {
