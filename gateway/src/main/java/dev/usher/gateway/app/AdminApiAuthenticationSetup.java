@@ -57,6 +57,11 @@ final class AdminApiAuthenticationSetup implements AutoCloseable {
         this.logins = new LoginAuthenticator(new OperatorAccounts(loadUsers(settings)), sessions);
         this.apiTokens = new ApiTokenAuthenticator(settings.apiTokens());
         this.trustedProxies = IpAllowList.of(settings.trustedProxies());
+        if (firstUser == null
+                && settings.users().isEmpty()
+                && settings.apiTokens().isEmpty()) {
+            LOG.log(Level.INFO, "nobody can log in: the console and commands need admin.users or admin.api_tokens");
+        }
     }
 
     /// @param onFirstUserCreated gets the first user's e-mail address and password when it is created, and

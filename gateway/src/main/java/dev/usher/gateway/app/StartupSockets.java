@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// @param predecessor null unless it takes over
 record StartupSockets(ServerSockets sockets, @Nullable Predecessor predecessor) {
 
+    private static final System.Logger LOG = System.getLogger(StartupSockets.class.getName());
+
     /// Gets the sockets of the running gateway if `takeover` is asked for and there is one; otherwise those of systemd.
     ///
     /// @throws IOException also when this gateway runs already and is not to be replaced
@@ -33,6 +35,12 @@ record StartupSockets(ServerSockets sockets, @Nullable Predecessor predecessor) 
         if (Files.exists(socket) && new CommandSocketClient(socket).exists()) {
             throw new IOException("gateway " + configuration.gateway().name() + " runs already, and listens on "
                     + socket + " (expected: --takeover to replace it, or another gateway.name)");
+        }
+        if (takeover) {
+            LOG.log(
+                    System.Logger.Level.INFO,
+                    "no gateway offers a takeover at {0}; one that still holds the ports must be stopped first",
+                    socket);
         }
         return new StartupSockets(
                 InheritedSocketMatcher.assign(

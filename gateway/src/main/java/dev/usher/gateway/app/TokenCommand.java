@@ -46,7 +46,8 @@ final class TokenCommand implements Runnable {
                 names = "--expires",
                 paramLabel = "TIME",
                 converter = AccessTokenCommands.ValidityConverter.class,
-                description = "1_month, 3_months (default), 1_year or unlimited.")
+                description =
+                        "1_month, 3_months (default), 1_year or unlimited. Not with --api, whose token never expires.")
         protected Validity expires = Validity.THREE_MONTHS;
     }
 

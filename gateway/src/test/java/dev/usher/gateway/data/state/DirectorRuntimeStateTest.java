@@ -66,7 +66,10 @@ class DirectorRuntimeStateTest {
     }
 
     @ParameterizedTest
-    @EnumSource(value = DirectorHealth.class, mode = Mode.EXCLUDE, names = {"UP", "SLOW", "SILENT"})
+    @EnumSource(
+            value = DirectorHealth.class,
+            mode = Mode.EXCLUDE,
+            names = {"UP", "SLOW", "SILENT"})
     void liveTrafficDoesNotOverruleHealthChecks(DirectorHealth health) {
         var status = new HealthStatus(health, "checked", 5);
         state.updateHealthCheckStatus(status);

@@ -35,6 +35,8 @@ final class SqlSchemaMigrator {
     /// from being garbage-collected.
     private static final Logger FLYWAY_LOG = Logger.getLogger("org.flywaydb");
 
+    private static final System.Logger LOG = System.getLogger(SqlSchemaMigrator.class.getName());
+
     private SqlSchemaMigrator() {}
 
     /// @param dialect folder of the migrations for this kind of database only
@@ -57,6 +59,13 @@ final class SqlSchemaMigrator {
         if (found < LATEST_VERSION) {
             apply(flyway(source, HISTORY_TABLE, "every", dialect)
                     .placeholders(Map.of("known", String.valueOf(expectedStoreId))));
+            if (found > 0) {
+                LOG.log(
+                        System.Logger.Level.INFO,
+                        "store: migrated from schema version {0} to {1}; the older Usher needs its backup to start again",
+                        found,
+                        LATEST_VERSION);
+            }
         }
         if (additions < LATEST_ADDITION) {
             // Without a baseline, Flyway starts no history in a database that has tables.
