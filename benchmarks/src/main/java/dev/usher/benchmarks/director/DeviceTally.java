@@ -9,11 +9,11 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/// What one [DeviceDirector] has received, in a file that it shares with the benchmark by memory mapping, so that
+/// What one stub Director has received, in a file that it shares with the benchmark by memory mapping, so that
 /// `kill -9` loses no count. *Thread-safe:* counters are atomic; only copies of one message race for its byte.
 public final class DeviceTally {
 
-    /// The syslog streams have the numbers below this one.
+    /// The last stream. The syslog streams of a [DeviceDirector] have the numbers below it.
     public static final int DATAGRAM_STREAM = 3;
     /// Sequence numbers of a stream are below this.
     public static final int SEQUENCES = 1 << 24;

@@ -55,7 +55,8 @@ final class DeviceDirectorProcess implements AutoCloseable {
         process = launch();
     }
 
-    private ChildProcess launch() {
+    /// The command that runs a stub Director in a small JVM.
+    static List<String> javaCommand(Class<?> director, String... arguments) {
         var command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
@@ -63,8 +64,13 @@ final class DeviceDirectorProcess implements AutoCloseable {
                 "-Xmx96m",
                 "-cp",
                 System.getProperty("java.class.path"),
-                DeviceDirector.class.getName(),
-                name + ".tally"));
+                director.getName()));
+        command.addAll(List.of(arguments));
+        return command;
+    }
+
+    private ChildProcess launch() {
+        var command = new ArrayList<>(javaCommand(DeviceDirector.class, name + ".tally"));
         ports.all().forEach(port -> command.add(port.toString()));
         var child = ChildProcess.start(folder, name, CoreAssignment.LOAD, command);
         child.firstLine();

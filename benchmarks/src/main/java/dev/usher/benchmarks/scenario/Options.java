@@ -37,7 +37,7 @@ record Options(Path home, Path out, RunLength runLength, boolean withUsher, List
         return new Options(home, out, runLength, usher, workloads);
     }
 
-    private static String value(ArrayDeque<String> remaining, String option) {
+    static String value(ArrayDeque<String> remaining, String option) {
         if (remaining.isEmpty()) {
             throw new IllegalArgumentException(option + ": nothing (expected: a value)");
         }

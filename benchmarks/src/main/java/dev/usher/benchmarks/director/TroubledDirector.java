@@ -1,0 +1,134 @@
+package dev.usher.benchmarks.director;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.Executors;
+import java.util.regex.Pattern;
+
+/// A stub Director for HTTP and syslog that can be made slow or full: `TroubledDirector TALLY ADDRESS`. It counts the
+/// messages of `NumberedLoad` in a [DeviceTally]. Its ports are fixed, since it runs in a network namespace.
+/// *Thread-safe:* a thread for each request and each syslog connection.
+public final class TroubledDirector {
+
+    public static final int HTTP_PORT = 9001;
+    public static final int SYSLOG_PORT = 9002;
+    /// How long a request takes without trouble.
+    public static final Duration WORK = Duration.ofMillis(50);
+
+    private static final Duration DELAY = Duration.ofMillis(600);
+    private static final int BACKLOG = 1024;
+    private static final Pattern NUMBERS = Pattern.compile("<38>.* stream=(\\d) sequence=(\\d+) end");
+
+    private final DeviceTally tally;
+    private volatile Trouble trouble = Trouble.NONE;
+
+    /// Set by `GET /trouble?NAME`.
+    public enum Trouble {
+        NONE,
+        SLOW_HEALTH,
+        /// Health checks, requests and each read of syslog are delayed.
+        SLOW,
+        /// Requests are refused at once and syslog is not read, but health checks pass.
+        FULL
+    }
+
+    private TroubledDirector(DeviceTally tally) {
+        this.tally = tally;
+    }
+
+    /// Prints one line when all ports are open.
+    public static void main(String[] args) throws IOException {
+        // Closing an idle connection can fail a request by chance.
+        System.setProperty("sun.net.httpserver.idleInterval", "600");
+        System.setProperty("sun.net.httpserver.maxIdleConnections", "10000");
+        var director = new TroubledDirector(new DeviceTally(Path.of(args[0])));
+        var address = InetAddress.ofLiteral(args[1]);
+        try (var syslog = new ServerSocket(SYSLOG_PORT, BACKLOG, address)) {
+            var http = HttpServer.create(new InetSocketAddress(address, HTTP_PORT), BACKLOG);
+            http.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
+            http.createContext("/health", director::answerHealthCheck);
+            http.createContext("/events", director::recordRequest);
+            http.createContext("/trouble", director::setTrouble);
+            http.start();
+            System.out.println("ready");
+            while (true) {
+                var connection = syslog.accept();
+                Thread.startVirtualThread(() -> director.recordMessages(connection));
+            }
+        }
+    }
+
+    private void answerHealthCheck(HttpExchange exchange) throws IOException {
+        if (trouble == Trouble.SLOW_HEALTH || trouble == Trouble.SLOW) {
+            pause(DELAY);
+        }
+        exchange.getResponseHeaders().set("Director", exchange.getLocalAddress().toString());
+        respond(exchange, 200);
+    }
+
+    private void recordRequest(HttpExchange exchange) throws IOException {
+        var body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.US_ASCII);
+        if (trouble == Trouble.FULL) {
+            exchange.getResponseHeaders().set("Retry-After", "1");
+            respond(exchange, 503);
+            return;
+        }
+        recordMessage(body.strip());
+        pause(trouble == Trouble.SLOW ? DELAY : WORK);
+        respond(exchange, 200);
+    }
+
+    private void setTrouble(HttpExchange exchange) throws IOException {
+        trouble = Trouble.valueOf(exchange.getRequestURI().getQuery());
+        respond(exchange, 200);
+    }
+
+    private static void respond(HttpExchange exchange, int status) throws IOException {
+        try (exchange) {
+            exchange.sendResponseHeaders(status, -1);
+        }
+    }
+
+    private void recordMessages(Socket connection) {
+        try (var lines =
+                new BufferedReader(new InputStreamReader(connection.getInputStream(), StandardCharsets.US_ASCII))) {
+            for (var line = lines.readLine(); line != null; line = lines.readLine()) {
+                recordMessage(line);
+                if (trouble == Trouble.SLOW && !lines.ready()) {
+                    pause(DELAY);
+                }
+                while (trouble == Trouble.FULL) {
+                    pause(WORK);
+                }
+            }
+        } catch (IOException _) {
+            // A proxy may reset a connection.
+        }
+    }
+
+    /// What is not a whole message is ignored, and so counts as lost. After a pause, two copies can arrive at once.
+    private synchronized void recordMessage(String message) {
+        var numbers = NUMBERS.matcher(message);
+        if (numbers.matches()) {
+            tally.addArrival(Integer.parseInt(numbers.group(1)), Integer.parseInt(numbers.group(2)));
+        }
+    }
+
+    private static void pause(Duration duration) {
+        try {
+            Thread.sleep(duration);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

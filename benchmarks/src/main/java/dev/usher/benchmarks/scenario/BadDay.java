@@ -1,0 +1,43 @@
+package dev.usher.benchmarks.scenario;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Locale;
+
+/// The faults of the scenario `bad-days`, in the order in which they run.
+enum BadDay {
+    STEADY("No fault", 2),
+    /// Longer than the 10 s for which Usher tolerates silence.
+    SLOW_HEALTH("All health endpoints take 0.6 s, for %d s", 12),
+    ALL_SLOW("All Directors take 0.6 s for everything, for %d s", 6),
+    PAUSED("One Director is paused for %d s", 2),
+    PROXY_PAUSED("The proxy is paused for %d s", 2),
+    FULL("One Director is full for %d s", 6),
+    /// Longer than the 30 s for which Java keeps an address.
+    DNS_AWAY("The name server is silent for %d s", 32),
+    /// Late, because the JVM that replaces it is slow at first.
+    KILLED("One Director is killed", 3),
+    /// Last, because the Directors do not move back.
+    ADDRESS_CHANGED("All addresses change, and the old ones end after %d s", 2);
+
+    final String title;
+    final Duration duration;
+
+    BadDay(String title, int seconds) {
+        this.title = title.formatted(seconds);
+        this.duration = Duration.ofSeconds(seconds);
+    }
+
+    static BadDay named(String name) {
+        return Arrays.stream(values())
+                .filter(day -> day.key().equals(name))
+                .findAny()
+                .orElseThrow(() -> new IllegalArgumentException("--only: %s (expected: some of %s)"
+                        .formatted(
+                                name, Arrays.stream(values()).map(BadDay::key).toList())));
+    }
+
+    String key() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

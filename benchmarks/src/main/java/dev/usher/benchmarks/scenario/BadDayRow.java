@@ -1,0 +1,56 @@
+package dev.usher.benchmarks.scenario;
+
+import dev.usher.benchmarks.director.TroubledDirector;
+import dev.usher.benchmarks.load.NumberedLoad;
+
+/// The counts of both proxies for one fault and one kind of traffic, and their comparison. *Immutable.*
+record BadDayRow(BadDay day, Traffic traffic, MessageCounts usher, MessageCounts haproxy) {
+
+    /// Chance decides how many of these a Director holds when it is killed, and no proxy may repeat them.
+    static final int REQUESTS_IN_FLIGHT = (int)
+            TroubledDirector.WORK.multipliedBy(NumberedLoad.REQUESTS_PER_SECOND).toSeconds();
+
+    enum Traffic {
+        HTTP("HTTP"),
+        SYSLOG("syslog");
+
+        final String title;
+
+        Traffic(String title) {
+            this.title = title;
+        }
+    }
+
+    /// How Usher did.
+    enum Rating {
+        BETTER("better"),
+        SAME("the same"),
+        WITHIN_CHANCE("within chance"),
+        DUPLICATES_FOR_LOSS("duplicates in place of loss"),
+        WORSE("**worse**");
+
+        final String title;
+
+        Rating(String title) {
+            this.title = title;
+        }
+    }
+
+    /// A loss is worse than a failure, which the sender knows of. Only fewer losses excuse more duplicates.
+    Rating rating() {
+        var chance = day == BadDay.KILLED && traffic == Traffic.HTTP ? REQUESTS_IN_FLIGHT : 0;
+        var moreLost = usher.lost() - haproxy.lost();
+        var moreFailedOrLost = usher.failed() - haproxy.failed() + moreLost;
+        var moreDuplicated = usher.duplicated() - haproxy.duplicated();
+        if (moreLost > 0 || moreFailedOrLost > chance) {
+            return Rating.WORSE;
+        }
+        if (moreDuplicated > 0) {
+            return moreLost < 0 ? Rating.DUPLICATES_FOR_LOSS : Rating.WORSE;
+        }
+        if (moreLost < 0 || moreDuplicated < 0 || moreFailedOrLost < -chance) {
+            return Rating.BETTER;
+        }
+        return moreFailedOrLost == 0 ? Rating.SAME : Rating.WITHIN_CHANCE;
+    }
+}
