@@ -115,6 +115,13 @@ final class UdpListenerSettingsReader implements ListenerSettings.ProtocolReader
                     "source_address",
                     "syslog_header (expected: none, proxy_v2 or transparent, as flows are not syslog)");
         }
+        if (mode == SourceAddressMode.NONE && flow != FlowProtocol.NONE) {
+            section.addWarning(
+                    "flow",
+                    ClusterPolicies.lowerCaseName(flow)
+                            + " without source_address: collectors see one address for all exporters, and can mix up"
+                            + " their templates and sampling rates (expected: source_address: transparent, or proxy_v2)");
+        }
         if (mode == SourceAddressMode.TRANSPARENT && session == SessionMode.NONE) {
             section.addMistake(
                     "session",

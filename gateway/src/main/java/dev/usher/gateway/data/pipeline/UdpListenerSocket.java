@@ -1,6 +1,8 @@
 package dev.usher.gateway.data.pipeline;
 
 import dev.usher.gateway.core.config.UdpListenerSettings;
+import dev.usher.gateway.core.config.UdpListenerSettings.FlowProtocol;
+import dev.usher.gateway.data.relay.datagram.SourceSteering;
 import dev.usher.gateway.data.relay.datagram.UdpSocket;
 import io.netty.channel.IoEventLoop;
 import io.netty.channel.epoll.EpollIoHandler;
@@ -13,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// The sockets of a UDP listener, one for each event loop. The kernel gives all datagrams of one source address and
-/// port to the same socket (`SO_REUSEPORT`). *Thread-safe.*
+/// port to the same socket (`SO_REUSEPORT`); with `flow`, all those of one address. *Thread-safe.*
 final class UdpListenerSocket implements ListenerSocket {
     private static final Logger LOG = System.getLogger(UdpListenerSocket.class.getName());
 
@@ -62,6 +64,10 @@ final class UdpListenerSocket implements ListenerSocket {
                     : opened.getFirst().localAddress().getPort();
             return UdpSocket.listen(new InetSocketAddress(host, port), opened.isEmpty(), bufferBytes);
         });
+        if (hasFlows(listener)) {
+            // Datagrams collect in the sockets from now on. A failure is reported at the start.
+            var _ = SourceSteering.byAddress(sockets);
+        }
         return new UdpListenerSocket(listener, netty, sockets, false);
     }
 
@@ -86,6 +92,13 @@ final class UdpListenerSocket implements ListenerSocket {
         return ((UdpListenerSettings) listener.setup().settings().protocol()).receiveBufferBytes();
     }
 
+    private static boolean hasFlows(ListenerContext listener) {
+        return ((UdpListenerSettings) listener.setup().settings().protocol())
+                        .flows()
+                        .protocol()
+                != FlowProtocol.NONE;
+    }
+
     @Override
     public int port() {
         return port;
@@ -99,12 +112,26 @@ final class UdpListenerSocket implements ListenerSocket {
     @Override
     public void start() {
         started = true;
+        steer();
         report(bufferBytes(listener));
         sockets.forEach(netty.serverSockets()::addUdp);
         if (inherited) {
             netty.serverSockets().whenAccepting(() -> pipelines.forEach(UdpSocketPipeline::startListening));
         } else {
             pipelines.forEach(UdpSocketPipeline::startListening);
+        }
+    }
+
+    /// Inherited and shared sockets are steered as their last listener needed it.
+    private void steer() {
+        if (!hasFlows(listener)) {
+            SourceSteering.byAddressAndPort(sockets);
+        } else if (!SourceSteering.byAddress(sockets)) {
+            LOG.log(
+                    Level.WARNING,
+                    "listener {0}: the kernel refused SO_ATTACH_REUSEPORT_CBPF, so the flows of an exporter that sends"
+                            + " from several ports may reach a new Director before its sampling rates",
+                    listener.name);
         }
     }
 

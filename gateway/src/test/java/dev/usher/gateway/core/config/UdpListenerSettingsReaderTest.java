@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,9 +38,26 @@ class UdpListenerSettingsReaderTest {
                 .hasMessageContaining("routes: a match (expected: one target");
     }
 
+    @Test
+    void flowsWithoutTheirSourceAddressGetAWarning() {
+        assertThat(warnings("flow: auto")).singleElement().asString().contains("flow: auto without source_address");
+        assertThat(warnings("flow: ipfix, source_address: none")).hasSize(1);
+        assertThat(warnings("flow: auto, source_address: transparent")).isEmpty();
+        assertThat(warnings("flow: auto, source_address: proxy_v2")).isEmpty();
+        assertThat(warnings("flow: none")).isEmpty();
+    }
+
+    private static List<?> warnings(String keys) {
+        return GatewayConfiguration.parse("test.yaml", file(TARGET + ", " + keys), Path.of(""), _ -> null)
+                .warnings();
+    }
+
+    private static String file(String keys) {
+        return "version: 1\nstore:\nlisteners: [{name: in, protocol: udp, address: '127.0.0.1:514', " + keys + "}]";
+    }
+
     private static ListenerSettings read(String keys) {
-        var text = "version: 1\nstore:\nlisteners: [{name: in, protocol: udp, address: '127.0.0.1:514', " + keys + "}]";
-        return GatewayConfiguration.parse("test.yaml", text, Path.of(""), _ -> null)
+        return GatewayConfiguration.parse("test.yaml", file(keys), Path.of(""), _ -> null)
                 .value()
                 .listeners()
                 .getFirst();

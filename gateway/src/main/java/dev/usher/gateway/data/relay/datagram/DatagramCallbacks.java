@@ -44,7 +44,8 @@ public interface DatagramCallbacks {
     @Nullable
     RejectionCause tryAddSession(IpAddress source);
 
-    /// Whether the sessions of the listener, or those of `source`, are within a tenth of their limit.
+    /// Whether the sessions of the listener, or those of `source`, are within a tenth of their limit, or no file is
+    /// left.
     boolean isNearlyFull(IpAddress source);
 
     void removeSession(IpAddress source);

@@ -28,7 +28,9 @@ final class DatagramForwarder {
 
     private final DatagramRelayContext context;
     private final @Nullable DatagramSession session;
-    private final DatagramQueue queue = new DatagramQueue();
+    private final @Nullable FlowExporter exporter;
+    private final @Nullable TemplateReplay templates;
+    private final DatagramQueue queue;
     private @Nullable DirectorSocket socket;
     private @Nullable EndpointHealth preferred;
     /// Why the last attempt to open a socket failed; null if it did not.
@@ -42,6 +44,9 @@ final class DatagramForwarder {
     DatagramForwarder(DatagramRelayContext context, @Nullable DatagramSession session) {
         this.context = context;
         this.session = session;
+        this.exporter = session == null ? null : session.exporter;
+        this.templates = session == null ? null : session.templates;
+        this.queue = new DatagramQueue(templates);
     }
 
     /// Null while it has no Director.
@@ -53,6 +58,9 @@ final class DatagramForwarder {
     /// The endpoint that it has, or is going to move to; else null.
     @Nullable
     EndpointHealth target() {
+        if (exporter != null) {
+            return exporter.endpoint();
+        }
         return preferred == null ? endpoint() : preferred;
     }
 
@@ -114,6 +122,24 @@ final class DatagramForwarder {
         }
     }
 
+    /// Sends its templates to the Director of `other`, a socket of its exporter, even if it has no data.
+    ///
+    /// @return false if some have yet to be sent; true also if it can open no socket
+    boolean replayBeside(DirectorSocket other) {
+        if (endpoint() == null) {
+            socket = null;
+            openSocket(other.endpoint(), other.address());
+        }
+        return socket == null || templates == null || templates.send(socket, queue);
+    }
+
+    /// Sends what has waited for a Director if there are options among it, which the exporter's other sessions need.
+    void sendWaitingOptionsBeside(DirectorSocket other) {
+        if (templates != null && templates.findsOptions(queue) && replayBeside(other) && socket != null) {
+            send(socket);
+        }
+    }
+
     private void send(DirectorSocket current) {
         while (hasQueued() && current.isWritable()) {
             int sent = current.write(queue);
@@ -135,9 +161,13 @@ final class DatagramForwarder {
             leave();
         }
         if (socket == null && !resolving && openFailure == null) {
-            var endpoint = preferred != null && directors.isSelectable(preferred) ? preferred : pick(directors);
+            var target = target();
+            var endpoint = target != null && directors.isSelectable(target) ? target : pick(directors);
             preferred = null;
             if (endpoint != null) {
+                if (exporter != null && !endpoint.equals(target)) {
+                    exporter.moveTo(endpoint);
+                }
                 resolveAndOpen(endpoint);
             }
         }
@@ -152,7 +182,9 @@ final class DatagramForwarder {
         long waitNanos =
                 Math.min(FIRST_CHECKS_NANOS, context.settings.queueTimeout().toNanos() / 2);
         boolean mayWait = context.nowNanos - session.startNanos < waitNanos;
-        return mayWait && directors.hasUnchecked() ? null : ExporterHashing.choose(session.key, directors.selectable());
+        return mayWait && directors.hasUnchecked()
+                ? null
+                : ExporterHashing.choose(session.key.source(), directors.selectable());
     }
 
     private void resolveAndOpen(EndpointHealth endpoint) {
@@ -164,10 +196,11 @@ final class DatagramForwarder {
         resolving = true;
         address.addListener(_ -> context.handle(() -> {
             resolving = false;
-            if (hasQueued()) {
+            // Another session of its exporter may have connected or moved it meanwhile.
+            if (hasQueued() && socket == null && (exporter == null || endpoint.equals(exporter.endpoint()))) {
                 open(endpoint, address);
-                flush();
             }
+            flush();
         }));
     }
 
@@ -177,9 +210,13 @@ final class DatagramForwarder {
             context.callbacks.onUnreachable(endpoint, openFailure);
             return;
         }
+        openSocket(endpoint, address.getNow());
+    }
+
+    private void openSocket(EndpointHealth endpoint, InetSocketAddress address) {
         try {
             var device = session == null ? null : session.transparentAddress();
-            socket = new DirectorSocket(context, this, endpoint, address.getNow(), device);
+            socket = new DirectorSocket(context, this, endpoint, address, device);
         } catch (IOException failure) {
             openFailure = String.valueOf(failure.getMessage());
             return;
@@ -189,16 +226,20 @@ final class DatagramForwarder {
         }
     }
 
-    /// Sends to `endpoint` from the next datagram on.
+    /// Sends to `endpoint` from the next datagram on, as do the other sessions of its exporter.
     void moveTo(EndpointHealth endpoint) {
-        leave();
-        preferred = endpoint;
+        if (exporter == null) {
+            retire();
+            preferred = endpoint;
+        } else {
+            exporter.moveTo(endpoint);
+        }
     }
 
     private void leave() {
-        if (socket != null) {
-            socket.retire();
-            socket = null;
+        retire();
+        if (exporter != null) {
+            exporter.leave();
         }
     }
 
@@ -261,9 +302,12 @@ final class DatagramForwarder {
         }
     }
 
-    /// Closes its socket once the Director has had its time. Nothing may be queued.
+    /// Closes its socket once the Director has had its time. What is queued needs another socket.
     void retire() {
-        leave();
+        if (socket != null) {
+            socket.retire();
+            socket = null;
+        }
     }
 
     private void drop(int count, RejectionCause cause, @Nullable String detail) {

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.buffer.UnpooledHeapByteBuf;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /// Datagrams in the order of their arrival, one after the other in a single array on the heap. Its owner limits it.
 /// *Confined to one event loop.*
@@ -13,10 +14,17 @@ final class DatagramQueue {
 
     private static final int[] NO_LENGTHS = {};
 
+    /// Null if the datagrams are sent as they are.
+    final DatagramWriter.@Nullable Rewriter rewriter;
+
     private final ByteBuf bytes = new UnpooledHeapByteBuf(UnpooledByteBufAllocator.DEFAULT, 0, Integer.MAX_VALUE);
     private int[] lengths = NO_LENGTHS;
     private int head;
     private int tail;
+
+    DatagramQueue(DatagramWriter.@Nullable Rewriter rewriter) {
+        this.rewriter = rewriter;
+    }
 
     /// The first datagram begins at the reader index.
     ByteBuf bytes() {

@@ -12,8 +12,10 @@ import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.membership.time.Ticker;
 import io.netty.channel.EventLoop;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,8 @@ public final class DatagramRelayContext {
     final List<DatagramForwarder> unflushed = new ArrayList<>();
     /// Sockets that nothing is sent by any more, and whose Directors may still be busy with what they got.
     final Set<DirectorSocket> retiring = new LinkedHashSet<>();
+    /// Has only addresses that have a session, and none without `flow`.
+    final Map<IpAddress, FlowExporter> exporters = new HashMap<>();
 
     /// The time of the current event.
     long nowNanos;

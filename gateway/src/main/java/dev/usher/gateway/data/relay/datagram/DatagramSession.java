@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.relay.datagram;
 
 import dev.usher.gateway.core.config.SourceAddressMode;
+import dev.usher.gateway.core.config.UdpListenerSettings.FlowProtocol;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.data.relay.datagram.DatagramCallbacks.SessionSummary;
@@ -23,15 +24,19 @@ final class DatagramSession {
     final long startNanos;
     /// Null if its datagrams go by [SharedForwarders].
     final @Nullable DatagramForwarder forwarder;
+    /// Null without `flow`.
+    final @Nullable FlowExporter exporter;
+    /// Null unless its data needs templates.
+    final @Nullable TemplateReplay templates;
 
     private final DatagramRelayContext context;
     private final ListeningSocket listener;
     private final DeviceAccount account;
     private final byte[] prefix;
     private final @Nullable SyslogOriginInserter origin;
-    private final @Nullable TemplateReplay templates;
     private @Nullable DirectorName director;
     private boolean established;
+    private boolean optionsSuperseded;
     private long lastNanos;
     private long datagrams;
     private long lostDatagrams;
@@ -55,8 +60,12 @@ final class DatagramSession {
         this.origin = mode == SourceAddressMode.SYSLOG_HEADER
                 ? new SyslogOriginInserter(key.source(), context.ticker::epochMillis)
                 : null;
-        this.templates =
-                FlowHeader.hasTemplates(key.domain()) ? new TemplateReplay(context, prefix, key.source()) : null;
+        this.exporter = context.settings.flows().protocol() == FlowProtocol.NONE
+                ? null
+                : context.exporters.computeIfAbsent(key.source(), _ -> new FlowExporter(context));
+        this.templates = exporter != null && FlowHeader.hasTemplates(key.domain())
+                ? new TemplateReplay(context, prefix, key.source(), exporter.joinDomain(key.domain()))
+                : null;
         this.account = context.callbacks.acquireAccount(key.source());
         this.forwarder = ownSocket ? new DatagramForwarder(context, this) : null;
         if (!ownSocket) {
@@ -70,6 +79,9 @@ final class DatagramSession {
 
     /// Queues a datagram of the Device at `target`.
     void relay(ByteBuf datagram, DatagramForwarder target) {
+        if (exporter != null) {
+            exporter.onDatagram(this);
+        }
         int start = datagram.readerIndex();
         int length = datagram.readableBytes();
         uncountedDatagrams++;
@@ -92,8 +104,8 @@ final class DatagramSession {
     private void drop(ByteBuf datagram, RejectionCause cause, String detail) {
         if (templates != null) {
             templates.learn(datagram, datagram.readerIndex(), datagram.readableBytes());
-            templates.request();
         }
+        repeatTemplates();
         countLost(1);
         context.drop(key.source(), cause, 1, detail);
     }
@@ -136,8 +148,16 @@ final class DatagramSession {
         return forwarder != null && (forwarder.hasQueued() || forwarder.awaitsReply());
     }
 
+    /// Notes whether a later session of its domain has options too.
+    void setOptionsSuperseded(boolean superseded) {
+        optionsSuperseded = superseded;
+    }
+
+    /// A session with options is in use for as long as its exporter sends in any domain.
     long idleNanos() {
-        return context.nowNanos - lastNanos;
+        return exporter != null && templates != null && templates.cache.hasOptionsTemplates() && !optionsSuperseded
+                ? exporter.idleNanos()
+                : context.nowNanos - lastNanos;
     }
 
     /// The address to send from; null for one of this machine.
@@ -153,29 +173,36 @@ final class DatagramSession {
         }
         director = endpoint.director().name();
         context.callbacks.routeAccount(account, director);
-        repeatTemplates();
-    }
-
-    void onDirectorFailed(DirectorSocket socket) {
-        if (templates != null) {
-            templates.onFailed(socket);
-        }
-    }
-
-    /// Whether it is an exporter whose data needs templates.
-    boolean hasTemplates() {
-        return templates != null;
-    }
-
-    void repeatTemplates() {
         if (templates != null) {
             templates.request();
         }
     }
 
+    void onDirectorFailed(DirectorSocket socket) {
+        if (exporter != null && templates != null) {
+            templates.onFailed(socket);
+            exporter.requestReplay();
+        }
+    }
+
+    /// Whether it belongs to an exporter whose data needs templates.
+    boolean hasTemplates() {
+        return exporter != null && exporter.hasTemplates();
+    }
+
+    /// Makes up for a dropped datagram, which may have had templates or options.
+    void repeatTemplates() {
+        if (exporter != null && templates != null) {
+            templates.request();
+            exporter.awaitReplayOf(this);
+        }
+    }
+
     /// @return whether the datagrams that are `waiting` may follow now
     boolean sendTemplates(DirectorSocket socket, DatagramQueue waiting) {
-        return templates == null || templates.send(socket, waiting);
+        return exporter == null
+                || templates == null
+                || exporter.sendTemplates(socket) && templates.send(socket, waiting);
     }
 
     /// Called before the first datagram is removed from its forwarder's queue.
@@ -207,6 +234,9 @@ final class DatagramSession {
         }
         if (templates != null) {
             templates.cache.clear();
+        }
+        if (exporter != null) {
+            exporter.remove(this);
         }
         account.release();
     }

@@ -20,6 +20,11 @@ final class DatagramWriter {
     private final ByteBuffer networkOrder = vector.fields.duplicate();
     private final int[] datagramsOfMessage = new int[BATCH];
 
+    /// Changes the copy of a datagram that goes to the kernel, so that the queue keeps it as it was received.
+    interface Rewriter {
+        void rewrite(ByteBuffer copy, int start);
+    }
+
     /// Sends the first datagrams of `queue` to the peer of `socket`; they stay in the queue.
     ///
     /// @param segmented whether GSO may be used
@@ -42,12 +47,22 @@ final class DatagramWriter {
             end += length;
         }
         copy(queue.bytes(), end);
+        rewrite(queue, next);
         int sent = vector.send(socket.intValue(), messages);
         int datagrams = 0;
         for (int i = 0; i < sent; i++) {
             datagrams += datagramsOfMessage[i];
         }
         return sent < 0 ? sent : datagrams;
+    }
+
+    private void rewrite(DatagramQueue queue, int datagrams) {
+        var rewriter = queue.rewriter;
+        int start = 0;
+        for (int i = 0; rewriter != null && i < datagrams; i++) {
+            rewriter.rewrite(vector.payload, start);
+            start += queue.length(i);
+        }
     }
 
     /// How many datagrams from `first` on can be one packet: all have the same size, except that the last may be

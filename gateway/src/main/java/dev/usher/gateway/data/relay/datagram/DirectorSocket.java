@@ -67,6 +67,10 @@ final class DirectorSocket {
         return slot.endpoint();
     }
 
+    InetSocketAddress address() {
+        return address;
+    }
+
     boolean isOpen() {
         return socket.isOpen();
     }

@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.relay.datagram;
 
 import dev.usher.gateway.core.exchange.HashKeys;
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.state.EndpointHealth;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -9,13 +10,18 @@ import org.jspecify.annotations.Nullable;
 /// that has just started has no templates to replay, so only that Director can decode the exporter's data. When a
 /// Director leaves, only its own exporters move. *Stateless.*
 ///
-/// Gateways of different versions must agree, so the function must never change.
+/// Changing the function moves exporters at an upgrade, and their data cannot be decoded until they repeat their
+/// templates.
 final class ExporterHashing {
+    /// Release c3bdc7bb hashed the domain too. This is NetFlow v9 with source id 0, whose exporters so keep their
+    /// Director.
+    private static final long SEED = 9L << 32;
+
     private ExporterHashing() {}
 
-    /// Ignores the exporter's port, as some change it.
-    static @Nullable EndpointHealth choose(SessionKey exporter, List<EndpointHealth> selectable) {
-        long hash = HashKeys.mix(HashKeys.of(exporter.source()) ^ exporter.domain());
+    /// Ignores the exporter's port and domain, as the options of one domain can hold for all.
+    static @Nullable EndpointHealth choose(IpAddress exporter, List<EndpointHealth> selectable) {
+        long hash = HashKeys.mix(HashKeys.of(exporter) ^ SEED);
         EndpointHealth chosen = null;
         long highest = Long.MIN_VALUE;
         for (var endpoint : selectable) {

@@ -11,6 +11,7 @@ final class LinuxConstants {
 
     static final int SOL_SOCKET = 1;
     static final int SO_RCVBUFFORCE = 33;
+    static final int SO_ATTACH_REUSEPORT_CBPF = 51;
     static final int SO_MEMINFO = 55;
 
     static final int SOL_UDP = 17;

@@ -33,11 +33,13 @@ final class SessionRebalancer {
         int remaining = HASHED_PER_STEP;
         for (var session : sessions) {
             var forwarder = session.forwarder;
-            if (forwarder == null || forwarder.target() == null) {
+            // An exporter moves as a whole, so one session stands for it.
+            boolean follows = session.exporter != null && !session.exporter.isLatest(session);
+            if (forwarder == null || forwarder.target() == null || follows) {
                 continue;
             }
             var home = session.hasTemplates()
-                    ? ExporterHashing.choose(session.key, selectable)
+                    ? ExporterHashing.choose(session.key.source(), selectable)
                     : directors.home(session.key.source());
             if (home == null) {
                 unhashed.add(forwarder);

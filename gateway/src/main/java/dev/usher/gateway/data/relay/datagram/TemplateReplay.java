@@ -1,18 +1,19 @@
 package dev.usher.gateway.data.relay.datagram;
 
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.relay.flow.DomainSequence;
 import dev.usher.gateway.data.relay.flow.TemplateCache;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import io.netty.buffer.ByteBuf;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// Sends an exporter's templates ahead of its data: to each new Director, and from time to time to the same one, which
-/// may have been restarted unnoticed.
+/// Sends the templates and options of one session ahead of its data, whenever its [FlowExporter] asks for that.
 ///
 /// The cache learns from datagrams as they leave the queue, so it always has the templates that hold for the first one
 /// that waits. *Confined to one event loop.*
-final class TemplateReplay {
+final class TemplateReplay implements DatagramWriter.Rewriter {
     /// A Director that fails this soon after getting templates that are new to it may have failed because of them.
     private static final long SUSPECT_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -21,9 +22,9 @@ final class TemplateReplay {
     private final DatagramRelayContext context;
     /// What precedes each datagram of the exporter.
     private final byte[] prefix;
-    private final DatagramQueue unsent = new DatagramQueue();
+    private final DomainSequence sequence;
+    private final DatagramQueue unsent = new DatagramQueue(this);
     private boolean due;
-    private long lastNanos;
     private final IpAddress source;
     /// The socket of the latest replay, until it fails.
     private @Nullable DirectorSocket current;
@@ -34,7 +35,8 @@ final class TemplateReplay {
     /// The Director that failed soon after getting them, unless one has outlasted them since.
     private @Nullable DirectorRuntimeState failedBefore;
 
-    TemplateReplay(DatagramRelayContext context, byte[] prefix, IpAddress source) {
+    TemplateReplay(DatagramRelayContext context, byte[] prefix, IpAddress source, DomainSequence sequence) {
+        this.sequence = sequence;
         this.source = source;
         this.context = context;
         this.prefix = prefix;
@@ -88,26 +90,44 @@ final class TemplateReplay {
         if (cache.learn(in, start, length)) {
             noteNewTemplates();
         }
+        sequence.advancePast(in, start, cache.lastDataRecords());
+    }
+
+    /// Whether any of the datagrams that are `waiting` has options.
+    boolean findsOptions(DatagramQueue waiting) {
+        int start = waiting.bytes().readerIndex();
+        for (int i = 0; i < waiting.size(); i++) {
+            if (cache.findsOptions(waiting.bytes(), start + prefix.length, waiting.length(i) - prefix.length)) {
+                return true;
+            }
+            start += waiting.length(i);
+        }
+        return false;
+    }
+
+    @Override
+    public void rewrite(ByteBuffer copy, int start) {
+        sequence.renumber(copy, start + prefix.length);
     }
 
     /// Sends the templates if they are due.
     ///
-    /// @param waiting not empty
     /// @return whether `waiting` may follow now
     boolean send(DirectorSocket socket, DatagramQueue waiting) {
-        if (due
-                || context.nowNanos - lastNanos
-                        >= context.settings.flows().refresh().toNanos()) {
+        if (due) {
             due = false;
             noteReplay(socket);
-            lastNanos = context.nowNanos;
             unsent.clear();
-            cache.replay(waiting.bytes(), waiting.bytes().readerIndex() + prefix.length, datagram -> {
+            if (!waiting.isEmpty()) {
+                sequence.expect(waiting.bytes(), waiting.bytes().readerIndex() + prefix.length);
+            }
+            sequence.replay(cache, datagram -> {
                 int length = prefix.length + datagram.readableBytes();
                 if (length <= DatagramWriter.DATAGRAM_BYTES_MAX) {
                     unsent.append(length).writeBytes(prefix).writeBytes(datagram);
                 }
             });
+            sequence.markStarted();
         }
         while (!unsent.isEmpty() && socket.isWritable()) {
             int sent = socket.write(unsent);

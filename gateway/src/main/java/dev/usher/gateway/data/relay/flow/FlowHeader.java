@@ -51,6 +51,11 @@ public final class FlowHeader {
         return domain >>> 32 == NETFLOW_V9 || domain >>> 32 == IPFIX;
     }
 
+    /// Where the sequence number stands in a datagram of NetFlow v9 or IPFIX.
+    static int sequenceIndex(boolean ipfix) {
+        return ipfix ? 8 : 12;
+    }
+
     private static boolean accepts(FlowProtocol expected, int version) {
         return switch (expected) {
             case NONE -> false;

@@ -5,6 +5,7 @@ import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.state.DatagramCounters;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -28,7 +29,7 @@ public final class TemplateCache {
     private final DatagramCounters counters;
     private final IpAddress source;
     private final Map<Integer, Template> templates = new LinkedHashMap<>();
-    /// They share their ids with [#templates], but are withdrawn apart from them.
+    /// They share their ids with [#templates].
     private final Map<Integer, Template> optionsTemplates = new LinkedHashMap<>();
     private final SequencedSet<Template> withOptionsData = new LinkedHashSet<>();
     private final Updater updater = new Updater();
@@ -39,6 +40,7 @@ public final class TemplateCache {
         final int id;
         final int setId;
         final byte[] record;
+        final RecordLayout layout;
         /// The records of data sets, oldest first; only an options template has any.
         final List<byte[]> data = new ArrayList<>();
 
@@ -46,6 +48,7 @@ public final class TemplateCache {
             this.id = id;
             this.setId = setId;
             this.record = record;
+            this.layout = TemplateParser.layout(setId, Unpooled.wrappedBuffer(record), 0, record.length);
         }
     }
 
@@ -62,15 +65,28 @@ public final class TemplateCache {
         established = true;
     }
 
-    /// Takes over what a datagram defines or withdraws. [FlowHeader#hasTemplates] must hold for it.
+    /// Takes over what a datagram defines. [FlowHeader#hasTemplates] must hold for it.
     ///
     /// @return whether a template was added or changed
     public boolean learn(ByteBuf in, int start, int length) {
         updater.added = false;
+        updater.dataRecords = 0;
         if (!TemplateParser.parse(in, start, length, updater)) {
             counters.malformedFlows.increment();
         }
         return updater.added;
+    }
+
+    /// How many data records with a known template the datagram of the last [#learn] had.
+    public int lastDataRecords() {
+        return updater.dataRecords;
+    }
+
+    /// Whether a datagram has an options template, or data of one that is cached. Learns nothing from it.
+    public boolean findsOptions(ByteBuf datagram, int start, int length) {
+        var finder = new OptionsFinder();
+        var _ = TemplateParser.parse(datagram, start, length, finder);
+        return finder.found;
     }
 
     /// Writes all templates, then the options data, as datagrams that can precede the one at `start` of `next`.
@@ -82,9 +98,8 @@ public final class TemplateCache {
         optionsTemplates.values().forEach(template -> writer.addSet(template.setId, template.record, 1));
         for (var template : optionsTemplates.values()) {
             for (var records : template.data) {
-                // Only NetFlow v9 has the number of records in its header.
-                int recordBytes = TemplateParser.netflowOptionsRecordBytes(template.record);
-                writer.addSet(template.id, records, records.length / Math.max(1, recordBytes));
+                int count = template.layout.count(Unpooled.wrappedBuffer(records), 0, records.length);
+                writer.addSet(template.id, records, count);
             }
         }
         writer.finish(out);
@@ -93,6 +108,14 @@ public final class TemplateCache {
 
     public boolean isEmpty() {
         return usedBytes == 0;
+    }
+
+    public boolean hasFlowTemplates() {
+        return !templates.isEmpty();
+    }
+
+    public boolean hasOptionsTemplates() {
+        return !optionsTemplates.isEmpty();
     }
 
     /// Forgets everything, and gives its memory back.
@@ -160,8 +183,23 @@ public final class TemplateCache {
         return tryReserve(length);
     }
 
+    private final class OptionsFinder implements TemplateParser.Visitor {
+        private boolean found;
+
+        @Override
+        public void onTemplate(int setId, ByteBuf in, int start, int length) {
+            found |= TemplateParser.holdsOptionsTemplates(setId);
+        }
+
+        @Override
+        public void onData(int templateId, ByteBuf in, int start, int length) {
+            found |= optionsTemplates.containsKey(templateId);
+        }
+    }
+
     private final class Updater implements TemplateParser.Visitor {
         private boolean added;
+        private int dataRecords;
 
         @Override
         public void onTemplate(int setId, ByteBuf in, int start, int length) {
@@ -172,7 +210,10 @@ public final class TemplateCache {
                 return;
             }
             // Even if the new one does not fit: with the old one a Director would read wrong values.
-            onWithdrawal(id);
+            if (known != null) {
+                ofSet(known.setId).remove(id);
+                release(known);
+            }
             if (tryReserveTemplate(length)) {
                 ofSet(setId).put(id, new Template(id, setId, record));
                 counters.templates.increment();
@@ -183,25 +224,14 @@ public final class TemplateCache {
         }
 
         @Override
-        public void onWithdrawal(int templateId) {
-            var removed = find(templateId);
-            if (removed != null) {
-                ofSet(removed.setId).remove(templateId);
-                release(removed);
-            }
-        }
-
-        @Override
-        public void onWithdrawalOfAll(int setId) {
-            clear(ofSet(setId));
-        }
-
-        @Override
         public void onData(int templateId, ByteBuf in, int start, int length) {
             var template = find(templateId);
             if (template == null) {
                 counters.setsWithoutTemplate.increment();
-            } else if (TemplateParser.holdsOptionsTemplates(template.setId)) {
+                return;
+            }
+            dataRecords += template.layout.count(in, start, length);
+            if (TemplateParser.holdsOptionsTemplates(template.setId)) {
                 withOptionsData.add(template);
                 keep(template.data, ByteBufUtil.getBytes(in, start, length));
             }

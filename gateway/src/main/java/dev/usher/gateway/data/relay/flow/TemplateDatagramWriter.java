@@ -13,14 +13,17 @@ final class TemplateDatagramWriter {
     /// Fits into the smallest IPv6 packet, with a PROXY header. Only a single longer set exceeds it.
     private static final int DATAGRAM_BYTES = 1180;
     private static final int COUNT_OR_LENGTH = 2;
-    private static final int NETFLOW_SEQUENCE = 12;
 
     private final boolean ipfix;
     private final byte[] header;
     private final List<ByteBuf> datagrams = new ArrayList<>();
+    private final int sequenceIndex;
+    /// How many sequence numbers are used. NetFlow v9 numbers datagrams, and IPFIX numbers data records.
+    private int numbered;
 
     TemplateDatagramWriter(ByteBuf next, int start) {
         this.ipfix = next.getUnsignedShort(start) == FlowHeader.IPFIX;
+        this.sequenceIndex = FlowHeader.sequenceIndex(ipfix);
         this.header = ByteBufUtil.getBytes(next, start, ipfix ? FlowHeader.IPFIX_BYTES : FlowHeader.NETFLOW_V9_BYTES);
     }
 
@@ -31,22 +34,20 @@ final class TemplateDatagramWriter {
         int length = TemplateParser.SET_HEADER_BYTES + records.length + padding;
         if (datagrams.isEmpty() || datagrams.getLast().writerIndex() + length > DATAGRAM_BYTES) {
             var room = new byte[Math.max(DATAGRAM_BYTES, header.length + length)];
-            datagrams.add(
-                    Unpooled.wrappedBuffer(room).clear().writeBytes(header).setShort(COUNT_OR_LENGTH, 0));
+            var datagram = Unpooled.wrappedBuffer(room).clear().writeBytes(header);
+            datagram.setShort(COUNT_OR_LENGTH, 0).setInt(sequenceIndex, datagram.getInt(sequenceIndex) + numbered);
+            datagrams.add(datagram);
+            numbered += ipfix ? 0 : 1;
         }
+        numbered += ipfix && id >= TemplateParser.FIRST_TEMPLATE_ID ? count : 0;
         var out = datagrams.getLast().writeShort(id).writeShort(length);
         out.writeBytes(records).writeZero(padding);
         out.setShort(COUNT_OR_LENGTH, ipfix ? out.writerIndex() : out.getUnsignedShort(COUNT_OR_LENGTH) + count);
     }
 
-    /// NetFlow v9 numbers datagrams; IPFIX numbers data records, so templates leave its number as it is.
     void finish(Consumer<ByteBuf> out) {
-        int remaining = datagrams.size();
         for (var datagram : datagrams) {
-            if (!ipfix) {
-                datagram.setInt(NETFLOW_SEQUENCE, datagram.getInt(NETFLOW_SEQUENCE) - remaining--);
-            }
-            out.accept(datagram);
+            out.accept(datagram.setInt(sequenceIndex, datagram.getInt(sequenceIndex) - numbered));
         }
     }
 }

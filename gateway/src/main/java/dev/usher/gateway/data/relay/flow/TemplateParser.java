@@ -1,8 +1,10 @@
 package dev.usher.gateway.data.relay.flow;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.util.ByteProcessor;
+import java.util.stream.IntStream;
 
-/// Finds templates, options templates, withdrawals and data sets in a datagram of NetFlow v9 or IPFIX. *Stateless.*
+/// Finds templates, options templates and data sets in a datagram of NetFlow v9 or IPFIX. *Stateless.*
 final class TemplateParser {
     static final int SET_HEADER_BYTES = 4;
     /// Lower numbers are those of sets that hold templates.
@@ -13,18 +15,15 @@ final class TemplateParser {
     private static final int IPFIX_TEMPLATES = 2;
     private static final int IPFIX_OPTIONS_TEMPLATES = 3;
     private static final int FIELD_BYTES = 4;
+    private static final int PADDING_BYTES = 2;
     private static final int ENTERPRISE_BIT = 0x8000;
+    private static final int VARIABLE_LENGTH = 0xffff;
     private static final int MALFORMED = -1;
 
     /// Gets what was found, in the order of the datagram.
     interface Visitor {
         /// A template record, without the header of its set.
         void onTemplate(int setId, ByteBuf in, int start, int length);
-
-        void onWithdrawal(int templateId);
-
-        /// All templates that came in sets with this id are withdrawn.
-        void onWithdrawalOfAll(int setId);
 
         /// The records of a data set, without its header.
         void onData(int templateId, ByteBuf in, int start, int length);
@@ -49,7 +48,8 @@ final class TemplateParser {
             int setEnd = set + in.getUnsignedShort(set + 2);
             int records = set + SET_HEADER_BYTES;
             if (setEnd < records || setEnd > end) {
-                return false;
+                // Some exporters fill their datagrams up with zeros.
+                return declared <= length && in.forEachByte(set, end - set, ByteProcessor.FIND_NON_NUL) < 0;
             }
             boolean templates =
                     ipfix ? id == IPFIX_TEMPLATES || id == IPFIX_OPTIONS_TEMPLATES : id <= NETFLOW_OPTIONS_TEMPLATES;
@@ -63,20 +63,32 @@ final class TemplateParser {
         return declared <= length && set <= end;
     }
 
-    /// The length of a data record that an options template of NetFlow v9 describes.
-    static int netflowOptionsRecordBytes(byte[] template) {
+    /// The layout of the data records of a template that [#parse] has found.
+    static RecordLayout layout(int setId, ByteBuf in, int start, int length) {
+        boolean ipfix = setId >= IPFIX_TEMPLATES;
+        var fixedBytes = IntStream.builder();
         int sum = 0;
-        for (int field = 6; field + FIELD_BYTES <= template.length; field += FIELD_BYTES) {
-            sum += (template[field + 2] & 0xff) << 8 | template[field + 3] & 0xff;
+        int field = start + (holdsOptionsTemplates(setId) ? 6 : 4);
+        while (field + FIELD_BYTES <= start + length) {
+            int bytes = in.getUnsignedShort(field + 2);
+            if (ipfix && bytes == VARIABLE_LENGTH) {
+                fixedBytes.add(sum);
+                sum = 0;
+            } else {
+                sum += bytes;
+            }
+            field += ipfix ? ipfixFieldBytes(in, field) : FIELD_BYTES;
         }
-        return sum;
+        return new RecordLayout(fixedBytes.add(sum).build().toArray());
     }
 
     private static boolean parseTemplates(int setId, ByteBuf in, int start, int end, Visitor visitor) {
         int record = start;
         // Zeros in place of a template are padding.
         while (end - record >= FIELD_BYTES && in.getInt(record) != 0) {
-            record = parseTemplate(setId, in, record, end, visitor);
+            // An options template of NetFlow v9 may be padded to 32 bits although another follows.
+            boolean padding = setId == NETFLOW_OPTIONS_TEMPLATES && in.getShort(record) == 0;
+            record = padding ? record + PADDING_BYTES : parseTemplate(setId, in, record, end, visitor);
             if (record == MALFORMED) {
                 return false;
             }
@@ -89,11 +101,7 @@ final class TemplateParser {
         int id = in.getUnsignedShort(start);
         int count = in.getUnsignedShort(start + 2);
         if (count == 0 && setId >= IPFIX_TEMPLATES) {
-            if (id == setId) {
-                visitor.onWithdrawalOfAll(setId);
-            } else {
-                visitor.onWithdrawal(id);
-            }
+            // A withdrawal, which must be ignored over UDP (RFC 7011, section 8.4).
             return start + FIELD_BYTES;
         }
         int next = switch (setId) {
@@ -116,8 +124,12 @@ final class TemplateParser {
             if (end - field < FIELD_BYTES) {
                 return MALFORMED;
             }
-            field += (in.getUnsignedShort(field) & ENTERPRISE_BIT) == 0 ? FIELD_BYTES : 2 * FIELD_BYTES;
+            field += ipfixFieldBytes(in, field);
         }
         return field;
+    }
+
+    private static int ipfixFieldBytes(ByteBuf in, int field) {
+        return (in.getUnsignedShort(field) & ENTERPRISE_BIT) == 0 ? FIELD_BYTES : 2 * FIELD_BYTES;
     }
 }

@@ -12,6 +12,7 @@ import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.testkit.TestGateway;
+import dev.usher.gateway.testkit.UdpPeer;
 import dev.usher.gateway.testkit.UdpPeer.Datagram;
 import java.time.Duration;
 import java.util.Arrays;
@@ -19,21 +20,23 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// Exporters, and the templates that Directors get of them. The hash gives domain 1 of the Device to `b`.
+/// Exporters, and the templates that Directors get of them. The hash gives the router to `b`.
 class FlowRelayIT extends UdpFixture {
     private static final String TEMPLATE = set(2, "0100 0001 0008 0004");
     private static final String CHANGED = set(2, "0100 0001 000c 0004");
     private static final String DATA = set(256, "0a000001");
-    private static final List<Integer> DOMAINS =
+    private static final List<Integer> EXPORTERS =
             IntStream.rangeClosed(1, 40).boxed().toList();
+
+    private final UdpPeer router = peer("127.0.0.4", 0);
 
     @Test
     void eachObservationDomainHasASocketOfItsOwn() {
         try (var gateway = one("flow: auto").start()) {
-            device.send(gateway, ipfix(0, 1, TEMPLATE));
-            device.send(gateway, ipfix(0, 2, CHANGED));
-            device.send(gateway, netflow(0, 0, 1));
-            device.send(gateway, ipfix(0, 1, DATA));
+            router.send(gateway, ipfix(0, 1, TEMPLATE));
+            router.send(gateway, ipfix(0, 2, CHANGED));
+            router.send(gateway, netflow(0, 0, 1));
+            router.send(gateway, ipfix(0, 1, DATA));
 
             a.await(3);
             assertThat(a.received().stream().map(Datagram::sender).distinct()).hasSize(3);
@@ -43,11 +46,11 @@ class FlowRelayIT extends UdpFixture {
     @Test
     void theNewDirectorGetsTheTemplatesBeforeTheDataBothWithTheProxyHeader() {
         try (var gateway = both("flow: ipfix, source_address: proxy_v2").start()) {
-            device.send(gateway, ipfix(0, 1, TEMPLATE, DATA));
+            router.send(gateway, ipfix(0, 1, TEMPLATE, DATA));
             var header = b.await(0).text().substring(0, 28);
 
             drain(gateway, "b");
-            device.send(gateway, ipfix(1, 1, DATA));
+            router.send(gateway, ipfix(1, 1, DATA));
 
             a.await(1);
             assertThat(a.texts()).allMatch(text -> text.startsWith(header));
@@ -60,11 +63,11 @@ class FlowRelayIT extends UdpFixture {
     @Test
     void aRestartedDirectorGetsTheTemplateThatHoldsForTheDataThatHasWaited() {
         try (var gateway = one("flow: ipfix, timeouts: {queue: 1h}").start()) {
-            device.send(gateway, ipfix(0, 1, TEMPLATE));
+            router.send(gateway, ipfix(0, 1, TEMPLATE));
             a.await(0);
             gateway.markDown("a", RejectionCause.DIRECTOR_RESET);
-            device.send(gateway, ipfix(0, 1, DATA));
-            device.send(gateway, ipfix(1, 1, CHANGED));
+            router.send(gateway, ipfix(0, 1, DATA));
+            router.send(gateway, ipfix(1, 1, CHANGED));
             await("all are read", () -> gateway.messages(Outcome.RECEIVED) == 3);
 
             gateway.setHealth("a", DirectorHealth.UP);
@@ -79,10 +82,10 @@ class FlowRelayIT extends UdpFixture {
     @Test
     void templatesAreRepeatedForADirectorWhoseRestartWentUnnoticed() {
         try (var gateway = one("flow: ipfix, templates: {refresh: 100ms}").start()) {
-            device.send(gateway, ipfix(0, 1, TEMPLATE));
+            router.send(gateway, ipfix(0, 1, TEMPLATE));
 
             await("the template comes again", () -> {
-                device.send(gateway, ipfix(9, 1, DATA));
+                router.send(gateway, ipfix(9, 1, DATA));
                 return a.received().stream().anyMatch(each -> Arrays.equals(each.bytes(), ipfix(9, 1, TEMPLATE)));
             });
         }
@@ -92,14 +95,14 @@ class FlowRelayIT extends UdpFixture {
     @Test
     void everyGatewaySendsAnExporterToTheSameDirectorWhateverComesFirst() {
         try (var gateway = both("flow: ipfix").start()) {
-            exportFrom(gateway, DOMAINS, 1);
+            exportFrom(gateway, EXPORTERS, 1);
         }
         var atA = a.texts();
         try (var gateway = both("flow: ipfix").start()) {
-            exportFrom(gateway, DOMAINS.reversed(), 2);
+            exportFrom(gateway, EXPORTERS.reversed(), 2);
         }
 
-        assertThat(atA).hasSizeBetween(DOMAINS.size() / 4, DOMAINS.size() * 3 / 4);
+        assertThat(atA).hasSizeBetween(EXPORTERS.size() / 4, EXPORTERS.size() * 3 / 4);
         assertThat(a.texts().subList(atA.size(), a.texts().size())).containsExactlyInAnyOrderElementsOf(atA);
     }
 
@@ -107,7 +110,7 @@ class FlowRelayIT extends UdpFixture {
     void anExporterWaitsForTheFirstHealthCheckOfItsDirector() {
         try (var gateway = both("flow: ipfix").healthUnknown().start()) {
             gateway.setHealth("a", DirectorHealth.UP);
-            device.send(gateway, ipfix(0, 1, DATA));
+            router.send(gateway, ipfix(0, 1, DATA));
             await("it is read", () -> gateway.messages(Outcome.RECEIVED) == 1);
             gateway.awaitReauthorised();
 
@@ -122,29 +125,29 @@ class FlowRelayIT extends UdpFixture {
         var options = both("flow: ipfix").rebalance(new RebalanceSettings(true, 10, Duration.ZERO, Duration.ZERO));
         try (var gateway = options.start()) {
             drain(gateway, "b");
-            device.send(gateway, ipfix(0, 1, TEMPLATE));
+            router.send(gateway, ipfix(0, 1, TEMPLATE));
             a.await(0);
 
             gateway.changeDirector("b", director -> director.withEligibility(Eligibility.ELIGIBLE, 0));
 
             await("it has returned", () -> {
-                device.send(gateway, ipfix(1, 1, DATA));
+                router.send(gateway, ipfix(1, 1, DATA));
                 return !b.received().isEmpty();
             });
             assertThat(b.await(0).bytes()).isEqualTo(ipfix(1, 1, TEMPLATE));
         }
     }
 
-    private void exportFrom(TestGateway gateway, List<Integer> domains, int round) {
-        domains.forEach(domain -> device.send(gateway, ipfix(0, domain, DATA)));
-        await("all have arrived", () -> a.received().size() + b.received().size() == round * domains.size());
+    private void exportFrom(TestGateway gateway, List<Integer> exporters, int round) {
+        exporters.forEach(number -> peer("127.0.1." + number, 0).send(gateway, ipfix(0, number, DATA)));
+        await("all have arrived", () -> a.received().size() + b.received().size() == round * exporters.size());
     }
 
     @Test
     void anotherProtocolIsRefused() {
         try (var gateway = one("flow: netflow_v9").start()) {
-            device.send(gateway, ipfix(0, 1, TEMPLATE));
-            device.send(gateway, "");
+            router.send(gateway, ipfix(0, 1, TEMPLATE));
+            router.send(gateway, "");
 
             awaitRefused(gateway, "bad_request", 2);
             assertThat(metric(gateway, "usher_udp_sessions", "")).isZero();

@@ -52,14 +52,45 @@ class TemplateCacheTest {
     }
 
     @Test
-    void withdrawnTemplatesAreNotReplayed() {
-        learn(cache, ipfix(0, 7, set(2, TEMPLATE + WITH_ENTERPRISE_FIELD), set(3, IPFIX_OPTIONS)));
+    void withdrawalsAreIgnored() {
+        learn(cache, ipfix(0, 7, set(2, TEMPLATE), set(3, IPFIX_OPTIONS)));
 
-        learn(cache, ipfix(0, 7, set(2, "0101 0000")));
-        assertThat(replay(cache, ipfix(0, 7))).containsExactly(ipfix(0, 7, set(2, TEMPLATE), set(3, IPFIX_OPTIONS)));
+        learn(cache, ipfix(0, 7, set(2, "0100 0000 0002 0000" + WITH_ENTERPRISE_FIELD), set(3, "0102 0000 0003 0000")));
 
-        learn(cache, ipfix(0, 7, set(2, "0002 0000")));
-        assertThat(replay(cache, ipfix(0, 7))).containsExactly(ipfix(0, 7, set(3, IPFIX_OPTIONS)));
+        assertThat(counters.malformedFlows.sum()).isZero();
+        assertThat(replay(cache, ipfix(0, 7)))
+                .containsExactly(ipfix(0, 7, set(2, TEMPLATE), set(2, WITH_ENTERPRISE_FIELD), set(3, IPFIX_OPTIONS)));
+    }
+
+    @Test
+    void zerosAfterTheLastSetArePadding() {
+        for (int bytes : List.of(1, 3, 4, 7, 1300)) {
+            learn(cache, netflow(1, 0, 7, set(0, TEMPLATE), "00".repeat(bytes)));
+            learn(cache, ipfix(0, 7, set(2, TEMPLATE), "00".repeat(bytes)));
+        }
+        assertThat(counters.malformedFlows.sum()).isZero();
+
+        learn(cache, netflow(1, 0, 7, set(0, TEMPLATE), "0000000001"));
+        assertThat(counters.malformedFlows.sum()).isEqualTo(1);
+    }
+
+    @Test
+    void netflowOptionsTemplatesMayHavePaddingBetweenThem() {
+        var fields = "0004 0004 0001 0004 0022 0004 0000";
+
+        learn(cache, netflow(2, 0, 7, set(1, "0101" + fields + "0102" + fields)));
+
+        assertThat(counters.malformedFlows.sum()).isZero();
+        assertThat(counters.templates.sum()).isEqualTo(2);
+    }
+
+    @Test
+    void ipfixOptionsRecordsOfAnyLengthLeadUpToTheNextSequenceNumber() {
+        var template = set(3, "0102 0003 0001 000a 0004 8001 ffff 00000009 0004 0001");
+        var threeRecords = set(258, "00000001 02 6530 06" + "00000002 00 06" + "00000003 ff0001 65 06" + "0000");
+        learn(cache, ipfix(0, 7, template, threeRecords));
+
+        assertThat(replay(cache, ipfix(50, 7))).containsExactly(ipfix(47, 7, template, threeRecords));
     }
 
     @Test
