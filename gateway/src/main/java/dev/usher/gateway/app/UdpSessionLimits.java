@@ -1,10 +1,8 @@
 package dev.usher.gateway.app;
 
-import com.sun.management.UnixOperatingSystemMXBean;
 import dev.usher.gateway.core.config.ListenerLimits;
 import dev.usher.gateway.core.config.ListenerSettings;
 import dev.usher.gateway.core.config.UdpListenerSettings;
-import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.function.LongSupplier;
 
@@ -14,13 +12,6 @@ final class UdpSessionLimits {
     private static final System.Logger LOG = System.getLogger(UdpSessionLimits.class.getName());
 
     private UdpSessionLimits() {}
-
-    /// The limit of this process.
-    static long openFilesMax() {
-        return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
-                ? unix.getMaxFileDescriptorCount()
-                : Long.MAX_VALUE;
-    }
 
     /// @param openFilesMax asked only if there is a UDP listener
     static List<ListenerSettings> apply(List<ListenerSettings> listeners, LongSupplier openFilesMax) {

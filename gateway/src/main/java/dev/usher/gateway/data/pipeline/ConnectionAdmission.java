@@ -3,6 +3,7 @@ package dev.usher.gateway.data.pipeline;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.acl.AclStage;
+import dev.usher.gateway.data.ingress.ProcessFiles;
 import io.netty.channel.Channel;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,7 @@ final class ConnectionAdmission {
         }
         var peer = peer(channel);
         listener.meters.connectionOpened();
-        var refusal = check(listener, peer, true);
+        var refusal = check(listener, peer, true, ProcessFiles.isInReserve(channel));
         if (refusal != null) {
             channel.unsafe().closeForcibly();
             listener.meters.connectionClosed();
@@ -35,7 +36,13 @@ final class ConnectionAdmission {
             return false;
         }
         listener.limiter.add(peer);
-        channel.closeFuture().addListener(_ -> listener.limiter.remove(peer, 1));
+        var budget = listener.dataPlane.openFiles;
+        int files = budget.filesOf(listener);
+        budget.take(files);
+        channel.closeFuture().addListener(_ -> {
+            listener.limiter.remove(peer, 1);
+            budget.release(files);
+        });
         return true;
     }
 
@@ -77,6 +84,11 @@ final class ConnectionAdmission {
     ///
     /// @param counts whether the connection is real, and so counts against the rates
     static @Nullable Refusal check(ListenerContext listener, IpAddress peer, boolean counts) {
+        return check(listener, peer, counts, false);
+    }
+
+    private static @Nullable Refusal check(
+            ListenerContext listener, IpAddress peer, boolean counts, boolean inReserve) {
         if (listener.dataPlane.memory().scarce()) {
             return new Refusal(RejectionCause.OVERLOADED, MEMORY_SCARCE);
         }
@@ -88,6 +100,13 @@ final class ConnectionAdmission {
         cause = cause == null ? listener.limiter.reachedLimit(peer) : cause;
         if (cause != null) {
             return new Refusal(cause, null);
+        }
+        var budget = listener.dataPlane.openFiles;
+        if (inReserve || !budget.hasRoom(budget.filesOf(listener))) {
+            if (counts) {
+                budget.warnOfShortage(listener);
+            }
+            return new Refusal(RejectionCause.CONNECTION_LIMIT, ProcessFiles.shortage());
         }
         var source = policy.trustedProxies().contains(peer) ? null : peer;
         var overload = listener.dataPlane.overload;

@@ -54,6 +54,8 @@ final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     private final DataPlaneDependencies shared;
     private final EventLoopState state;
     private final ConnectionLimiter limiter;
+    private final OpenFileBudget openFiles;
+    private final int filesPerSession;
     private final ListenerMeters meters;
     private final DatagramRelay relay;
     /// The latest route. Datagrams have nothing to be routed by, so it holds for all sources.
@@ -68,6 +70,8 @@ final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
         this.shared = listener.shared;
         this.state = state;
         this.limiter = listener.limiter;
+        this.openFiles = listener.dataPlane.openFiles;
+        this.filesPerSession = openFiles.filesOf(listener);
         this.meters = listener.meters;
         this.relay = new DatagramRelay(
                 new DatagramRelayContext(
@@ -135,17 +139,28 @@ final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
 
     @Override
     public @Nullable RejectionCause tryAddSession(IpAddress source) {
-        return limiter.tryAdd(source);
+        var limit = limiter.reachedLimit(source);
+        if (limit != null) {
+            return limit;
+        }
+        if (!openFiles.hasRoom(filesPerSession)) {
+            openFiles.warnOfShortage(listener);
+            return RejectionCause.CONNECTION_LIMIT;
+        }
+        limiter.add(source);
+        openFiles.take(filesPerSession);
+        return null;
     }
 
     @Override
     public boolean isNearlyFull(IpAddress source) {
-        return limiter.isNearlyFull(source);
+        return limiter.isNearlyFull(source) || !openFiles.hasRoom(filesPerSession);
     }
 
     @Override
     public void removeSession(IpAddress source) {
         limiter.remove(source, 1);
+        openFiles.release(filesPerSession);
     }
 
     @Override
