@@ -1,6 +1,7 @@
 package dev.usher.gateway.app;
 
 import dev.usher.gateway.core.config.ListenerSettings;
+import dev.usher.gateway.data.ingress.ProcessFiles;
 import dev.usher.gateway.data.pipeline.BoundListener;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
@@ -31,7 +32,7 @@ final class DataPlaneListeners implements AutoCloseable {
     }
 
     private static List<ListenerSettings> withLoweredSessions(List<ListenerSettings> settings) {
-        return UdpSessionLimits.apply(settings, UdpSessionLimits::openFilesMax);
+        return UdpSessionLimits.apply(settings, ProcessFiles::limit);
     }
 
     /// Binds all listeners.
@@ -46,6 +47,7 @@ final class DataPlaneListeners implements AutoCloseable {
             throw new UncheckedIOException(cause.getMessage(), cause);
         }
         running = change.commit();
+        dependencies.dataPlane().warnIfOpenFilesAreTooFew();
         listening = true;
     }
 
@@ -75,6 +77,7 @@ final class DataPlaneListeners implements AutoCloseable {
             throw bug;
         }
         running = change.commit();
+        dependencies.dataPlane().warnIfOpenFilesAreTooFew();
         configured = next;
     }
 

@@ -27,7 +27,7 @@ public enum RejectionCause {
     HEADER_TIMEOUT,
     /// The body exceeds the listener's limit.
     BODY_TOO_LARGE,
-    /// The listener has as many connections as it may.
+    /// The listener has as many connections as it may, or the limit of open files allows no more.
     CONNECTION_LIMIT,
     /// The source address has as many connections as it may.
     SOURCE_LIMIT,

@@ -9,6 +9,7 @@ import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.status.TokenUsageProvider;
 import dev.usher.gateway.core.status.TrafficLedger;
 import dev.usher.gateway.data.explain.DecisionHistory;
+import dev.usher.gateway.data.ingress.ProcessFiles;
 import dev.usher.gateway.data.limit.OverloadGuard;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
@@ -45,6 +46,7 @@ public final class DataPlane {
     private final IdentityHashMap<EventLoop, EventLoopState> states = new IdentityHashMap<>();
     final ReconnectTargets reconnectTargets = new ReconnectTargets();
     final OverloadGuard overload;
+    final OpenFileBudget openFiles;
 
     /// The last exchanges that ended with a cause; kept apart, so that the many others do not displace them.
     final DecisionHistory refusals;
@@ -73,6 +75,7 @@ public final class DataPlane {
         var eventLoops = StreamSupport.stream(netty.eventLoops().spliterator(), false)
                 .map(EventLoop.class::cast)
                 .toList();
+        this.openFiles = new OpenFileBudget(shared, eventLoops.size());
         for (var eventLoop : eventLoops) {
             states.put(eventLoop, new EventLoopState(shared, netty, this, eventLoop, eventLoops.size()));
         }
@@ -83,9 +86,15 @@ public final class DataPlane {
     public void startLimits(Timers timers) {
         timers.every(OverloadGuard.CHECK_INTERVAL, () -> {
             overload.check();
+            ProcessFiles.refreshLimit();
             long nowNanos = shared.ticker().nanos();
             listeners.values().forEach(listener -> listener.setup().rates().removeUnused(nowNanos));
         });
+    }
+
+    /// Logs a warning if the limits of the listeners that were started do not fit into the limit of open files.
+    public void warnIfOpenFilesAreTooFew() {
+        openFiles.warnIfExceededBy(listeners.values());
     }
 
     public boolean isSheddingLoad() {

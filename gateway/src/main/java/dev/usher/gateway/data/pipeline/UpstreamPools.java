@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.pipeline;
 
 import dev.usher.gateway.core.snapshot.DirectorTls;
+import dev.usher.gateway.data.ingress.ProcessFiles;
 import dev.usher.gateway.data.relay.http.Http1ConnectionPool;
 import dev.usher.gateway.data.relay.http.Http2ConnectionPool;
 import dev.usher.gateway.data.relay.http.HttpEventLoopState;
@@ -79,7 +80,7 @@ final class UpstreamPools {
         this.clientCertificate = clientCertificate;
         this.bootstrap = UpstreamEndpoint.withSocketOptions(new Bootstrap()
                 .group(eventLoop)
-                .channelFactory(netty.channelFactory())
+                .channelFactory(ProcessFiles.sparingReserve(netty.channelFactory()))
                 .resolver(netty.addressResolver()));
         int connections = Math.max(1, netty.connectionsPerDirector() / eventLoopCount);
         this.http1Limits = new UpstreamConnectionPool.Limits(connections, HTTP1_IDLE);
