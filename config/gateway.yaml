@@ -343,11 +343,11 @@ listeners:
     # request_reply: as source, and the Director's replies go back. Default: source.
     session: source
     # netflow_v9, ipfix, sflow, or auto for all of them and NetFlow v5: each observation domain of an exporter is a
-    # session, and a Director gets its templates before its data. Needs session: source. Default: none.
+    # session, and one Director gets them all, templates first. Needs session: source. Default: none.
     flow: auto
     # How Directors learn the Device's address: none, proxy_v2 (a header before each datagram), syslog_header (not for
-    # flows) or transparent (needs CAP_NET_ADMIN, and sessions). Default: none.
-    source_address: none
+    # flows) or transparent (needs CAP_NET_ADMIN, and sessions). With none, flow collectors mix exporters up. Default: none.
+    source_address: transparent
     # Asked of the kernel for each socket, of which there is one for each processor. Without CAP_NET_ADMIN it grants at
     # most net.core.rmem_max. 64KiB..512MiB. Default: 8MiB.
     receive_buffer: 8MiB

@@ -50,7 +50,7 @@ meanings:
   body_too_large: The body of the request is larger than `limits.body_size` of the listener. With UDP, the datagram would exceed 65,507 bytes together with the header that `source_address` adds.
   client_certificate_invalid: The client certificate that the connection began with is no longer accepted, because it has expired or was revoked, or because its authority is no longer trusted.
   cluster_disabled: The route leads to a cluster that an operator has disabled.
-  connection_limit: The listener already has as many connections as `limits.connections` allows, or as many UDP sessions as `limits.sessions` allows.
+  connection_limit: The listener already has as many connections as `limits.connections` allows, or as many UDP sessions as `limits.sessions` allows, or the limit of open files leaves no room for another.
   director_connect_failed: The gateway could not open a connection to a Director or send a datagram to it, and no retry at another Director succeeded.
   director_drained: The Director was drained, by an operator or for a rolling update, and the exchange had not ended by itself. WebSockets are closed when the drain begins, and requests are cut at its deadline.
   director_reset: The Director closed the connection before its response was complete, sent an invalid response, or was found to be down while it had the exchange.
