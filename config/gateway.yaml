@@ -180,6 +180,11 @@ listeners:
     # The header with that address: x_forwarded_for, or forwarded (RFC 7239). The other one is ignored, because proxies may
     # pass it on as the client wrote it. Default: x_forwarded_for.
     forwarded_header: x_forwarded_for
+    # The PROXY protocol, for a load balancer that passes TCP through.
+    proxy_protocol:
+      # Proxies that must begin each connection with a header of version 1 or 2: IP addresses, ranges, CIDR blocks. Others
+      # connect directly, and are refused if they send one. Default: [].
+      accept_from: []
     # Whether requests need an access token: as_cluster, required (even if the cluster requires none), not_required, or
     # client_certificate (that takes the token's place; needs tls.client_ca_file). Default: as_cluster.
     token: required
@@ -318,7 +323,7 @@ listeners:
     timeouts:
       # For the TLS handshake. Default: 10s.
       handshake: 10s
-      # For the PROXY header, and for the token. Default: 10s.
+      # For the PROXY header from its first byte, and for the token. Default: 10s.
       header: 10s
       # Without a byte in either direction. A Device that has vanished is noticed after 4 minutes in any case. 10ms..365d.
       # Default: 1d.

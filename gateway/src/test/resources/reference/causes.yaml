@@ -5,7 +5,7 @@ introduction: |
 
   | Place | Where the code is |
   | --- | --- |
-  | HTTP response | `code` in the problem document (`application/problem+json`) |
+  | HTTP response | `code` in the problem document (`application/problem+json`); for OTLP, at the start of the `message` of its `Status` |
   | gRPC response | at the start of `grpc-message` |
   | WebSocket | the reason in the close frame |
   | [Access log](access-log.md) | `cause`, often with more in `detail` |
@@ -16,7 +16,7 @@ introduction: |
 columns: |
   The table shows what the gateway sends when a cause ends an exchange of each protocol. A dash means that the cause does not occur with that protocol.
 
-  - **HTTP** is the status of the response. If the Director's response has begun, or if the connection is refused before a request was read, the gateway sends no status: it closes the connection, or resets the HTTP/2 stream.
+  - **HTTP** is the status of the response. [Some senders](../traffic/http-grpc-websocket.md#refusals) get 503 in place of 408 and 429. If the Director's response has begun, or if the connection is refused before a request was read, the gateway sends no status: it closes the connection, or resets the HTTP/2 stream.
   - **gRPC** is the `grpc-status` of the call. `RetryInfo`, like `Retry-After` in HTTP, tells the client to try again in 1 to 3 seconds.
   - **WebSocket** is the close code for a WebSocket that is open. A refused upgrade request gets the HTTP status.
   - **TCP**, which includes syslog, has no status, so the connection is closed. A client that began with `CONNECT` and still waits for the answer gets the HTTP status, with 407 in place of 401.
@@ -57,7 +57,7 @@ meanings:
   director_timeout: The Director did not begin its response within `timeouts.response`, or stopped reading the request. With syslog, it had not taken the last messages of a closed connection after `messages.queue_timeout`.
   director_tls_failed: The TLS handshake between the gateway and the Director failed, for example because the gateway does not trust the Director's certificate.
   director_without_http2: The request needs HTTP/2, as every gRPC call does, and the Director's service does not speak it. This does not count as a failure of the Director.
-  header_timeout: The client did not send the complete head of its request within `timeouts.header`. On a TCP listener, the PROXY header or the token did not arrive in that time.
+  header_timeout: The client did not send the complete head of its request within `timeouts.header`. The same time holds for a PROXY header that has begun, and for the token on a TCP listener.
   header_too_large: The head of the request is larger than `limits.header_size` of the listener, or larger than the Director accepts by HTTP/2. On a TCP listener, the PROXY header or the lines with the token are too long.
   idle_timeout: No data passed for as long as `timeouts.idle` allows. A new HTTP connection that has not yet sent an authorised request gets only `timeouts.header`.
   internal_error: The gateway met a bug of its own while it handled the exchange. The HTTP status is 503 and not 500, so that telemetry exporters send their data again.

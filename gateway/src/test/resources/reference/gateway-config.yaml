@@ -88,6 +88,7 @@ keys:
   listeners[].limits.connections_per_second: How many new connections are accepted in a second; further ones are closed. Of this and the other rates, a second's worth may be used at once.
   listeners[].limits.connections_per_second_per_source: How many new connections one address may open in a second. Trusted proxies are exempt.
   listeners[].limits.handshakes_per_second: How many TLS handshakes may begin in a second; further connections are closed before theirs begins. It needs `tls`.
+  listeners[http].proxy_protocol: Whether the listener reads headers of the PROXY protocol.
   listeners[http].limits.body_size: The largest body that a request may have. Bodies are streamed, so a large one needs no more memory.
   listeners[http].limits.requests_per_second_per_source: How many authorised requests one address may send in a second. Further ones get 429 and `Retry-After`.
   listeners[http].limits.requests_per_second_per_token: How many requests may come in a second with one token or, without a token, with one subject of a client certificate.
@@ -101,7 +102,7 @@ keys:
   listeners[tcp].token: "How a client proves that it may connect. With `required`, it sends an HTTP `CONNECT` request with `Proxy-Authorization: Bearer TOKEN` before its data. With `first_line`, it sends the line `Bearer TOKEN`. With `client_certificate`, its certificate takes the token's place. `as_cluster` means `required` if the cluster requires tokens, which is a mistake with `framing` or `tls_passthrough`."
   listeners[tcp].proxy_protocol: Whether the listener reads and sends headers of the PROXY protocol.
   listeners[tcp].proxy_protocol.send: "`v2` sends a PROXY header to Directors, like `source_address: proxy_v2`."
-  listeners[tcp].timeouts.header: How long a client may take to send the PROXY header, and to send the token.
+  listeners[tcp].timeouts.header: How long a client may take to finish a PROXY header that it has begun, and to send the token.
   listeners[tcp].timeouts.idle: A connection is closed after this time without a byte in either direction. A Device that has vanished is noticed after 4 minutes in any case.
   listeners[tcp].timeouts.response: Without framing, this time replaces `idle` once one side has ended its output.
   listeners[tcp].messages.max_size: Messages that are longer are truncated. The origin that `syslog_header` inserts counts too.

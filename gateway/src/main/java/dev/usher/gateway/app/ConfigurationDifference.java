@@ -105,6 +105,7 @@ record ConfigurationDifference(List<String> restartRequired, List<String> reload
                 new FieldComparison<>((HttpListenerSettings) before, http)
                         .compare("forward_credentials", HttpListenerSettings::forwardsCredentials)
                         .compare("forwarded_header", HttpListenerSettings::forwardedHeader)
+                        .compare("proxy_protocol.accept_from", HttpListenerSettings::proxyHeaderSenders)
                         .changed();
             case TcpListenerSettings tcp ->
                 new FieldComparison<>((TcpListenerSettings) before, tcp)

@@ -297,6 +297,11 @@ public final class TestGateway implements AutoCloseable {
                 before.clusters()));
     }
 
+    /// Applies the listener's settings of `next` as a reload does, except those that snapshots hold.
+    public void updateListener(TestGatewayOptions next) {
+        listener.update(next.listenerSettings(LISTENER), options.certificates);
+    }
+
     /// All entries of the access log so far.
     public List<AccessLogEntry> logEntries() {
         return accessLog.entries();

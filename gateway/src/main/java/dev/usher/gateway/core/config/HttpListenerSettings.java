@@ -10,8 +10,19 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param forwardedHeader the field in which trusted proxies forward the client's address
 /// @param forwardsCredentials whether the access token is forwarded to the Director
-public record HttpListenerSettings(ForwardedHeader forwardedHeader, boolean forwardsCredentials)
+/// @param proxyHeaderSenders the proxies that begin each connection with a PROXY header
+public record HttpListenerSettings(
+        ForwardedHeader forwardedHeader, boolean forwardsCredentials, List<IpRange> proxyHeaderSenders)
         implements ListenerProtocol {
+    public HttpListenerSettings {
+        proxyHeaderSenders = List.copyOf(proxyHeaderSenders);
+    }
+
+    /// Without the PROXY protocol.
+    public HttpListenerSettings(ForwardedHeader forwardedHeader, boolean forwardsCredentials) {
+        this(forwardedHeader, forwardsCredentials, List.of());
+    }
+
     /// Header field in which trusted proxies forward the client's address. Only one is read: proxies may
     /// pass on the other one as the client sent it.
     public enum ForwardedHeader {
@@ -68,10 +79,18 @@ public record HttpListenerSettings(ForwardedHeader forwardedHeader, boolean forw
 
         @Override
         public ListenerProtocol protocol(List<RoutingRule> routes) {
-            section.rejectUnsupported("proxy_protocol");
+            var senders = section.optionalSection("proxy_protocol", Reader::readProxyHeaderSenders);
             return new HttpListenerSettings(
                     section.choice("forwarded_header", ForwardedHeader.X_FORWARDED_FOR),
-                    section.bool("forward_credentials", false));
+                    section.bool("forward_credentials", false),
+                    senders == null ? List.of() : senders);
+        }
+
+        private static List<IpRange> readProxyHeaderSenders(ConfigSection section) {
+            var senders = IpRangeListReader.read(section, "accept_from");
+            section.rejectUnsupported("send");
+            section.rejectUnknownKeys();
+            return senders;
         }
     }
 }

@@ -23,6 +23,6 @@ final class AcceptedTcpConnectionHandler {
         if (setup.settings().tcp().syslog() == null) {
             ByteRelay.configureReads(channel, setup.certificates() != null);
         }
-        new TcpConnectionSetup(listener, setup, channel).start();
+        TcpConnectionSetup.start(listener, channel);
     }
 }

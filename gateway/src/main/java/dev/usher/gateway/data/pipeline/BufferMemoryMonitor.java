@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.pipeline;
 
+import dev.usher.gateway.data.relay.http.BodyCopyBudget;
 import dev.usher.membership.time.Ticker;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
@@ -19,6 +20,9 @@ final class BufferMemoryMonitor {
 
     private static final int HELD_BYTES_MAX = 8 * 1024 * 1024;
     private static final int HELD_SHARE = 64;
+    private static final int BODY_COPY_SHARE = 8;
+
+    final BodyCopyBudget bodyCopies;
 
     private final long limitBytes;
     private final int heldBytesNormally;
@@ -34,6 +38,7 @@ final class BufferMemoryMonitor {
         this.limitBytes = availableBytes / 2;
         this.heldBytesNormally = Math.clamp(availableBytes / HELD_SHARE, HELD_BYTES_MIN, HELD_BYTES_MAX);
         this.ticker = ticker;
+        this.bodyCopies = new BodyCopyBudget(availableBytes / BODY_COPY_SHARE, this::plentiful);
     }
 
     boolean scarce() {

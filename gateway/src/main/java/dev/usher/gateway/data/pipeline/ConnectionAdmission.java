@@ -64,6 +64,9 @@ final class ConnectionAdmission {
             return new Refusal(cause, null);
         }
         channel.closeFuture().addListener(_ -> listener.limiter.removeForwarded(source));
+        if (policy != null && policy.trustedProxies().contains(source)) {
+            return null;
+        }
         var overload = listener.dataPlane.overload;
         if (!overload.tryAdmitConnection(source)) {
             return new Refusal(RejectionCause.OVERLOADED, overload.reason());
@@ -96,7 +99,8 @@ final class ConnectionAdmission {
         if (policy == null) {
             return new Refusal(RejectionCause.NOT_READY, null);
         }
-        var cause = AclStage.checkConnection(policy, peer);
+        boolean sendsHeader = listener.sendsProxyHeaders(peer);
+        var cause = sendsHeader ? null : AclStage.checkConnection(policy, peer);
         cause = cause == null ? listener.limiter.reachedLimit(peer) : cause;
         if (cause != null) {
             return new Refusal(cause, null);
@@ -108,7 +112,7 @@ final class ConnectionAdmission {
             }
             return new Refusal(RejectionCause.CONNECTION_LIMIT, ProcessFiles.shortage());
         }
-        var source = policy.trustedProxies().contains(peer) ? null : peer;
+        var source = sendsHeader || policy.trustedProxies().contains(peer) ? null : peer;
         var overload = listener.dataPlane.overload;
         if (source != null && !(counts ? overload.tryAdmitConnection(source) : overload.wouldAdmitConnection(source))) {
             return new Refusal(RejectionCause.OVERLOADED, overload.reason());

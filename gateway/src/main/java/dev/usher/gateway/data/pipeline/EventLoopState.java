@@ -81,7 +81,7 @@ final class EventLoopState {
         this.eventLoopCount = eventLoopCount;
         this.served = new DecisionHistory(shared.options().explainHistory());
         this.lag = dataPlane.overload.addEventLoop(shared.ticker().nanos() + PERIOD.toNanos());
-        this.httpState = new HttpEventLoopState(shared.ticker(), random, memory.heldBytesMax());
+        this.httpState = new HttpEventLoopState(shared.ticker(), random, memory.heldBytesMax(), memory.bodyCopies);
         this.pools = new UpstreamPools(httpState, netty, shared.clientCertificate(), eventLoop, eventLoopCount);
         this.tcpExchanges = new TcpExchangeRegistry(shared.ticker());
         register(tcpExchanges);
@@ -321,6 +321,9 @@ final class EventLoopState {
             httpState.cut(
                     exchange -> HttpRequestPipeline.of(exchange.callbacks).hasInvalidCertificate(exchange, now),
                     RejectionCause.CLIENT_CERTIFICATE_INVALID);
+            httpState.cut(
+                    exchange -> HttpRequestPipeline.of(exchange.callbacks).hasUnlistedProxy(),
+                    RejectionCause.LISTENER_CHANGED);
         }
     }
 }

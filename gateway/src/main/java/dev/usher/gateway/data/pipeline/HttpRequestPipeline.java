@@ -19,6 +19,7 @@ import dev.usher.gateway.data.relay.http.TraceContextFields;
 import dev.usher.gateway.data.route.RouteStage;
 import dev.usher.gateway.data.state.InFlightSlot;
 import dev.usher.gateway.data.tls.PresentedCertificate;
+import io.netty.channel.Channel;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
@@ -43,23 +44,25 @@ final class HttpRequestPipeline implements HttpRelayCallbacks {
     private final DataPlaneDependencies shared;
     private final ListenerMeters meters;
     private final IpAddress peer;
+    private final IpAddress client;
     private final PresentedCertificate certificate;
     private byte @Nullable [] certificateLine;
 
-    /// @param peer the address at the other end of the connection
+    /// @param client the address at the other end of `channel`, or the one in its PROXY header
     HttpRequestPipeline(
             ListenerContext listener,
             AppliedListenerSettings setup,
-            EventLoopState state,
-            IpAddress peer,
+            Channel channel,
+            IpAddress client,
             PresentedCertificate certificate) {
         this.listener = listener;
         this.setup = setup;
-        this.state = state;
+        this.state = listener.dataPlane.stateOf(channel.eventLoop());
         this.dataPlane = listener.dataPlane;
         this.shared = listener.shared;
         this.meters = listener.meters;
-        this.peer = peer;
+        this.peer = ConnectionAdmission.peer(channel);
+        this.client = client;
         this.certificate = certificate;
     }
 
@@ -112,6 +115,11 @@ final class HttpRequestPipeline implements HttpRelayCallbacks {
                 != null;
     }
 
+    /// Whether the client's address is from a proxy that is no longer in `proxy_protocol.accept_from`.
+    boolean hasUnlistedProxy() {
+        return !client.equals(peer) && !listener.sendsProxyHeaders(peer);
+    }
+
     @Override
     public boolean isConnectionOutdated() {
         return listener.isClosed()
@@ -136,7 +144,9 @@ final class HttpRequestPipeline implements HttpRelayCallbacks {
         if (policy == null) {
             return new StageResult.Rejected<>(RejectionCause.NOT_READY);
         }
-        if (listener.isClosed() && listener.isPastDeadline(shared.ticker().nanos())) {
+        if (hasUnlistedProxy()
+                || listener.isClosed()
+                        && listener.isPastDeadline(shared.ticker().nanos())) {
             return new StageResult.Rejected<>(RejectionCause.LISTENER_CHANGED);
         }
         var result = judge(snapshot, policy, source, request, credential);
@@ -157,7 +167,7 @@ final class HttpRequestPipeline implements HttpRelayCallbacks {
         if (policy == before.listener() && snapshot.cluster(before.cluster().name()) == before.cluster()) {
             return new StageResult.Passed<>(previous);
         }
-        var denied = AclStage.checkConnection(policy, peer);
+        var denied = AclStage.checkConnection(policy, client);
         if (denied != null) {
             return new StageResult.Rejected<>(denied);
         }
@@ -201,12 +211,12 @@ final class HttpRequestPipeline implements HttpRelayCallbacks {
 
     @Override
     public @Nullable RejectionCause tryAddRequest() {
-        return listener.limiter.tryAdd(peer);
+        return listener.limiter.tryAdd(client);
     }
 
     @Override
     public void removeRequests(int count) {
-        listener.limiter.remove(peer, count);
+        listener.limiter.remove(client, count);
     }
 
     @Override
@@ -343,7 +353,12 @@ final class HttpRequestPipeline implements HttpRelayCallbacks {
 
     @Override
     public void onEnded(RejectionCause cause) {
-        listener.recordRejection(peer, cause, setup.certificates() != null, null);
+        recordRejection(cause, null);
+    }
+
+    /// Counts and logs that the gateway closed the connection outside a request.
+    void recordRejection(RejectionCause cause, @Nullable String detail) {
+        listener.recordRejection(peer, client, new StageResult.Rejected<>(cause), setup.certificates() != null, detail);
     }
 
     @Override

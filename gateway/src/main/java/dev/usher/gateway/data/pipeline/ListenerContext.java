@@ -10,6 +10,7 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.net.IpAllowList;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.data.explain.DecisionRecord;
@@ -19,6 +20,7 @@ import dev.usher.gateway.data.relay.http.ErrorResponse;
 import dev.usher.gateway.data.tls.PresentedCertificate;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
 import dev.usher.membership.log.LogThrottle;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// What all connections of one listener share: settings, limits, meters and logs. It outlasts its socket, until the
@@ -35,6 +37,9 @@ final class ListenerContext {
 
     private volatile AppliedListenerSettings setup;
 
+    /// Who sends PROXY headers to an HTTP listener. For a TCP listener these are the trusted proxies of its policy.
+    private volatile IpAllowList httpProxyHeaderSenders;
+
     /// Routes and access rules for its last connections, once snapshots no longer have them.
     private volatile @Nullable ListenerPolicy lastPolicy;
 
@@ -49,6 +54,7 @@ final class ListenerContext {
         this.name = settings.name();
         this.setup = new AppliedListenerSettings(
                 settings, certificates, shared.ticker().nanos());
+        this.httpProxyHeaderSenders = httpProxyHeaderSenders(settings);
         this.dataPlane = dataPlane;
         this.shared = shared;
         this.meters = shared.meters().listener(settings.name());
@@ -64,7 +70,13 @@ final class ListenerContext {
 
     void update(ListenerSettings settings, @Nullable ReloadableCertificates certificates) {
         setup = setup.replacedBy(settings, certificates, shared.ticker().nanos());
+        httpProxyHeaderSenders = httpProxyHeaderSenders(settings);
         limiter.setLimits(settings.limits());
+    }
+
+    private static IpAllowList httpProxyHeaderSenders(ListenerSettings settings) {
+        return IpAllowList.of(
+                settings.protocol() instanceof HttpListenerSettings http ? http.proxyHeaderSenders() : List.of());
     }
 
     /// Null until a snapshot has the listener.
@@ -103,7 +115,7 @@ final class ListenerContext {
     /// Whether `peer` must begin each connection with a PROXY header.
     boolean sendsProxyHeaders(IpAddress peer) {
         if (!(setup.settings().protocol() instanceof TcpListenerSettings)) {
-            return false;
+            return httpProxyHeaderSenders.contains(peer);
         }
         var policy = policy(shared.snapshots().current());
         return policy != null && policy.trustedProxies().contains(peer);

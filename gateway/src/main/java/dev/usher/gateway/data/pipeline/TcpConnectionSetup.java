@@ -53,8 +53,8 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
     /// Data that came before it is known what to do with it: a ClientHello that is passed through.
     private final ArrayDeque<ByteBuf> unread = new ArrayDeque<>(2);
 
-    private InetSocketAddress source;
-    private InetSocketAddress destination;
+    private final InetSocketAddress source;
+    private final InetSocketAddress destination;
     private ServerName serverName = ServerName.NONE;
     private ClientIdentity.@Nullable Tls tls;
     private @Nullable TokenPreambleReader preamble;
@@ -63,7 +63,11 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
     private boolean awaitsTls;
     private boolean done;
 
-    TcpConnectionSetup(ListenerContext listener, AppliedListenerSettings setup, Channel channel) {
+    /// Whether a proxy speaks for itself and has sent no data yet, as in its health checks.
+    private boolean mayBeCheck;
+
+    private TcpConnectionSetup(ListenerContext listener, Channel channel, ProxyHeader.Forwarded addresses) {
+        var setup = listener.setup();
         this.listener = listener;
         this.settings = setup.settings();
         this.certificates = setup.certificates();
@@ -71,35 +75,40 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
         this.channel = channel;
         this.state = listener.dataPlane.stateOf(channel.eventLoop());
         this.peer = ConnectionAdmission.peer(channel);
-        this.source = (InetSocketAddress) channel.remoteAddress();
-        this.destination = (InetSocketAddress) channel.localAddress();
+        this.source = addresses.source();
+        this.destination = addresses.destination();
     }
 
-    void start() {
+    static void start(ListenerContext listener, Channel channel) {
+        if (!listener.sendsProxyHeaders(ConnectionAdmission.peer(channel))) {
+            new TcpConnectionSetup(listener, channel, ProxyHeaderHandler.socketAddresses(channel)).startDirect();
+            return;
+        }
+        var settings = listener.setup().settings();
+        boolean clientSpeaksAtOnce = settings.tls() != null || settings.tcp().passesTlsThrough();
+        var silenceMax = clientSpeaksAtOnce
+                ? settings.timeouts().header()
+                : settings.timeouts().idle();
+        ProxyHeaderHandler.start(
+                listener,
+                channel,
+                silenceMax,
+                addresses -> new TcpConnectionSetup(listener, channel, addresses).startProxied());
+    }
+
+    private void startDirect() {
         var policy = listener.policy(state.currentSnapshot());
-        boolean proxy = listener.sendsProxyHeaders(peer);
         if (policy != null && !policy.trustedProxies().ranges().isEmpty()) {
-            channel.pipeline().addLast(new ProxyHeaderDecoder(proxy, this::onProxyHeader));
+            channel.pipeline()
+                    .addLast(new ProxyHeaderDecoder(
+                            false, _ -> rejectHeader(RejectionCause.ACL_DENIED, ProxyHeaderDecoder.UNLISTED)));
         }
-        channel.pipeline().addLast(TcpPeer.class.getName(), connection);
-        if (proxy) {
-            startTimeout("the PROXY header");
-        } else {
-            startTls();
-        }
+        startTls();
     }
 
-    private void onProxyHeader(ProxyHeader header) {
-        cancelTimeout();
-        switch (header) {
-            case ProxyHeader.Invalid(var cause, var problem) -> rejectHeader(cause, problem);
-            case ProxyHeader.Local _ -> startTls();
-            case ProxyHeader.Forwarded(var from, var to) -> {
-                source = from;
-                destination = to;
-                admitForwarded();
-            }
-        }
+    private void startProxied() {
+        mayBeCheck = sourceAddress().equals(peer);
+        startTls();
     }
 
     /// A connection without TLS and token is relayed before its first byte, which may be a false header.
@@ -112,17 +121,8 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
         }
     }
 
-    /// Checks the forwarded address as that of a direct client is checked at accept.
-    private void admitForwarded() {
-        var refusal = ConnectionAdmission.admitForwarded(listener, channel, sourceAddress());
-        if (refusal == null) {
-            startTls();
-        } else {
-            reject(new StageResult.Rejected<>(refusal.cause()), refusal.detail());
-        }
-    }
-
     private void startTls() {
+        channel.pipeline().addLast(TcpPeer.class.getName(), connection);
         var limit = settings.timeouts().handshake();
         if (certificates != null) {
             tlsStarted = true;
@@ -151,12 +151,31 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
 
     private void route() {
         awaitsTls = false;
-        switch (DeviceAuthoriser.route(state, listener, peer, sourceAddress(), serverName)) {
+        var routing = DeviceAuthoriser.route(state, listener, peer, sourceAddress(), serverName);
+        if (mayBeCheck && unread.isEmpty() && !directorMaySpeakFirst(routing)) {
+            timeout = Timers.on(channel.eventLoop()).after(settings.timeouts().header(), this::routeAsClient);
+            return;
+        }
+        mayBeCheck = false;
+        switch (routing) {
             case StageResult.Rejected<RoutedExchange> rejected -> reject(rejected, routeDetail(rejected.cause()));
             case StageResult.Passed(var routed)
             when !TokenAuthenticationStage.tokenRequired(routed) -> accept(new AuthenticatedExchange(routed, null));
             case StageResult.Passed(var routed) -> awaitToken(routed);
         }
+    }
+
+    private boolean directorMaySpeakFirst(StageResult<RoutedExchange> routing) {
+        return settings.tcp().syslog() == null
+                && routing instanceof StageResult.Passed(var routed)
+                && !TokenAuthenticationStage.tokenRequired(routed);
+    }
+
+    /// Called when a proxy's own connection turns out to be no check: it has sent data, or stays open.
+    private void routeAsClient() {
+        mayBeCheck = false;
+        cancelTimeout();
+        route();
     }
 
     private @Nullable String routeDetail(RejectionCause cause) {
@@ -176,14 +195,18 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
         }
         preamble = new TokenPreambleReader(
                 requirement == TokenRequirement.FIRST_LINE, settings.limits().headerBytes());
-        startTimeout("the token");
+        startTokenTimeout();
         readToken();
     }
 
     @Override
     public void onData(ByteBuf data) {
         unread.add(data);
-        readToken();
+        if (mayBeCheck && !awaitsTls) {
+            routeAsClient();
+        } else {
+            readToken();
+        }
     }
 
     private void readToken() {
@@ -279,13 +302,13 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
         unread.clear();
     }
 
-    private void startTimeout(String awaited) {
+    private void startTokenTimeout() {
         timeout = Timers.on(channel.eventLoop())
                 .after(
                         settings.timeouts().header(),
                         () -> reject(
                                 new StageResult.Rejected<>(RejectionCause.HEADER_TIMEOUT),
-                                awaited + " did not arrive in time"));
+                                "the token did not arrive in time"));
     }
 
     private void cancelTimeout() {

@@ -4,8 +4,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.model.TokenValue;
+import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.ExternalProgram;
 import dev.usher.gateway.testkit.LocalPorts;
+import dev.usher.gateway.testkit.RawClient;
+import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
@@ -30,6 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the PROXY protocol with HAProxy before and behind the gateway.
@@ -74,6 +78,33 @@ class HaproxyPeerIT {
 
             assertThat(report(device))
                     .isEqualTo("from 127.0.0.77:%d to 127.0.0.1:%d name=".formatted(device.getLocalPort(), frontPort));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "http, send-proxy-v2, false",
+        "http, send-proxy, true",
+        "tcp, send-proxy, false",
+        "tcp, send-proxy-v2, true"
+    })
+    void haproxysChecksAreNoRefusals(String protocol, String option, boolean tls) throws IOException {
+        var tlsSettings = ", tls: {certificates: [{cert_file: %s, key_file: %s}]}"
+                .formatted(certificate.certificate(), certificate.key());
+        try (var gateway = TestGatewayOptions.with(StubDirector.answering("one"))
+                        .listener("protocol: " + protocol + ", proxy_protocol: {accept_from: [127.0.0.1]}"
+                                + (tls ? tlsSettings : ""))
+                        .connectionAllowList("127.0.0.77")
+                        .clusterAllowList("127.0.0.77")
+                        .start();
+                var haproxy =
+                        startHaproxy("", gateway.port(), option + " check inter 1m\n  option log-health-checks")) {
+            ConnectionFaults.await("HAProxy has checked", () -> haproxy.output().contains("succeeded"));
+            try (var client = RawClient.connect(tls ? connectByTls(frontPort) : connect(frontPort))) {
+                assertThat(client.get("/").status()).isEqualTo(200);
+            }
+
+            assertThat(gateway.logEntry(0).source()).hasToString("127.0.0.77");
         }
     }
 

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /// What all exchanges of one client connection share.
 ///
-/// @param peer the address at the other end of the connection
+/// @param peer the address at the other end of the connection, or the one in its PROXY header
 record ClientConnectionContext(
         HttpEventLoopState loop,
         HttpRelayCallbacks callbacks,

@@ -6,11 +6,10 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// HTTP response to a rejected request: a problem document (RFC 9457), and Retry-After where another attempt may
-/// succeed. *Immutable.*
+/// HTTP response to a rejected request: a problem document (RFC 9457) or OTLP's status, and Retry-After where another
+/// attempt may succeed. *Immutable.*
 ///
 /// @param fields header fields in order, by name
 @SuppressWarnings("ArrayRecordComponent") // Never compared; only copied to buffers.
@@ -84,7 +83,7 @@ public record ErrorResponse(int status, String title, Map<String, String> fields
         return Map.entry(cause, new Problem(status, detail));
     }
 
-    /// The status for `cause`; 0 where the connection is closed without a response.
+    /// The usual status for `cause`; 0 where the connection is closed without a response.
     public static int status(RejectionCause cause) {
         var problem = PROBLEMS.get(cause);
         return problem == null ? 0 : problem.status;
@@ -106,15 +105,24 @@ public record ErrorResponse(int status, String title, Map<String, String> fields
     /// @param cause one with a response
     /// @param randomNumber any number; spreads the retries of clients over time
     static ErrorResponse of(RejectionCause cause, int randomNumber) {
-        int status = status(cause);
+        return of(cause, RefusalStyle.STANDARD, randomNumber);
+    }
+
+    /// The same for a sender that needs `style`.
+    static ErrorResponse of(RejectionCause cause, RefusalStyle style, int randomNumber) {
+        int status = style.status(cause);
         var title = status == 413
                 ? "Content Too Large"
                 : HttpResponseStatus.valueOf(status).reasonPhrase();
-        var body = HttpCharacters.bytes("{\"type\":\"about:blank\",\"title\":\"" + title + "\",\"status\":" + status
-                + ",\"code\":\"" + cause.code() + "\",\"detail\":\""
-                + Objects.requireNonNull(PROBLEMS.get(cause)).detail + "\"}\n");
+        var body = switch (style.format()) {
+            case PROBLEM ->
+                HttpCharacters.bytes("{\"type\":\"about:blank\",\"title\":\"" + title + "\",\"status\":" + status
+                        + ",\"code\":\"" + cause.code() + "\",\"detail\":\"" + detail(cause) + "\"}\n");
+            case OTLP_PROTOBUF -> GrpcErrorResponse.protobufStatus(cause, randomNumber);
+            case OTLP_JSON -> GrpcErrorResponse.jsonStatus(cause);
+        };
         var fields = new LinkedHashMap<String, String>();
-        fields.put("Content-Type", "application/problem+json");
+        fields.put("Content-Type", style.format().contentType);
         fields.put("Content-Length", Integer.toString(body.length));
         fields.put("Cache-Control", "no-store");
         switch (status) {

@@ -40,10 +40,9 @@ final class GrpcErrorResponse {
     /// @param randomNumber any number; spreads the retries of clients over time
     static byte[] trailer(RejectionCause cause, int randomNumber) {
         var status = status(cause);
-        var message = cause.code() + ": " + ErrorResponse.detail(cause);
-        var lines = "grpc-status: " + status.code + "\r\ngrpc-message: " + message + "\r\n";
+        var lines = "grpc-status: " + status.code + "\r\ngrpc-message: " + message(cause) + "\r\n";
         if (mayRetry(cause, status)) {
-            var details = statusWithRetryInfo(status, message, ErrorResponse.retryAfterSeconds(randomNumber));
+            var details = protobufStatus(cause, randomNumber);
             lines += "grpc-status-details-bin: "
                     + Base64.getEncoder().withoutPadding().encodeToString(details) + "\r\n";
         }
@@ -73,30 +72,42 @@ final class GrpcErrorResponse {
         };
     }
 
-    /// A `google.rpc.Status` with a `google.rpc.RetryInfo`.
-    private static byte[] statusWithRetryInfo(Status status, String message, int seconds) {
+    private static String message(RejectionCause cause) {
+        return cause.code() + ": " + ErrorResponse.detail(cause);
+    }
+
+    /// A `google.rpc.Status` in JSON.
+    static byte[] jsonStatus(RejectionCause cause) {
+        return HttpCharacters.bytes("{\"code\":" + statusCode(cause) + ",\"message\":\"" + message(cause) + "\"}\n");
+    }
+
+    /// A `google.rpc.Status`, with a `google.rpc.RetryInfo` if another attempt may succeed.
+    static byte[] protobufStatus(RejectionCause cause, int randomNumber) {
+        var status = status(cause);
         var bytes = new ByteArrayOutputStream();
         var out = CodedOutputStream.newInstance(bytes);
         try {
             out.writeInt32(1, status.code);
-            out.writeString(2, message);
-            var delay = com.google.protobuf.Duration.newBuilder()
-                    .setSeconds(seconds)
-                    .build();
-            var retryInfo = ByteString.newOutput();
-            var retryInfoOut = CodedOutputStream.newInstance(retryInfo);
-            retryInfoOut.writeMessage(1, delay);
-            retryInfoOut.flush();
-            out.writeMessage(
-                    3,
-                    Any.newBuilder()
-                            .setTypeUrl(RETRY_INFO)
-                            .setValue(retryInfo.toByteString())
-                            .build());
+            out.writeString(2, message(cause));
+            if (mayRetry(cause, status)) {
+                out.writeMessage(3, retryInfo(ErrorResponse.retryAfterSeconds(randomNumber)));
+            }
             out.flush();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         return bytes.toByteArray();
+    }
+
+    private static Any retryInfo(int seconds) throws IOException {
+        var bytes = ByteString.newOutput();
+        var out = CodedOutputStream.newInstance(bytes);
+        out.writeMessage(
+                1, com.google.protobuf.Duration.newBuilder().setSeconds(seconds).build());
+        out.flush();
+        return Any.newBuilder()
+                .setTypeUrl(RETRY_INFO)
+                .setValue(bytes.toByteString())
+                .build();
     }
 }

@@ -133,8 +133,17 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
         return true;
     }
 
-    /// Rejects an incomplete or malformed head. The request's end is unknown, so the connection closes.
-    void rejectUnparsed(RejectionCause cause, @Nullable String detail) {
+    /// Parses what has arrived of a head again, as other connections have used the parser since, and rejects it.
+    void rejectIncomplete(RejectionCause cause, @Nullable String detail) {
+        HttpHeadParser.parse(
+                input.unprocessed(),
+                loop.requestHead,
+                context.settings().limits().headerBytes());
+        rejectUnparsed(cause, detail);
+    }
+
+    /// Rejects the head that was parsed last. The request's end is unknown, so the connection closes.
+    private void rejectUnparsed(RejectionCause cause, @Nullable String detail) {
         loop.requestHead.resetAsUnparsed();
         body = ProxiedMessageBody.untilClose();
         var refused = createExchange(headStartedNanos);
@@ -363,7 +372,7 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
         switch (state) {
             case HEAD -> {
                 if (expired == RejectionCause.HEADER_TIMEOUT) {
-                    rejectUnparsed(RejectionCause.HEADER_TIMEOUT, null);
+                    rejectIncomplete(RejectionCause.HEADER_TIMEOUT, null);
                     return;
                 }
                 if (!hadRequest) {

@@ -2,6 +2,8 @@ package dev.usher.gateway.data.relay.http;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /// Passes what an HTTP/1.1 client sends to its handler, and keeps what that cannot take yet. *Confined to one event
@@ -70,7 +72,7 @@ final class Http1Input {
 
     private void checkBudget() {
         if (!share.tryResize(connection.state() == DownstreamState.HEAD ? pending.capacity() : 0)) {
-            connection.rejectUnparsed(RejectionCause.OVERLOADED, UnfinishedInputBudget.EXHAUSTED);
+            connection.rejectIncomplete(RejectionCause.OVERLOADED, UnfinishedInputBudget.EXHAUSTED);
         }
     }
 
@@ -101,6 +103,10 @@ final class Http1Input {
 
     boolean isEmpty() {
         return pending.isEmpty();
+    }
+
+    ByteBuf unprocessed() {
+        return Objects.requireNonNullElse(pending.bytes(), Unpooled.EMPTY_BUFFER);
     }
 
     int pendingBytes() {

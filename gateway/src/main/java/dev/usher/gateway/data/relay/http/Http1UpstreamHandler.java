@@ -75,7 +75,12 @@ public final class Http1UpstreamHandler extends ChannelInboundHandlerAdapter imp
         body = null;
         responseComplete = false;
         var out = output().startMessage(request.length + ADDED_FIELDS_BYTES, bodyBytesHere);
-        HttpHeadWriter.writeRequest(request, newExchange.forwardingHeaders(), newExchange.fromTrustedProxy, out);
+        HttpHeadWriter.writeRequest(
+                request,
+                DefaultHost.of(request, channel()),
+                newExchange.forwardingHeaders(),
+                newExchange.fromTrustedProxy,
+                out);
         output().setChunked(request.chunked);
     }
 

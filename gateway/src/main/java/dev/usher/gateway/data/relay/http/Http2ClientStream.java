@@ -62,7 +62,9 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
         var request = context.loop().requestHead;
         malformed = parseResult == HttpHeadParser.MALFORMED;
         if (parseResult <= 0) {
+            boolean call = request.isGrpc && !request.hasWebSocketUpgrade;
             request.resetAsUnparsed();
+            request.isGrpc = call;
             request.isHttp2 = true;
         }
         headRequest = request.methodIs("HEAD");
@@ -335,7 +337,7 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
     }
 
     @Override
-    public int writeError(RejectionCause cause, @Nullable String requestId) {
+    public int writeError(RejectionCause cause, RefusalStyle style, @Nullable String requestId) {
         if (closed()) {
             return 0;
         }
@@ -343,7 +345,8 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
             endWithGrpcStatus(cause, requestId);
             return 0;
         }
-        var error = ErrorResponse.of(cause, context.loop().random.nextInt()).withRequestId(requestId);
+        var error =
+                ErrorResponse.of(cause, style, context.loop().random.nextInt()).withRequestId(requestId);
         var block = context.loop().hpackWriter.reset();
         block.writeStatus(error.status());
         error.fields().forEach(block::writeField);

@@ -45,7 +45,8 @@ final class Http2DirectorStream extends Http2Stream implements DirectorStream {
     public void startRequest(HttpExchange newExchange, HttpHead request, int bodyBytesHere) {
         exchange = newExchange;
         startedNanos = upstream.loop.lastNanos();
-        var block = Http2RequestHeadWriter.write(request, newExchange, encrypted, upstream.loop);
+        var block = Http2RequestHeadWriter.write(
+                request, DefaultHost.of(request, upstream.channel()), newExchange, encrypted, upstream.loop);
         if (block.listSize() > upstream.peerSettings().headerListMax()) {
             rejectLater(newExchange);
             return;

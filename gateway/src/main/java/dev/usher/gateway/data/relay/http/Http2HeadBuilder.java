@@ -79,6 +79,11 @@ final class Http2HeadBuilder extends DefaultHttp2Headers {
     public Http2Headers add(CharSequence name, CharSequence value) {
         var nameBytes = (AsciiString) name;
         var valueBytes = (AsciiString) value;
+        // A call with a malformed head needs a gRPC status too.
+        target.isGrpc |= target.isRequest
+                && nameBytes.equals(CONTENT_TYPE)
+                && valueBytes.startsWith(GRPC)
+                && !valueBytes.startsWith(GRPC_WEB);
         if (malformed || tooLarge) {
             return this;
         }
@@ -160,6 +165,7 @@ final class Http2HeadBuilder extends DefaultHttp2Headers {
             malformed = true;
             return;
         }
+        target.lineStart[0] = length;
         if (authority != null) {
             addField(HOST, authority);
         }
@@ -191,7 +197,6 @@ final class Http2HeadBuilder extends DefaultHttp2Headers {
         }
         if (target.isRequest) {
             cookies += name.equals(COOKIE) ? 1 : 0;
-            target.isGrpc |= name.equals(CONTENT_TYPE) && value.startsWith(GRPC) && !value.startsWith(GRPC_WEB);
         }
         target.lineStart[i] = length;
         append(name);
@@ -214,7 +219,8 @@ final class Http2HeadBuilder extends DefaultHttp2Headers {
 
     /// Fields that frame, route or authenticate are not (RFC 9110, 6.5).
     private boolean isAllowedInTrailer(int i) {
-        return target.field[i] == KnownHeader.OTHER || !target.isRequest && HttpHeadWriter.isForwarded(target, i, true);
+        return target.field[i] == KnownHeader.OTHER && !target.withheld[i]
+                || !target.isRequest && HttpHeadWriter.isForwarded(target, i, true);
     }
 
     /// How much text the last header block was decoded to.

@@ -1,19 +1,31 @@
 package dev.usher.gateway.data.relay.http;
 
+import org.jspecify.annotations.Nullable;
 /// Writes the heads of requests to Directors for HTTP/2: the same fields as [HttpHeadWriter] does for HTTP/1.1.
 /// *Stateless.*
+
 final class Http2RequestHeadWriter {
 
     private static final byte[] REQUEST_ID = HttpCharacters.bytes("x-request-id");
 
     private Http2RequestHeadWriter() {}
 
+    /// @param defaultHost null if the request names a host
     /// @param encrypted whether the Director is reached with TLS
     /// @return the header block, valid until the next one is written
-    static HpackWriter write(HttpHead head, HttpExchange exchange, boolean encrypted, HttpEventLoopState loop) {
+    static HpackWriter write(
+            HttpHead head,
+            byte @Nullable [] defaultHost,
+            HttpExchange exchange,
+            boolean encrypted,
+            HttpEventLoopState loop) {
         var block = loop.hpackWriter.reset();
         int options = (encrypted ? 1 : 0) | (exchange.fromTrustedProxy ? 2 : 0);
-        var encoded = head.encoded;
+        if (defaultHost != null) {
+            block.writeAuthority(defaultHost, 0, defaultHost.length);
+        }
+        // A block with the host of one Director does not fit the next.
+        var encoded = defaultHost == null ? head.encoded : null;
         if (encoded == null || !encoded.writeTo(block, head, options)) {
             writeRepeatedFields(head, exchange, encrypted, loop, block);
             if (encoded != null) {

@@ -44,6 +44,7 @@ public final class HttpEventLoopState {
     final UnusualRequestDetector unusualRequests = new UnusualRequestDetector();
     final AccessTokenExtractor credential = new AccessTokenExtractor();
     public final UnfinishedInputBudget unfinishedInput;
+    final BodyCopyBudget bodyCopies;
     final RandomGenerator random;
     final Ticker ticker;
 
@@ -54,10 +55,17 @@ public final class HttpEventLoopState {
     /// How many bytes of one HTTP/2 connection may wait for slow Directors.
     int heldBytesMax;
 
+    private int awaitingProxyHeader;
     private long pendingBytes;
     private long reportedPendingBytes;
 
-    public HttpEventLoopState(Ticker ticker, RandomGenerator random, int heldBytesMax) {
+    /// With a budget for copies of its own, as large as `heldBytesMax`.
+    HttpEventLoopState(Ticker ticker, RandomGenerator random, int heldBytesMax) {
+        this(ticker, random, heldBytesMax, new BodyCopyBudget(heldBytesMax, () -> true));
+    }
+
+    public HttpEventLoopState(Ticker ticker, RandomGenerator random, int heldBytesMax, BodyCopyBudget bodyCopies) {
+        this.bodyCopies = bodyCopies;
         this.ticker = ticker;
         this.random = random;
         this.heldBytesMax = heldBytesMax;
@@ -172,10 +180,16 @@ public final class HttpEventLoopState {
         return connections.size();
     }
 
+    /// Counts connections that have no HTTP handler yet, so that a shutdown waits for their first request too.
+    public void addAwaitingProxyHeader(int change) {
+        awaitingProxyHeader += change;
+    }
+
     public int connectionsAwaitingFirstRequest() {
-        return (int) connections.stream()
-                .filter(registration -> registration.connection.awaitsFirstRequest())
-                .count();
+        return awaitingProxyHeader
+                + (int) connections.stream()
+                        .filter(registration -> registration.connection.awaitsFirstRequest())
+                        .count();
     }
 
     /// The place of a connection in the list.

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// It is live from its authorisation to its end, and ends exactly once, whichever side fails. While it is
 /// live it can be cut: when its token is revoked, an allow-list forbids it, a drain reaches its deadline, or
 /// its Director goes down. A request is retried on another Director only while none of it was sent, or when
-/// it is idempotent and all of it is still in memory; never after a byte of the response was sent to the
+/// it is idempotent or unprocessed and still in memory; never after a byte of the response was sent to the
 /// client, and not on a third Director after two failed with it. *Confined to one event loop.*
 public final class HttpExchange {
 
@@ -24,7 +24,7 @@ public final class HttpExchange {
     private static final long ROUTE_CHANGE_NANOS = Duration.ofMillis(300).toNanos();
 
     private final ClientStream client;
-    private final ClientConnectionContext context;
+    final ClientConnectionContext context;
     final HttpEventLoopState loop;
     public final HttpRelayCallbacks callbacks;
     final boolean headRequest;
@@ -49,8 +49,7 @@ public final class HttpExchange {
     /// Why the response counts as a failure of the Director; null if it does not.
     private @Nullable String failureReason;
 
-    private final ScheduledCut scheduledCut = new ScheduledCut();
-    private @Nullable SlowClientDetector slowClient;
+    private final ExchangeDeadlines deadlines = new ExchangeDeadlines();
 
     /// Takes over the head that was parsed last.
     HttpExchange(ClientStream client, ClientConnectionContext context, long startedNanos, long headCompleteNanos) {
@@ -180,7 +179,7 @@ public final class HttpExchange {
         } else if (routeChanged || slot != null && !slot.endpoint().belongsTo(route.cluster())) {
             cutAfter(webSocket == null ? ROUTE_CHANGE_NANOS : 0, RejectionCause.ROUTE_CHANGED);
         } else {
-            scheduledCut.cancel(RejectionCause.ROUTE_CHANGED);
+            deadlines.cancelCut(RejectionCause.ROUTE_CHANGED);
         }
     }
 
@@ -193,7 +192,7 @@ public final class HttpExchange {
         }
         if (!routeChanged) {
             // A cut would be for the endpoint that was tried before.
-            scheduledCut.cancel(RejectionCause.ROUTE_CHANGED);
+            deadlines.cancelCut(RejectionCause.ROUTE_CHANGED);
         }
         director = stream;
         slot = taken;
@@ -241,7 +240,7 @@ public final class HttpExchange {
 
     private void onResponseStart(int status) {
         responseStarted = true;
-        scheduledCut.postponeTo(loop.lastNanos() + ROUTE_CHANGE_NANOS);
+        deadlines.postponeCutTo(loop.lastNanos() + ROUTE_CHANGE_NANOS);
         summary.onResponseStart(status, now(), request);
     }
 
@@ -359,27 +358,17 @@ public final class HttpExchange {
     void cutAfter(long nanos, RejectionCause cause) {
         long now = loop.ticker.nanos();
         if (summary.cause == null) {
-            scheduledCut.setIfEarlier(cause, now + nanos);
+            deadlines.scheduleCut(cause, now + nanos);
             checkCut(now);
         }
     }
 
-    /// Cuts the exchange if its time is up; not while it only waits for its response, as the client would repeat a
-    /// request that the Director is processing.
+    /// Does what is due by `now`; called a few times a second.
     void checkCut(long now) {
         recordProgress();
-        checkClientSpeed(now);
-        if (ended || request.complete() && !responseStarted) {
-            return;
-        }
-        var cause = scheduledCut.takeExpired(now);
-        if (webSocket != null && summary.cause != null) {
-            webSocket.checkDeadlines(now);
-        } else if (webSocket != null && cause != null) {
-            webSocket.drain(cause);
-        } else if (cause != null) {
-            cut(cause);
-        }
+        request.expireCopy(now);
+        deadlines.checkClientSpeed(this, request, director, now);
+        deadlines.checkCut(this, request, now);
     }
 
     private void recordProgress() {
@@ -388,17 +377,6 @@ public final class HttpExchange {
         } else if (slot != null && director != null) {
             boolean waits = request.complete() && !responseStarted || pendingBytes() > 0;
             slot.recordProgress(client.receivedBytes(), director.receivedBytes(), waits);
-        }
-    }
-
-    private void checkClientSpeed(long now) {
-        if (director != null && webSocket == null) {
-            slowClient = slowClient == null ? new SlowClientDetector(context.settings(), client, now) : slowClient;
-            var problem = slowClient.check(request, director, now);
-            if (problem != null) {
-                summary.detail = problem;
-                reject(RejectionCause.SLOW_CLIENT);
-            }
         }
     }
 
@@ -466,12 +444,13 @@ public final class HttpExchange {
 
     /// @return false when there is no memory for the response
     private boolean writeErrorResponse(RejectionCause cause) {
+        var style = RefusalStyle.of(request.head());
         try {
-            summary.bytesOut = client.writeError(cause, request.id());
+            summary.bytesOut = client.writeError(cause, style, request.id());
         } catch (OutOfMemoryError error) {
             return false;
         }
-        onResponseStart(ErrorResponse.status(cause));
+        onResponseStart(style.status(cause));
         return true;
     }
 

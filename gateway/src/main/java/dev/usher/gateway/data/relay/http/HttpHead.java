@@ -83,9 +83,12 @@ public final class HttpHead implements RoutableRequest {
     /// Whether the body uses a transfer coding other than `chunked`.
     boolean hasUnsupportedCoding;
 
+    /// Whether a field has the name of one that frames the body, with `_` for `-`.
+    boolean imitatesFraming;
+
     final EnumSet<KnownHeader> knownFields = EnumSet.noneOf(KnownHeader.class);
 
-    /// Index of the Host field; -1 when there is none, or when the target names the host.
+    /// Index of the Host field; -1 when there is no usable one, or when the target names the host.
     int hostField;
 
     /// The host that the request is for, with its port; both 0 when it names none.
@@ -118,6 +121,10 @@ public final class HttpHead implements RoutableRequest {
     /// What the head was written as for HTTP/2; null unless its sender repeats it.
     @Nullable
     CachedHpackBlock encoded;
+
+    /// What the beginning of a request that could not be parsed has shown of its sender; null for other requests.
+    @Nullable
+    RefusalStyle styleOfUnparsed;
 
     /// Whether it is the head of a request; otherwise that of a response.
     final boolean isRequest;
@@ -194,6 +201,7 @@ public final class HttpHead implements RoutableRequest {
         pathNormalised = other.pathNormalised;
         encoded = other.encoded;
         traceparent = other.traceparent;
+        styleOfUnparsed = other.styleOfUnparsed;
     }
 
     private void copyFields(HttpHead other) {
@@ -227,6 +235,12 @@ public final class HttpHead implements RoutableRequest {
     }
 
     void reset() {
+        methodStart = 0;
+        methodEnd = 0;
+        pathStart = 0;
+        pathEnd = 0;
+        styleOfUnparsed = null;
+        imitatesFraming = false;
         fieldCount = 0;
         contentLength = NO_LENGTH;
         chunked = false;
@@ -257,9 +271,9 @@ public final class HttpHead implements RoutableRequest {
 
     /// Resets to a request that could not be parsed: no method, and the last one on its connection.
     void resetAsUnparsed() {
+        var style = RefusalStyle.of(this);
         reset();
-        methodStart = 0;
-        methodEnd = 0;
+        styleOfUnparsed = style;
         hasConnectionClose = true;
     }
 

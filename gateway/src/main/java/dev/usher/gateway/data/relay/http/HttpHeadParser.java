@@ -177,6 +177,7 @@ public final class HttpHeadParser {
             if (position <= 0) {
                 return position;
             }
+            evaluateUnderscores(head, head.fieldCount);
             if (!evaluateField(head, head.fieldCount++)) {
                 return MALFORMED;
             }
@@ -222,6 +223,7 @@ public final class HttpHeadParser {
                 && (valueStart == valueEnd || !isSpace(bytes[valueStart]) && !isSpace(bytes[valueEnd - 1]));
         head.field[i] = KnownHeader.of(bytes, nameStart, head.nameEnd[i]);
         head.withheld[i] = false;
+        evaluateUnderscores(head, i);
         return valid
                 && switch (head.field[i]) {
                     case CONNECTION, KEEP_ALIVE, PROXY_CONNECTION, TRANSFER_ENCODING, UPGRADE -> false;
@@ -237,16 +239,31 @@ public final class HttpHeadParser {
         return b == ' ' || b == '\t';
     }
 
+    /// A known name with `_` for `-` is an ordinary field. But some servers read both names alike, so a Director does
+    /// not get one that it could take for a field that the gateway writes about the client or the body.
+    private static void evaluateUnderscores(HttpHead head, int i) {
+        var imitated = head.field[i];
+        if (imitated == KnownHeader.OTHER
+                || skip(head.bytes, head.lineStart[i], HttpCharacters.TOKEN_WITHOUT_UNDERSCORE) >= head.nameEnd[i]) {
+            return;
+        }
+        head.field[i] = KnownHeader.OTHER;
+        switch (imitated) {
+            case CONTENT_LENGTH, TRANSFER_ENCODING -> {
+                head.imitatesFraming = true;
+                head.withheld[i] = head.isRequest;
+            }
+            case X_FORWARDED_FOR, X_FORWARDED_PROTO, X_FORWARDED_HOST, X_FORWARDED_PORT, X_USHER ->
+                head.withheld[i] = head.isRequest;
+            default -> {}
+        }
+    }
+
     /// Evaluates field `i`; returns false when it is not allowed.
     private static boolean evaluateField(HttpHead head, int i) {
         var field = head.field[i];
         if (field == KnownHeader.OTHER) {
             return true;
-        }
-        if (skip(head.bytes, head.lineStart[i], HttpCharacters.TOKEN_WITHOUT_UNDERSCORE) < head.nameEnd[i]) {
-            // In a request this may be an attack; in a response it is an ordinary field.
-            head.field[i] = KnownHeader.OTHER;
-            return !head.isRequest;
         }
         boolean repeated = !head.knownFields.add(field);
         return switch (field) {
@@ -258,7 +275,7 @@ public final class HttpHeadParser {
             }
             case HOST -> {
                 head.hostField = i;
-                yield !head.isRequest || !repeated && isAuthority(head, i);
+                yield !head.isRequest || !repeated;
             }
             case EXPECT -> {
                 head.expectContinue = head.valueIs(i, "100-continue");
@@ -358,22 +375,32 @@ public final class HttpHeadParser {
     }
 
     /// Checks what depends on several fields; returns the length of the head or an error constant.
-    ///
-    /// The host in an absolute target takes precedence over the Host field, which is required nevertheless
-    /// (RFC 9112, 3.2).
     static int checkRequest(HttpHead head) {
         boolean conflictingLengths =
                 (head.chunked || head.hasUnsupportedCoding) && head.contentLength != HttpHead.NO_LENGTH;
-        if (conflictingLengths || head.hostField < 0 && !head.isHttp10) {
+        if (conflictingLengths || head.imitatesFraming && !head.isGrpc || !evaluateHost(head)) {
             return MALFORMED;
         }
-        if (head.hostField >= 0 && head.hostEnd > 0) {
-            head.withheld[head.hostField] = true;
-            head.hostField = -1;
-        } else if (head.hostField >= 0) {
-            head.hostStart = head.valueStart[head.hostField];
-            head.hostEnd = head.valueEnd[head.hostField];
-        }
         return head.hasUnsupportedCoding ? UNKNOWN_CODING : head.length;
+    }
+
+    /// Finds the host of a request, if it names one; returns false when its Host field is not allowed.
+    ///
+    /// HTTP/1.1 requires the field, but it may be empty, and an absolute target takes precedence (RFC 9112, 3.2).
+    /// gRPC clients send their target, which may also be a list of addresses or a path.
+    private static boolean evaluateHost(HttpHead head) {
+        int i = head.hostField;
+        if (i < 0) {
+            return head.isHttp10 || head.isHttp2;
+        }
+        boolean usable = isAuthority(head, i);
+        if (usable && head.hostEnd == 0) {
+            head.hostStart = head.valueStart[i];
+            head.hostEnd = head.valueEnd[i];
+        } else {
+            head.withheld[i] = true;
+            head.hostField = -1;
+        }
+        return usable || head.valueStart[i] == head.valueEnd[i] || head.isGrpc;
     }
 }

@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.relay.http;
 
 import io.netty.buffer.ByteBuf;
+import org.jspecify.annotations.Nullable;
 
 /// Writes forwarded request and response heads: without hop-by-hop fields, with new forwarding fields.
 ///
@@ -28,6 +29,9 @@ final class HttpHeadWriter {
     private static final byte[] FORWARDED_FOR = HttpCharacters.bytes("X-Forwarded-For: ");
     private static final byte[] FORWARDED_HOST = HttpCharacters.bytes("X-Forwarded-Host: ");
     private static final byte[] FORWARDED = HttpCharacters.bytes("Forwarded: ");
+    private static final byte[] VIA_HTTP10 = HttpCharacters.bytes("Via: 1.0 usher\r\n");
+    private static final byte[] VIA_HTTP11 = HttpCharacters.bytes("Via: 1.1 usher\r\n");
+    private static final byte[] VIA_HTTP2 = HttpCharacters.bytes("Via: 2 usher\r\n");
     private static final byte[] LIST_SEPARATOR = HttpCharacters.bytes(", ");
     private static final byte[] REQUEST_ID = HttpCharacters.bytes("X-Request-Id: ");
     private static final byte[] SUBPROTOCOL = HttpCharacters.bytes("Sec-WebSocket-Protocol: ");
@@ -38,14 +42,21 @@ final class HttpHeadWriter {
     /// Writes the head of a request.
     ///
     /// @param fromTrustedProxy whether the received forwarding fields are believed, and so appended to
-    static void writeRequest(HttpHead head, ForwardingHeaders forwarding, boolean fromTrustedProxy, ByteBuf out) {
+    /// @param defaultHost null if the request names a host
+    static void writeRequest(
+            HttpHead head,
+            byte @Nullable [] defaultHost,
+            ForwardingHeaders forwarding,
+            boolean fromTrustedProxy,
+            ByteBuf out) {
         var bytes = head.bytes;
         out.writeBytes(bytes, head.methodStart, head.methodEnd - head.methodStart);
         out.writeByte(' ');
         out.writeBytes(bytes, head.pathStart, head.queryEnd - head.pathStart);
         out.writeBytes(VERSION);
-        if (head.hostField < 0) {
-            // HTTP/1.0 requests may have no Host. HTTP/1.1 requires the field, which may be empty.
+        if (defaultHost != null) {
+            out.writeBytes(HOST).writeBytes(defaultHost).writeBytes(END);
+        } else if (head.hostField < 0) {
             writeLine(HOST, head, head.hostStart, head.hostEnd, out);
         }
         copyFields(head, fromTrustedProxy, out);
@@ -63,6 +74,7 @@ final class HttpHeadWriter {
     /// Writes the lines of a request that are not copied: those that the gateway adds or writes anew, except the ids.
     static void writeAddedFields(HttpHead head, ForwardingHeaders forwarding, boolean fromTrustedProxy, ByteBuf out) {
         writeForwardingFields(head, forwarding, fromTrustedProxy, out);
+        out.writeBytes(head.isHttp2 ? VIA_HTTP2 : head.isHttp10 ? VIA_HTTP10 : VIA_HTTP11);
         out.writeBytes(forwarding.certificateLine().get());
         if (head.otherSubprotocolsEnd > head.otherSubprotocolsStart) {
             writeLine(SUBPROTOCOL, head, head.otherSubprotocolsStart, head.otherSubprotocolsEnd, out);

@@ -2,24 +2,36 @@ package dev.usher.gateway.data.relay.http;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import java.time.Duration;
+import java.util.ArrayList;
 import org.jspecify.annotations.Nullable;
 
 /// The request of one exchange on its way to a Director.
 ///
-/// Its body is held in memory until a Director is connected, and a short one until the response begins if the request
-/// may be repeated: because it is idempotent, or because the Director can refuse to process it. *Confined to one event
-/// loop.*
+/// Its body is held in memory until a Director is connected, and until the response begins if the request may be
+/// repeated: a short one because it is idempotent, and also a large one, within the [BodyCopyBudget], because the
+/// Director can refuse to process it. *Confined to one event loop.*
 final class RelayedRequest implements BodySink {
 
-    /// Longer bodies are not held after a Director is connected.
-    private static final int REPEATED_BYTES_MAX = 64 * 1024;
+    /// A body is held in pieces of this size, so that it is not copied again as it grows. The first needs no budget.
+    private static final int PIECE_BYTES = 64 * 1024;
+
+    /// The largest message that gRPC servers take by default, with its prefix.
+    private static final int REPEATED_BYTES_MAX = 4 * 1024 * 1024 + 5;
+
+    /// A Director refuses a request when it reads the head. Streams that last for hours must not keep the budget.
+    private static final long BUDGET_NANOS_MAX = Duration.ofSeconds(10).toNanos();
 
     private final HttpEventLoopState loop;
     private final ByteBufAllocator allocator;
     private final boolean idempotent;
     private HttpHead head;
     private @Nullable DirectorStream director;
-    private @Nullable ByteBuf heldBody;
+    private @Nullable ArrayList<ByteBuf> fullPieces;
+    private @Nullable ByteBuf lastPiece;
+    private int heldBytes;
+    private int budgetBytes;
+    private long sentNanos;
     private byte[] trailer = HttpOutputBuffer.NO_TRAILER;
     private boolean complete;
     private long completeNanos;
@@ -69,21 +81,37 @@ final class RelayedRequest implements BodySink {
     /// @param bodyBytesHere how many bytes of the body follow at once
     void sendTo(DirectorStream stream, HttpExchange exchange, int bodyBytesHere) {
         director = stream;
-        var body = heldBody;
-        stream.startRequest(exchange, head, body == null ? bodyBytesHere : body.readableBytes());
-        if (body != null) {
-            stream.write(body.duplicate(), body.readableBytes());
+        sentNanos = loop.lastNanos();
+        stream.startRequest(exchange, head, heldBytes == 0 ? bodyBytesHere : heldBytes);
+        for (int i = 0; fullPieces != null && i < fullPieces.size(); i++) {
+            stream.write(fullPieces.get(i).duplicate(), PIECE_BYTES);
+        }
+        if (lastPiece != null) {
+            stream.write(lastPiece.duplicate(), lastPiece.readableBytes());
         }
         if (complete) {
             stream.end(trailer);
         }
-        if (!mayBeRepeated(stream)) {
+        if (!tryKeep(stream, heldBytes)) {
             releaseCopy();
         }
     }
 
-    private boolean mayBeRepeated(DirectorStream stream) {
-        return idempotent || stream.reportsUnprocessed();
+    /// Whether so many bytes of the body are kept although `stream` has got them; takes the budget for them.
+    private boolean tryKeep(DirectorStream stream, int bytes) {
+        if (!stream.reportsUnprocessed()) {
+            return idempotent && bytes <= PIECE_BYTES;
+        }
+        if (bytes <= PIECE_BYTES) {
+            return true;
+        }
+        int missing = (bytes - 1) / PIECE_BYTES * PIECE_BYTES - budgetBytes;
+        if (Math.max(bytes, head.contentLength) > REPEATED_BYTES_MAX
+                || missing > 0 && !loop.bodyCopies.tryTake(missing)) {
+            return false;
+        }
+        budgetBytes += missing;
+        return true;
     }
 
     @Override
@@ -99,15 +127,29 @@ final class RelayedRequest implements BodySink {
     }
 
     private void hold(ByteBuf in, int count) {
-        int total = heldBytes() + count;
-        if (director != null && (!mayBeRepeated(director) || total > REPEATED_BYTES_MAX)) {
+        if (director != null && !tryKeep(director, heldBytes + count)) {
             releaseCopy();
             return;
         }
-        if (heldBody == null) {
-            heldBody = allocator.directBuffer(count);
+        for (int copied = 0; copied < count; ) {
+            var piece = pieceWithRoom(count);
+            int bytes = Math.min(count - copied, PIECE_BYTES - piece.readableBytes());
+            piece.writeBytes(in, in.readerIndex() + copied, bytes);
+            copied += bytes;
         }
-        heldBody.writeBytes(in, in.readerIndex(), count);
+        heldBytes += count;
+    }
+
+    private ByteBuf pieceWithRoom(int expectedBytes) {
+        if (lastPiece == null) {
+            lastPiece = allocator.directBuffer(Math.min(expectedBytes, PIECE_BYTES));
+        } else if (lastPiece.readableBytes() == PIECE_BYTES) {
+            var next = allocator.directBuffer(PIECE_BYTES);
+            fullPieces = fullPieces == null ? new ArrayList<>() : fullPieces;
+            fullPieces.add(lastPiece);
+            lastPiece = next;
+        }
+        return lastPiece;
     }
 
     @Override
@@ -121,11 +163,18 @@ final class RelayedRequest implements BodySink {
     }
 
     int heldBytes() {
-        return heldBody == null ? 0 : heldBody.readableBytes();
+        return heldBytes;
     }
 
     void onDirectorLost() {
         director = null;
+    }
+
+    /// Releases a large body that its Director has not refused for long.
+    void expireCopy(long nowNanos) {
+        if (budgetBytes > 0 && director != null && nowNanos - sentNanos >= BUDGET_NANOS_MAX) {
+            releaseCopy();
+        }
     }
 
     /// Releases what was kept for sending it again.
@@ -140,9 +189,18 @@ final class RelayedRequest implements BodySink {
 
     private void releaseBody() {
         held = false;
-        if (heldBody != null) {
-            heldBody.release();
-            heldBody = null;
+        heldBytes = 0;
+        if (lastPiece != null) {
+            lastPiece.release();
+            lastPiece = null;
+        }
+        if (fullPieces != null) {
+            fullPieces.forEach(ByteBuf::release);
+            fullPieces = null;
+        }
+        if (budgetBytes > 0) {
+            loop.bodyCopies.release(budgetBytes);
+            budgetBytes = 0;
         }
     }
 

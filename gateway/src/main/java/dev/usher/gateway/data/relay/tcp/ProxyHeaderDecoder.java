@@ -13,6 +13,8 @@ import java.util.function.Consumer;
 /// A trusted proxy must send a header, and nobody else may: a Director could take a false one for the gateway's.
 /// *Confined to one event loop.*
 public final class ProxyHeaderDecoder extends ByteToMessageDecoder {
+    public static final String UNLISTED = "PROXY header from an address that is not in proxy_protocol.accept_from";
+
     private final boolean trusted;
     private final Consumer<ProxyHeader> onHeader;
 
@@ -35,13 +37,7 @@ public final class ProxyHeaderDecoder extends ByteToMessageDecoder {
         switch (ProxyHeaderParser.signature(in)) {
             case UNDECIDED -> {}
             case ABSENT -> ctx.pipeline().remove(this);
-            case PRESENT ->
-                finish(
-                        ctx,
-                        in,
-                        new ProxyHeader.Invalid(
-                                RejectionCause.ACL_DENIED,
-                                "PROXY header from an address that is not in proxy_protocol.accept_from"));
+            case PRESENT -> finish(ctx, in, new ProxyHeader.Invalid(RejectionCause.ACL_DENIED, UNLISTED));
         }
     }
 

@@ -10,6 +10,7 @@ import io.netty.handler.codec.http2.DefaultHttp2HeadersDecoder;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Headers;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /// Checks that a head or trailer that was accepted says the same after the gateway has written it anew, in HTTP/1.1
 /// and in HTTP/2.
@@ -24,7 +25,9 @@ final class ForwardingChecks {
             () -> new byte[0]);
 
     /// How many fields the gateway adds to a request at most.
-    private static final int ADDED_FIELDS_MAX = 8;
+    private static final int ADDED_FIELDS_MAX = 9;
+
+    private static final String DEFAULT_HOST = "director:80";
 
     private static final int LIMIT_BYTES = 1 << 20;
 
@@ -35,7 +38,8 @@ final class ForwardingChecks {
         var out = Unpooled.buffer();
         if (head.isRequest) {
             head.ensureRequestId(() -> 0);
-            HttpHeadWriter.writeRequest(head, FORWARDING, head.fieldCount % 2 == 0, out);
+            HttpHeadWriter.writeRequest(
+                    head, head.hostEnd > 0 ? null : bytes(DEFAULT_HOST), FORWARDING, head.fieldCount % 2 == 0, out);
         } else {
             HttpHeadWriter.writeResponse(head, head.chunked, HttpHeadWriter.END, out);
         }
@@ -44,8 +48,8 @@ final class ForwardingChecks {
 
     static void checkHead(HttpHead head) {
         checkAsHttp2(head);
-        // The gateway itself takes neither an empty Host nor more fields.
-        if ((!head.isRequest || head.hostEnd > 0) && head.fieldCount <= HttpHead.FIELDS_MAX - ADDED_FIELDS_MAX) {
+        // The gateway itself takes no more fields.
+        if (head.fieldCount <= HttpHead.FIELDS_MAX - ADDED_FIELDS_MAX) {
             checkAsHttp1(head);
         }
     }
@@ -55,9 +59,13 @@ final class ForwardingChecks {
         var again = new HttpHead(head.isRequest);
         int length = HttpHeadParser.parse(written, again, LIMIT_BYTES);
         requireEqual("length of " + written.toString(ISO_8859_1), length, written.readableBytes());
+        int ownVia = IntStream.range(0, again.fieldCount)
+                .filter(i -> head.isRequest && again.indexOf("via", i) == i)
+                .max()
+                .orElse(-1);
         requireEqual(
                 "forwarded head",
-                ParsedHead.of(again, i -> again.field[i] == KnownHeader.OTHER),
+                ParsedHead.of(again, i -> again.field[i] == KnownHeader.OTHER && i != ownVia),
                 ParsedHead.of(
                         head, i -> head.field[i] == KnownHeader.OTHER && HttpHeadWriter.isForwarded(head, i, true)));
         requireEqual("forwarded as chunked", again.chunked, head.chunked);
@@ -68,7 +76,7 @@ final class ForwardingChecks {
             requireEqual(
                     "forwarded host",
                     again.text(again.hostStart, again.hostEnd),
-                    head.text(head.hostStart, head.hostEnd));
+                    head.hostEnd > 0 ? head.text(head.hostStart, head.hostEnd) : DEFAULT_HOST);
         }
     }
 

@@ -35,7 +35,8 @@ class HeaderForwardingIT {
             assertThat(director.connections().getFirst().recordedBytes())
                     .isEqualTo("POST /a?b HTTP/1.1\r\nhost: A.example:80\r\nX-One:  1 \t\r\nx-two:2\r\nX-Empty:\r\n"
                             + "X-Forwarded-For: 127.0.0.1\r\nX-Forwarded-Proto: http\r\nX-Forwarded-Port: 0\r\n"
-                            + "X-Forwarded-Host: A.example:80\r\nContent-Length: 3\r\nX-Request-Id: mine\r\n\r\nabc");
+                            + "X-Forwarded-Host: A.example:80\r\nVia: 1.1 usher\r\n"
+                            + "Content-Length: 3\r\nX-Request-Id: mine\r\n\r\nabc");
         }
     }
 
@@ -53,6 +54,7 @@ class HeaderForwardingIT {
                         "X-Forwarded-Proto: http",
                         "X-Forwarded-Port: 0",
                         "X-Forwarded-Host: a.example",
+                        "Via: 1.1 usher",
                         "X-Request-Id: " + received.field("X-Request-Id"));
     }
 

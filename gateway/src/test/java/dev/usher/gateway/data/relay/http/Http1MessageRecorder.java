@@ -97,6 +97,10 @@ final class Http1MessageRecorder implements BodySink {
 
     private boolean readHead(ByteBuf in) {
         headResult = parser.parse(in, head, headBytesMax);
+        if (head.isRequest) {
+            // A request can be refused after any byte, so this must not throw.
+            var _ = RefusalStyle.of(head);
+        }
         if (headResult <= 0) {
             return false;
         }

@@ -70,7 +70,10 @@ public final class Http2ParserChecks {
                 ParsedHead.without(fields, REWRITTEN));
         if (requests) {
             var host = netty.authority() == null ? netty.get("host") : netty.authority();
-            requireEqual("the host that Netty finds is a field", fields.contains("host: " + host), true);
+            requireEqual(
+                    "the host that Netty finds",
+                    fields.stream().filter(field -> field.startsWith("host: ")).toList(),
+                    host == null ? List.of() : List.of("host: " + host));
         }
     }
 }

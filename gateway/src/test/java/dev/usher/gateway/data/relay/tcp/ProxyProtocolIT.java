@@ -13,11 +13,15 @@ import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.data.relay.device.ProxyHeaderWriter;
 import dev.usher.gateway.testkit.SampleExchanges;
 import dev.usher.gateway.testkit.SocketDirector;
+import dev.usher.gateway.testkit.Sockets;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ProxyProtocolIT {
     private static final String FROM_OFFICE = "PROXY TCP4 192.0.2.1 198.51.100.1 4000 514\r\n";
@@ -43,17 +47,69 @@ class ProxyProtocolIT {
             assertThat(refusal(gateway, "127.0.0.1", FROM_OFFICE.replace(".2.1", ".2.2"))
                             .cause())
                     .isEqualTo(RejectionCause.ACL_DENIED);
-            assertThat(refusal(gateway, "127.0.0.1", "PROXY UNKNOWN\r\n").cause())
+            assertThat(refusal(gateway, "127.0.0.1", "PROXY UNKNOWN\r\ndata").cause())
                     .as("the proxy itself is not on the allow-list")
                     .isEqualTo(RejectionCause.ACL_DENIED);
         }
     }
 
     @Test
-    void aLateHeaderIsRefused() throws IOException {
-        try (var gateway = gateway("}, timeouts: {header: 200ms}").start();
+    void aHeaderMayComeWithTheFirstDataButMustNotStall() throws IOException {
+        try (var gateway = gateway("}, timeouts: {header: 200ms}").start()) {
+            try (var quiet = connect(gateway.port())) {
+                assertThat(refusal(gateway, "127.0.0.1", "PROXY TCP4").cause())
+                        .isEqualTo(RejectionCause.HEADER_TIMEOUT);
+
+                write(quiet, FROM_OFFICE + "late");
+            }
+
+            assertThat(director.readNextConnection()).isEqualTo("late");
+        }
+    }
+
+    @Test
+    void aProxyThatStaysSilentHasTheIdleTimeout() throws IOException {
+        try (var gateway = gateway("}, timeouts: {idle: 100ms}").start();
                 var _ = connect(gateway.port())) {
-            assertThat(gateway.logEntry(0).cause()).isEqualTo(RejectionCause.HEADER_TIMEOUT);
+            assertThat(gateway.logEntry(0).cause()).isEqualTo(RejectionCause.IDLE_TIMEOUT);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "framing: none, 192.0.2.1",
+        "framing: lf, 192.0.2.1",
+        "framing: lf, 127.0.0.1",
+        "token: first_line, 127.0.0.1"
+    })
+    void theProxysOwnChecksAreNotLogged(String setting, String allowed) throws IOException {
+        try (var gateway = gateway("}, " + setting).clusterAllowList(allowed).start()) {
+            for (var header : List.of(
+                    "",
+                    ProxyHeaderWriter.SIGNATURE + "\40\0\0\0",
+                    "PROXY UNKNOWN\r\n",
+                    "PROXY TCP4 127.0.0.1 127.0.0.1 1 2\r\n")) {
+                try (var check = connect(gateway.port())) {
+                    write(check, header);
+                    check.shutdownOutput();
+                    assertThat(Sockets.readToEnd(check)).isEmpty();
+                }
+            }
+
+            assertThat(gateway.logEntries()).isEmpty();
+        }
+    }
+
+    @Test
+    void anAllowedProxyHearsADirectorThatSpeaksFirst() throws IOException {
+        try (var gateway = gateway("}, timeouts: {header: 5m}").start();
+                var proxy = connect(gateway.port())) {
+            write(proxy, "PROXY UNKNOWN\r\n");
+            try (var connection = director.accept()) {
+                write(connection, "hello");
+
+                expect(proxy, "hello");
+            }
         }
     }
 

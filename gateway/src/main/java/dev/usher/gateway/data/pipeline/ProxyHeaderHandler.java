@@ -1,0 +1,146 @@
+package dev.usher.gateway.data.pipeline;
+
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.exchange.StageResult;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
+import dev.usher.gateway.data.relay.socket.OutputShutdown;
+import dev.usher.gateway.data.relay.tcp.ProxyHeader;
+import dev.usher.gateway.data.relay.tcp.ProxyHeaderDecoder;
+import dev.usher.membership.time.Timers;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Waits for the PROXY header of a listed proxy, at an HTTP or TCP listener, and checks the address in it as that of a
+/// direct client is checked at accept.
+///
+/// Some load balancers send the header only with the client's first data, so `timeouts.header` begins with the first
+/// byte. What follows must take the listener's settings anew, as hours may have passed. *Confined to one event loop.*
+final class ProxyHeaderHandler extends ChannelInboundHandlerAdapter {
+    /// How often a silent connection looks whether its listener still serves.
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+
+    private final ListenerContext listener;
+    private final Channel channel;
+    private final IpAddress peer;
+    private final Consumer<ProxyHeader.Forwarded> onAdmitted;
+    private Timers.@Nullable ScheduledTask timeout;
+    private boolean headerStarted;
+
+    private ProxyHeaderHandler(ListenerContext listener, Channel channel, Consumer<ProxyHeader.Forwarded> onAdmitted) {
+        this.listener = listener;
+        this.channel = channel;
+        this.peer = ConnectionAdmission.peer(channel);
+        this.onAdmitted = onAdmitted;
+    }
+
+    /// @param silenceMax how long the first byte may take
+    /// @param onAdmitted adds the next handlers; it gets the socket's own addresses if the proxy speaks for itself
+    static void start(
+            ListenerContext listener,
+            Channel channel,
+            Duration silenceMax,
+            Consumer<ProxyHeader.Forwarded> onAdmitted) {
+        var handler = new ProxyHeaderHandler(listener, channel, onAdmitted);
+        channel.pipeline().addLast(handler, new ProxyHeaderDecoder(true, handler::onHeader));
+        handler.awaitFirstByte(silenceMax);
+    }
+
+    static ProxyHeader.Forwarded socketAddresses(Channel channel) {
+        return new ProxyHeader.Forwarded(
+                (InetSocketAddress) channel.remoteAddress(), (InetSocketAddress) channel.localAddress());
+    }
+
+    private void awaitFirstByte(Duration remaining) {
+        var step = remaining.compareTo(CHECK_INTERVAL) < 0 ? remaining : CHECK_INTERVAL;
+        timeout = Timers.on(channel.eventLoop()).after(step, () -> {
+            if (listener.isClosed() || listener.dataPlane.shuttingDown()) {
+                channel.close();
+            } else if (step.equals(remaining)) {
+                listener.recordRejection(peer, RejectionCause.IDLE_TIMEOUT, false, "no PROXY header and no data");
+                channel.close();
+            } else {
+                awaitFirstByte(remaining.minus(step));
+            }
+        });
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object message) {
+        if (!headerStarted) {
+            headerStarted = true;
+            cancelTimeout();
+            timeout = Timers.on(channel.eventLoop())
+                    .after(
+                            listener.setup().settings().timeouts().header(),
+                            () -> reject(
+                                    peer, RejectionCause.HEADER_TIMEOUT, "the PROXY header did not arrive in time"));
+        }
+        ctx.fireChannelRead(message);
+    }
+
+    private void onHeader(ProxyHeader header) {
+        switch (header) {
+            case ProxyHeader.Invalid(var cause, var problem) -> reject(peer, cause, problem);
+            case ProxyHeader.Local _ -> admit(socketAddresses(channel));
+            case ProxyHeader.Forwarded forwarded -> admit(forwarded);
+        }
+    }
+
+    private void admit(ProxyHeader.Forwarded addresses) {
+        if (!listener.sendsProxyHeaders(peer)) {
+            reject(peer, RejectionCause.ACL_DENIED, ProxyHeaderDecoder.UNLISTED);
+            return;
+        }
+        var source = IpAddress.of(addresses.source().getAddress());
+        var refusal = source.equals(peer) ? null : ConnectionAdmission.admitForwarded(listener, channel, source);
+        if (refusal == null) {
+            onAdmitted.accept(addresses);
+            channel.pipeline().remove(this);
+        } else {
+            reject(source, refusal.cause(), refusal.detail());
+        }
+    }
+
+    private void reject(IpAddress source, RejectionCause cause, @Nullable String detail) {
+        if (channel.isOpen()) {
+            listener.recordRejection(peer, source, new StageResult.Rejected<>(cause), false, detail);
+            new OutputShutdown(channel).reset();
+        }
+    }
+
+    /// The decoder reports an end within the header. An end without a byte, as of a port check, is not logged.
+    @Override
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+        ctx.fireUserEventTriggered(event);
+        if (event instanceof ChannelInputShutdownEvent) {
+            ctx.close();
+        }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable error) {
+        if (NetworkErrorDetector.causedByPeer(error)) {
+            ctx.close();
+        } else {
+            reject(peer, listener.dataPlane.reportInternalError(error), null);
+        }
+    }
+
+    @Override
+    public void handlerRemoved(ChannelHandlerContext ctx) {
+        cancelTimeout();
+    }
+
+    private void cancelTimeout() {
+        if (timeout != null) {
+            timeout.cancel();
+        }
+    }
+}
