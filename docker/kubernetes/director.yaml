@@ -51,7 +51,7 @@ spec:
             - {name: syslog-udp, containerPort: 5514, protocol: UDP}
             - {name: health, containerPort: 13133}
           # This does not decide about traffic, only when an update or a node's drain may stop the next pod. By then gateways
-          # and sidecars must have found this one's new IP address: DNS and Java each keep the old one for up to 30 s.
+          # and sidecars must have found this one's new IP address: DNS keeps the old one for up to 30 s, and they for up to 10 s more.
           readinessProbe:
             httpGet: {port: health, path: /}
             initialDelaySeconds: 75

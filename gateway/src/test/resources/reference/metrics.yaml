@@ -57,6 +57,7 @@ metrics:
   usher_devices_silent: The number of source addresses with an account that have sent nothing for much longer than usual.
   usher_director_condition: This gauge is 1 for the condition of a Director, which the console and `usher get directors` show too.
   usher_director_in_flight: The number of requests, streams and connections that this gateway has open at a Director.
+  usher_director_lookup_failing: This gauge is 1 while the host name of a Director cannot be resolved, and otherwise 0. The last known address stays in use.
   usher_director_requests_total: The number of exchanges with a Director that have ended, by whether the Director failed or refused them.
   usher_director_state: This gauge is 1 for the current state of a Director, and 0 for the other states.
   usher_director_weight: The weight with which a Director is chosen now. It is lower during slow start, and 0 while the Director gets no new exchanges.

@@ -3,13 +3,10 @@ package dev.usher.gateway.app;
 import dev.usher.gateway.data.ingress.ServerSockets;
 import dev.usher.gateway.data.pipeline.NettyResources;
 import dev.usher.membership.address.HostAndPort;
-import io.netty.resolver.dns.DnsAddressResolverGroup;
-import io.netty.resolver.dns.DnsNameResolverBuilder;
 import io.netty.util.internal.PlatformDependent;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.internal.VertxInternal;
-import io.vertx.core.spi.transport.Transport;
 import java.util.List;
 
 /// Creates the Vert.x instances of the data plane and of the management API. Each has its own event loops,
@@ -49,7 +46,7 @@ final class EventLoopFactory {
                 .setInternalBlockingPoolSize(WORKERS);
     }
 
-    /// The event loops, channel factories and DNS resolver of `vertx`, for the data plane.
+    /// The event loops and channel factories of `vertx`, for the data plane.
     static NettyResources dataPlaneLoops(Vertx vertx, ServerSockets sockets) {
         var internal = (VertxInternal) vertx;
         var transport = internal.transport();
@@ -60,13 +57,6 @@ final class EventLoopFactory {
                 sockets,
                 transport.channelFactory(false),
                 CONNECTIONS_PER_DIRECTOR,
-                PlatformDependent.maxDirectMemory(),
-                dnsResolver(transport));
-    }
-
-    /// Resolves host names by DNS and the machine's hosts file, without blocking the event loop.
-    private static DnsAddressResolverGroup dnsResolver(Transport transport) {
-        return new DnsAddressResolverGroup(
-                new DnsNameResolverBuilder().datagramChannelFactory(transport.datagramChannelFactory()));
+                PlatformDependent.maxDirectMemory());
     }
 }

@@ -146,7 +146,7 @@ record PackageRules(String root) {
                             "membership.time")),
             Map.entry("gateway.control.console", List.of()),
             Map.entry("gateway.app", List.of("gateway", "membership")),
-            Map.entry("membership.address", List.of()),
+            Map.entry("membership.address", List.of("membership.time")),
             Map.entry("membership.log", List.of("membership.time")),
             Map.entry("membership.protocol", List.of()),
             Map.entry("membership.time", List.of()),

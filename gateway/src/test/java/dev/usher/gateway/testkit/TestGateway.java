@@ -43,7 +43,6 @@ import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
-import io.netty.resolver.DefaultAddressResolverGroup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -111,8 +110,7 @@ public final class TestGateway implements AutoCloseable {
                         new ServerSockets(Map.of()),
                         this::newChannel,
                         options.connectionsPerDirector,
-                        options.bufferBytes,
-                        DefaultAddressResolverGroup.INSTANCE));
+                        options.bufferBytes));
         var drainer = new DirectorDrainer(directorStates, dataPlane::cut, events, ticker, dataPlane::closeIdleUpstream);
         snapshots.onPublished(drainer::apply);
         drainer.start(Timers.on(scheduler));

@@ -1,57 +1,75 @@
 package dev.usher.membership.address;
 
 import java.net.InetAddress;
-import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Resolves a host name within a time limit.
-///
-/// A look-up in the system's resolver cannot be cancelled. So it runs on a platform thread of its own, as
-/// one that hangs would block one of the few threads that run all virtual ones. While it hangs, later calls
-/// wait for the same look-up and no second one is started. *Thread-safe: synchronized.*
-public final class HostLookup {
+/// The addresses of a host, as last found in the background. A process has one instance for each name, so health checks
+/// and traffic use the same address. *Thread-safe;* only [#answerForJdk] blocks.
+public sealed interface HostLookup permits HostLookup.Literal, RefreshedHostLookup {
 
-    private final String host;
-    private @Nullable FutureTask<InetAddress> lookup;
+    /// A name is looked up again after this time, however long its TTL is.
+    Duration INTERVAL_MAX = Duration.ofSeconds(10);
 
     /// @param host an IP address or a host name
-    public HostLookup(String host) {
-        this.host = host;
-    }
-
-    /// The host's current address.
-    ///
-    /// @throws SocketTimeoutException if the look-up takes longer than `timeout`
-    public InetAddress resolve(Duration timeout) throws UnknownHostException, SocketTimeoutException {
+    static HostLookup of(String host) {
         var literal = HostSyntax.parseLiteral(host);
-        if (literal != null) {
-            return literal;
-        }
-        try {
-            return runningLookup().get(timeout.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        } catch (TimeoutException _) {
-            // Reported below, as an interruption is.
-        } catch (ExecutionException _) {
-            throw new UnknownHostException(host);
-        }
-        throw new SocketTimeoutException(host + ": no address within " + timeout.toMillis() + " ms");
+        return literal == null
+                ? HostLookups.findOrStart(host, MachineAddressSource.DEFAULT)
+                : new Literal(List.of(literal));
     }
 
-    private synchronized FutureTask<InetAddress> runningLookup() {
-        if (lookup == null || lookup.isDone()) {
-            var started = new FutureTask<>(() -> InetAddress.getByName(host));
-            // Without a thread this throws, and the next call tries again.
-            Thread.ofPlatform().daemon().name("lookup-" + host).start(started);
-            lookup = started;
-        }
-        return lookup;
+    /// The addresses for libraries that resolve `name` through the JDK; none if the system's resolver has to answer.
+    static List<InetAddress> answerForJdk(String name) {
+        return HostLookups.find(name) instanceof RefreshedHostLookup lookup ? lookup.answerForJdk() : List.of();
     }
+
+    /// The last good answer, beginning with the address in use; empty if there never was one.
+    List<InetAddress> addresses();
+
+    /// The address in use, or null if there is none. It stays until the name loses it, or until another one accepts a
+    /// connection that it did not.
+    default @Nullable InetAddress address() {
+        var addresses = addresses();
+        return addresses.isEmpty() ? null : addresses.getFirst();
+    }
+
+    /// Why the last look-up failed; null if it did not.
+    default @Nullable String problem() {
+        return null;
+    }
+
+    /// Says why there is no address.
+    default UnknownHostException noAddress() {
+        return new UnknownHostException(
+                this + " has no address: " + Objects.requireNonNullElse(problem(), "no answer yet"));
+    }
+
+    /// Completes when the first look-up has ended, or has taken 5 s.
+    default CompletableFuture<?> firstLookup() {
+        return CompletableFuture.completedFuture(true);
+    }
+
+    /// Looks the name up now, as `address` refuses or is silent; but at most once a second for each port.
+    ///
+    /// @return completes when that look-up has ended, or has taken 100 ms
+    default CompletableFuture<?> onFailure(InetAddress address, int port) {
+        return firstLookup();
+    }
+
+    /// Whether `address` has failed while it was in use, and has accepted no connection since. Ports that have never
+    /// accepted one, such as that of an absent sidecar, do not count.
+    default boolean hasFailed(InetAddress address) {
+        return false;
+    }
+
+    /// `address` has accepted a connection for which `first` was tried first.
+    default void onConnected(InetAddress address, int port, InetAddress first) {}
+
+    /// An IP address, which needs no look-up.
+    record Literal(List<InetAddress> addresses) implements HostLookup {}
 }

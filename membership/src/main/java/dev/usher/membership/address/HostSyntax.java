@@ -19,11 +19,14 @@ public final class HostSyntax {
     /// Returns `text`, an IPv6 address without its brackets; throws IllegalArgumentException when it is neither an
     /// IP address nor a host name.
     public static String parse(String text) {
-        if (parseLiteral(text) == null
-                && (V4_LIKE.matcher(text).matches() || !HOST_NAME.matcher(text).matches())) {
+        if (parseLiteral(text) == null && (V4_LIKE.matcher(text).matches() || !isHostName(text))) {
             throw new IllegalArgumentException("not a host");
         }
         return text.startsWith("[") ? text.substring(1, text.length() - 1) : text;
+    }
+
+    static boolean isHostName(String text) {
+        return HOST_NAME.matcher(text).matches();
     }
 
     public static boolean isLoopback(String host) {

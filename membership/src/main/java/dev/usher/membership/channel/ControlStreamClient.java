@@ -59,6 +59,7 @@ final class ControlStreamClient {
     private final GrpcControlChannelClient controlChannel;
     private final ControlChannelClientSettings.GatewayAddress gateway;
     private final ControlChannelClientListener listener;
+    private final GatewayAddressChooser addresses;
     private final Random random = new Random();
     private final Backoff backoff = new Backoff(Duration.ofMillis(250), Duration.ofSeconds(10), random::nextDouble);
 
@@ -89,6 +90,7 @@ final class ControlStreamClient {
             ControlChannelClientListener listener) {
         this.controlChannel = controlChannel;
         this.gateway = gateway;
+        this.addresses = new GatewayAddressChooser(gateway);
         this.listener = listener;
     }
 
@@ -113,12 +115,15 @@ final class ControlStreamClient {
 
     Future<StoredIdentity> sendEnrolment(EnrolmentCall enrolment) {
         if (connected) {
-            return enrolment.send(Objects.requireNonNull(client));
+            return enrolment.send(Objects.requireNonNull(client), addresses.last());
         }
         closeConnection();
         // Enrolling needs no certificate, and an expired one would fail the handshake.
         var enrolmentClient = client(null);
-        return enrolment.send(enrolmentClient).eventually(() -> closeClient(enrolmentClient));
+        return addresses
+                .next(controlChannel.vertx().getOrCreateContext())
+                .compose(server -> enrolment.send(enrolmentClient, server))
+                .eventually(() -> closeClient(enrolmentClient));
     }
 
     void onEnrolmentEnded(@Nullable Throwable failure) {
@@ -135,6 +140,7 @@ final class ControlStreamClient {
                 reconnectAfter(rejectedRetryDelay());
             }
         } else {
+            addresses.onFailure();
             logProblem(describe(failure));
             reconnectAfter(backoff.next());
         }
@@ -145,8 +151,12 @@ final class ControlStreamClient {
         attempt++;
         lastReceivedNanos = controlChannel.now();
         connecting = true;
-        client = client(identity);
-        client.request(attend ? ControlClientMethods.ATTEND : ControlClientMethods.CONNECT)
+        var streamClient = client(identity);
+        client = streamClient;
+        var method = attend ? ControlClientMethods.ATTEND : ControlClientMethods.CONNECT;
+        addresses
+                .next(controlChannel.vertx().getOrCreateContext())
+                .compose(server -> streamClient.request(server, method))
                 .onSuccess(whileCurrent(this::sendHello))
                 .onFailure(whileCurrent(this::onFailure));
     }
@@ -247,6 +257,7 @@ final class ControlStreamClient {
     /// Called twice a second: sends a status each second, and reconnects if the gateway is silent for too
     /// long.
     void tick() {
+        addresses.keepCurrent();
         if (!connecting && stream == null) {
             return;
         }
@@ -290,6 +301,7 @@ final class ControlStreamClient {
             LOG.log(Level.WARNING, "gateway {0}: {1}", address(), problem);
             listener.onDisconnected(address());
         } else {
+            addresses.onFailure();
             logProblem(problem);
         }
         reconnectAfter(delay);
@@ -348,8 +360,6 @@ final class ControlStreamClient {
 
     private GrpcClient client(@Nullable SidecarIdentity identity) {
         var options = new HttpClientOptions()
-                .setDefaultHost(gateway.host())
-                .setDefaultPort(gateway.port())
                 .setProtocolVersion(HttpVersion.HTTP_2)
                 .setAlpnVersions(List.of(HttpVersion.HTTP_2))
                 .setUseAlpn(true)
@@ -363,8 +373,11 @@ final class ControlStreamClient {
         if (identity != null) {
             options.setKeyCertOptions(keyCertOptions(identity));
         }
-        return GrpcClient.client(
-                controlChannel.vertx(), new GrpcClientOptions().setMaxMessageSize(MESSAGE_BYTES_MAX), options);
+        return GrpcClient.builder(controlChannel.vertx())
+                .with(new GrpcClientOptions().setMaxMessageSize(MESSAGE_BYTES_MAX))
+                .with(options)
+                .withAddressResolver(GatewayAddressChooser.RESOLVER)
+                .build();
     }
 
     private static PemKeyCertOptions keyCertOptions(SidecarIdentity identity) {

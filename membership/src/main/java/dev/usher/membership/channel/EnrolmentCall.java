@@ -5,6 +5,7 @@ import dev.usher.membership.channel.SidecarIdentityFile.StoredIdentity;
 import dev.usher.membership.protocol.proto.EnrolReply;
 import dev.usher.membership.protocol.proto.EnrolRequest;
 import io.vertx.core.Future;
+import io.vertx.core.net.Address;
 import io.vertx.grpc.client.GrpcClient;
 import io.vertx.grpc.common.GrpcStatus;
 import java.nio.charset.StandardCharsets;
@@ -30,8 +31,8 @@ record EnrolmentCall(String director, KeyPair keyPair, String enrolmentKey) {
         }
     }
 
-    Future<StoredIdentity> send(GrpcClient client) {
-        return client.request(ControlClientMethods.ENROL)
+    Future<StoredIdentity> send(GrpcClient client, Address server) {
+        return client.request(server, ControlClientMethods.ENROL)
                 .compose(request -> {
                     try {
                         return request.send(message());

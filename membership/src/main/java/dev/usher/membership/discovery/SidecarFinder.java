@@ -1,6 +1,7 @@
 package dev.usher.membership.discovery;
 
 import dev.usher.membership.address.HostLookup;
+import dev.usher.membership.address.HostSockets;
 import dev.usher.membership.mesh.SidecarMeshAddress;
 import dev.usher.membership.mesh.SidecarMeshNode;
 import dev.usher.membership.protocol.RosterConstants;
@@ -9,7 +10,6 @@ import dev.usher.membership.time.Ticker;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.HashSet;
@@ -54,7 +54,7 @@ public final class SidecarFinder {
         this.cluster = cluster;
         this.peers = sidecars.stream()
                 .collect(Collectors.toUnmodifiableMap(
-                        SidecarMeshAddress::name, each -> new Peer(each, new HostLookup(each.address()))));
+                        SidecarMeshAddress::name, each -> new Peer(each, HostLookup.of(each.address()))));
         this.mesh = mesh;
         this.ticker = ticker;
     }
@@ -138,10 +138,8 @@ public final class SidecarFinder {
             return mesh.callAsClient(
                     peer.address.name(), socket -> HazelcastMemberListCall.send(socket, hazelcastClusterName));
         }
-        try (var socket = new Socket()) {
-            var address = new InetSocketAddress(
-                    peer.lookup.resolve(CONNECT_TIMEOUT), RosterConstants.clientPort(peer.address.port()));
-            socket.connect(address, (int) CONNECT_TIMEOUT.toMillis());
+        int port = RosterConstants.clientPort(peer.address.port());
+        try (var socket = HostSockets.connect(peer.lookup, port, CONNECT_TIMEOUT, Socket::new)) {
             return HazelcastMemberListCall.send(socket, hazelcastClusterName);
         }
     }

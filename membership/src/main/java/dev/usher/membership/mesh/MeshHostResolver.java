@@ -1,6 +1,10 @@
 package dev.usher.membership.mesh;
 
+import dev.usher.membership.address.HostLookup;
+import java.net.Inet4Address;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.net.spi.InetAddressResolver;
 import java.net.spi.InetAddressResolverProvider;
@@ -12,9 +16,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Resolves the host names by which a cluster's Hazelcast members address each other to loopback addresses,
-/// and leaves all others to the system's resolver. The names are the same in every process, the addresses
-/// are this process's own. The JDK finds this class by its service file.
+/// Resolves the host names by which a cluster's Hazelcast members address each other to loopback addresses.
+/// The names are the same in every process, the addresses
+/// are this process's own. The JDK finds this class by its service file. The names of other machines that
+/// [HostLookup] follows get its addresses, for Hazelcast without TLS; the system resolves the rest.
 ///
 /// The name of the own Director leads to where its Hazelcast listens, any other to an egress. When two mesh
 /// nodes in one process register a name, the latest one wins. *Thread-safe: one lock over a small map.*
@@ -64,13 +69,33 @@ public final class MeshHostResolver extends InetAddressResolverProvider {
         @Override
         public Stream<InetAddress> lookupByName(String host, LookupPolicy policy) throws UnknownHostException {
             if (!host.endsWith(SUFFIX)) {
-                return builtin.lookupByName(host, policy);
+                var known = HostLookup.answerForJdk(host).stream()
+                        .filter(address -> allows(policy, address))
+                        .toList();
+                // The system knows best which of its own addresses to bind.
+                return known.isEmpty() || known.stream().anyMatch(MeshFirstResolver::isOwn)
+                        ? builtin.lookupByName(host, policy)
+                        : known.stream();
             }
             var address = addressOf(host);
             if (address == null) {
                 throw new UnknownHostException(host);
             }
             return Stream.of(address);
+        }
+
+        private static boolean allows(LookupPolicy policy, InetAddress address) {
+            return (policy.characteristics()
+                            & (address instanceof Inet4Address ? LookupPolicy.IPV4 : LookupPolicy.IPV6))
+                    != 0;
+        }
+
+        private static boolean isOwn(InetAddress address) {
+            try {
+                return NetworkInterface.getByInetAddress(address) != null;
+            } catch (SocketException _) {
+                return false;
+            }
         }
 
         @Override

@@ -1,5 +1,7 @@
 package dev.usher.membership.mesh;
 
+import dev.usher.membership.address.HostLookup;
+import dev.usher.membership.address.HostSockets;
 import dev.usher.membership.mesh.MeshTlsHandshaker.AuthenticatedSocket;
 import dev.usher.membership.time.Ticker;
 import dev.usher.membership.time.Timers;
@@ -86,12 +88,11 @@ final class MeshSockets implements AutoCloseable {
         }
     }
 
-    Socket connect(InetSocketAddress address, Duration timeout) throws IOException {
-        var socket = new Socket();
+    Socket connect(HostLookup host, int port, Duration timeout) throws IOException {
+        var socket = HostSockets.connect(host, port, timeout, Socket::new);
         sockets.add(socket);
         try {
             setOptions(socket);
-            socket.connect(address, (int) timeout.toMillis());
             if (closed) {
                 throw new IOException("the mesh is closed");
             }

@@ -42,7 +42,7 @@ final class MeshTlsDialer {
             @Nullable Target previous) {
 
         Target(SidecarMeshAddress peer, @Nullable Target previous) {
-            this(peer, new HostLookup(peer.address()), previous);
+            this(peer, HostLookup.of(peer.address()), previous);
         }
     }
 
@@ -137,8 +137,7 @@ final class MeshTlsDialer {
     }
 
     private AuthenticatedSocket connectAndAuthenticate(Target target, MeshTrafficType traffic) throws IOException {
-        var address = new InetSocketAddress(target.lookup.resolve(CONNECT_TIMEOUT), target.peer.port());
-        var socket = sockets.connect(address, CONNECT_TIMEOUT);
+        var socket = sockets.connect(target.lookup, target.peer.port(), CONNECT_TIMEOUT);
         try {
             var authenticated = handshaker.handshakeAsClient(socket, traffic);
             var identity = authenticated.peerIdentity();

@@ -1,5 +1,6 @@
 package dev.usher.membership.mesh;
 
+import dev.usher.membership.address.HostLookup;
 import dev.usher.membership.mesh.MeshTlsHandshaker.AuthenticatedSocket;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -9,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 
@@ -118,8 +120,8 @@ final class MeshTlsListener {
     }
 
     private void forward(AuthenticatedSocket peer) throws IOException {
-        var local =
-                sockets.connect(new InetSocketAddress(hazelcast, peer.protocol().port()), CONNECT_TIMEOUT);
+        var local = sockets.connect(
+                new HostLookup.Literal(List.of(hazelcast)), peer.protocol().port(), CONNECT_TIMEOUT);
         var identity = peer.peerIdentity();
         sockets.runTunnel(
                 peer,

@@ -4,9 +4,8 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
-import java.net.SocketAddress;
 
-/// A client socket whose steps all end at one deadline: connecting, and each read, also by a TLS layer over
+/// A client socket whose reads all end at one deadline, also those of a TLS layer over
 /// it. So a peer that sends single bytes slowly gains no time. *Confined to one thread.*
 final class DeadlineSocket extends Socket {
 
@@ -19,11 +18,6 @@ final class DeadlineSocket extends Socket {
     /// Applies to reads from now on.
     void changeDeadline(Deadline newDeadline) {
         deadline = newDeadline;
-    }
-
-    @Override
-    public void connect(SocketAddress address) throws IOException {
-        connect(address, deadline.leftMillis());
     }
 
     @Override

@@ -2,13 +2,13 @@ package dev.usher.membership.probe;
 
 import dev.usher.membership.address.HostAndPort;
 import dev.usher.membership.address.HostLookup;
+import dev.usher.membership.address.HostSockets;
 import dev.usher.membership.probe.ProbeResult.Cause;
 import dev.usher.membership.time.Ticker;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
@@ -42,17 +42,27 @@ public final class Probe {
         this.target = target;
         this.timeout = timeout;
         this.ticker = ticker;
-        this.lookup = new HostLookup(target.host());
+        this.lookup = HostLookup.of(target.host());
     }
 
     /// Runs one check. Never throws for anything that the peer or the network does.
+    ///
+    /// The check of a new host name begins after its first look-up. One that fails at an address which the host has
+    /// left meanwhile says nothing about the host, and is repeated once.
     public ProbeResult run() {
+        lookup.firstLookup().join();
+        var address = lookup.address();
+        var result = check();
+        if (result.ok() || address == null || result.cause() == Cause.LOCAL_LIMIT) {
+            return result;
+        }
+        var _ = lookup.onFailure(address, target.port());
+        return address.equals(lookup.address()) ? result : check();
+    }
+
+    private ProbeResult check() {
         var deadline = Deadline.after(timeout.toNanos(), ticker);
-        try (var socket = new DeadlineSocket(deadline)) {
-            // Opens the socket. Without a free file descriptor this fails, while the look-up would find no address.
-            socket.setTcpNoDelay(true);
-            var address = lookup.resolve(Duration.ofNanos(deadline.leftNanos()));
-            socket.connect(new InetSocketAddress(address, target.port()));
+        try (var socket = HostSockets.connect(lookup, target.port(), timeout, () -> new DeadlineSocket(deadline))) {
             return switch (target) {
                 case ProbeTarget.Tcp tcp -> checkTcp(tcp, socket, deadline);
                 case ProbeTarget.Http http -> checkHttp(http, socket, deadline);
@@ -170,7 +180,7 @@ public final class Probe {
             return result(deadline, Cause.LOCAL_LIMIT, localLimit);
         }
         return switch (e) {
-            case UnknownHostException _ -> result(deadline, Cause.UNRESOLVED, target.host() + " has no address");
+            case UnknownHostException _ -> result(deadline, Cause.UNRESOLVED, text);
             case SocketTimeoutException _ ->
                 result(deadline, Cause.TIMEOUT, "no answer in " + timeout.toMillis() + "ms");
             case SSLException tlsFailure ->

@@ -2,6 +2,7 @@ package dev.usher.membership.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.membership.address.TestHostName;
 import dev.usher.membership.probe.ProbeResult.Cause;
 import dev.usher.membership.time.FreePorts;
 import dev.usher.membership.time.Ticker;
@@ -137,7 +138,7 @@ class ProbeIT {
     @Test
     void unknownHostNamesAreUnresolved() {
         var probe = new Probe(
-                new ProbeTarget.Tcp("no-such-host.invalid", 1, null), Duration.ofSeconds(10), Ticker.system());
+                new ProbeTarget.Tcp(new TestHostName().toString(), 1, null), Duration.ofSeconds(10), Ticker.system());
 
         assertThat(probe.run().cause()).isEqualTo(Cause.UNRESOLVED);
     }

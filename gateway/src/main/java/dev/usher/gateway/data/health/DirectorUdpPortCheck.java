@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.health;
 
 import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.membership.address.HostLookup;
 import dev.usher.membership.probe.ProbeListener;
 import dev.usher.membership.probe.ProbeResult;
 import dev.usher.membership.probe.ProbeResult.Cause;
@@ -9,7 +10,6 @@ import io.netty.channel.ChannelException;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.unix.Socket;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.PortUnreachableException;
 import java.nio.ByteBuffer;
@@ -28,6 +28,7 @@ final class DirectorUdpPortCheck implements HealthCheckScheduler.RepeatedCheck {
     private static final ByteBuffer EMPTY = ByteBuffer.allocateDirect(0);
 
     private final EndpointHealth.Address address;
+    private final HostLookup host;
     private final ProbeListener listener;
     private final AtomicBoolean running = new AtomicBoolean();
     private final Timers.ScheduledTask timer;
@@ -37,6 +38,7 @@ final class DirectorUdpPortCheck implements HealthCheckScheduler.RepeatedCheck {
 
     DirectorUdpPortCheck(EndpointHealth.Address address, Timers timers, ProbeListener listener) {
         this.address = address;
+        this.host = HostLookup.of(address.host());
         this.listener = listener;
         this.timer = timers.every(INTERVAL, this::runNow);
     }
@@ -62,10 +64,16 @@ final class DirectorUdpPortCheck implements HealthCheckScheduler.RepeatedCheck {
     }
 
     private ProbeResult check() {
+        var target = host.address();
+        if (target == null) {
+            return new ProbeResult(
+                    Cause.UNRESOLVED, String.valueOf(host.noAddress().getMessage()), 0);
+        }
         try {
-            sendAndWait(new InetSocketAddress(InetAddress.getByName(address.host()), address.port()));
+            sendAndWait(new InetSocketAddress(target, address.port()));
             return new ProbeResult(Cause.ANSWERED, "the UDP port refuses no datagram", 0);
         } catch (IOException | ChannelException | InterruptedException failure) {
+            var _ = host.onFailure(target, address.port());
             return new ProbeResult(Cause.REFUSED, failure.toString(), 0);
         }
     }

@@ -8,6 +8,7 @@ import dev.usher.gateway.core.status.DeviceStatus;
 import dev.usher.gateway.core.status.GaugeWriter;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.MessageCounters;
+import dev.usher.membership.address.HostLookup;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
@@ -214,6 +215,8 @@ final class PrometheusMetricsCollector {
         var panic =
                 gauge("usher_cluster_panic", "1 while slow Directors get traffic because too few are well, else 0.");
         inPanic.forEach((cluster, slowServe) -> panic.add(slowServe ? 1 : 0, labels(cluster)));
+        var lookups = gauge(
+                "usher_director_lookup_failing", "1 while the host name of a Director cannot be resolved, else 0.");
         var inFlight = gauge("usher_director_in_flight", "Exchanges in flight at a Director.");
         var requests = counter(
                 "usher_director_requests",
@@ -230,6 +233,7 @@ final class PrometheusMetricsCollector {
                 for (var label : DIRECTOR_STATES) {
                     states.add(label.equals(current) ? 1 : 0, labels.add("state", label));
                 }
+                lookups.add(HostLookup.of(director.address()).problem() == null ? 0 : 1, labels);
                 inFlight.add(state.inFlight(), labels);
                 requests.add(state.successes(), labels.add("outcome", "ok"));
                 requests.add(state.failures(), labels.add("outcome", "failed"));

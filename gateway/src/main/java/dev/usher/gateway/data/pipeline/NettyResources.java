@@ -5,8 +5,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.ServerChannel;
-import io.netty.resolver.AddressResolverGroup;
-import java.net.SocketAddress;
 
 /// The event loops of the data plane, which are those of Vert.x, and what is needed to open channels on
 /// them.
@@ -16,7 +14,6 @@ import java.net.SocketAddress;
 /// @param serverSockets knows which addresses are bound already
 /// @param connectionsPerDirector limit of connections to one port of one Director
 /// @param bufferBytes limit of memory for buffers
-/// @param addressResolver resolves the host names of Directors without blocking an event loop
 public record NettyResources(
         EventLoopGroup acceptors,
         EventLoopGroup eventLoops,
@@ -24,5 +21,4 @@ public record NettyResources(
         ServerSockets serverSockets,
         ChannelFactory<? extends Channel> channelFactory,
         int connectionsPerDirector,
-        long bufferBytes,
-        AddressResolverGroup<? extends SocketAddress> addressResolver) {}
+        long bufferBytes) {}

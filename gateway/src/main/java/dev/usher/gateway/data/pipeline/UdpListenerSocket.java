@@ -39,7 +39,7 @@ final class UdpListenerSocket implements ListenerSocket {
         this.grantedBytes = sockets.getFirst().grantedReceiveBufferBytes();
         var states = listener.dataPlane.states();
         for (var socket : sockets) {
-            pipelines.add(new UdpSocketPipeline(listener, netty, states.get(pipelines.size() % states.size()), socket));
+            pipelines.add(new UdpSocketPipeline(listener, states.get(pipelines.size() % states.size()), socket));
         }
     }
 

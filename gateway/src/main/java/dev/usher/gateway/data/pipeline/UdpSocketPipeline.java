@@ -21,12 +21,8 @@ import dev.usher.gateway.data.relay.device.DirectorSelector;
 import dev.usher.gateway.data.state.DeviceAccount;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
-import io.netty.resolver.AddressResolver;
-import io.netty.util.NetUtil;
-import io.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -50,7 +46,6 @@ final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
             RejectionCause.CLUSTER_DISABLED);
 
     private final ListenerContext listener;
-    private final NettyResources netty;
     private final DataPlaneDependencies shared;
     private final EventLoopState state;
     private final ConnectionLimiter limiter;
@@ -63,10 +58,8 @@ final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     private @Nullable ServiceDirectorSelector selector;
     private boolean finishing;
 
-    UdpSocketPipeline(ListenerContext listener, NettyResources netty, EventLoopState state, UdpSocket socket)
-            throws IOException {
+    UdpSocketPipeline(ListenerContext listener, EventLoopState state, UdpSocket socket) throws IOException {
         this.listener = listener;
-        this.netty = netty;
         this.shared = listener.shared;
         this.state = state;
         this.limiter = listener.limiter;
@@ -171,18 +164,6 @@ final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     @Override
     public void routeAccount(DeviceAccount account, @Nullable DirectorName director) {
         account.routeTo(Objects.requireNonNull(route).cluster().name(), director);
-    }
-
-    @Override
-    @SuppressWarnings("unchecked") // A resolver of host names gives IP addresses.
-    public Future<InetSocketAddress> resolve(EndpointHealth.Address address) {
-        var literal = NetUtil.createInetAddressFromIpAddressString(address.host());
-        if (literal != null) {
-            return state.eventLoop.newSucceededFuture(new InetSocketAddress(literal, address.port()));
-        }
-        var resolver =
-                (AddressResolver<InetSocketAddress>) netty.addressResolver().getResolver(state.eventLoop);
-        return resolver.resolve(InetSocketAddress.createUnresolved(address.host(), address.port()));
     }
 
     @Override

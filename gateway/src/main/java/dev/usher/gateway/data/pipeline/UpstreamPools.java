@@ -10,9 +10,9 @@ import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.LatencyHistogram;
 import dev.usher.gateway.data.tls.ClientTlsContexts;
+import dev.usher.membership.address.HostLookup;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.EventLoop;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,12 +52,43 @@ final class UpstreamPools {
             @Nullable DirectorTls tls) {}
 
     /// The connections to one Director's port, which may speak both protocols, and the latency of their responses.
-    record EndpointPools(
-            UpstreamEndpoint endpoint,
-            UpstreamConnectionPool http1,
-            UpstreamConnectionPool http2,
-            UpstreamConnectionPool unusualHttp2,
-            LatencyHistogram latency) {
+    final class EndpointPools {
+        private final UpstreamEndpoint endpoint;
+        private final LatencyHistogram latency = new LatencyHistogram();
+        private UpstreamConnectionPool http1;
+        private UpstreamConnectionPool http2;
+        private UpstreamConnectionPool unusualHttp2;
+
+        private EndpointPools(UpstreamEndpoint endpoint) {
+            this.endpoint = endpoint;
+            createPools();
+        }
+
+        private void createPools() {
+            http1 = new Http1ConnectionPool(loop, endpoint, http1Limits);
+            http2 = new Http2ConnectionPool(loop, endpoint, http2Limits);
+            unusualHttp2 = new Http2ConnectionPool(loop, endpoint, http2Limits);
+        }
+
+        /// After a change of address, exchanges in flight finish on their connections, and further ones get new pools.
+        private void followAddress() {
+            if (endpoint.markOutdatedConnections()) {
+                forEach(UpstreamConnectionPool::closeWhenReleased);
+                createPools();
+            }
+        }
+
+        UpstreamEndpoint endpoint() {
+            return endpoint;
+        }
+
+        LatencyHistogram latency() {
+            return latency;
+        }
+
+        UpstreamConnectionPool http1() {
+            return http1;
+        }
 
         UpstreamConnectionPool http2(boolean unusualRequest) {
             return unusualRequest ? unusualHttp2 : http2;
@@ -81,7 +112,7 @@ final class UpstreamPools {
         this.bootstrap = UpstreamEndpoint.withSocketOptions(new Bootstrap()
                 .group(eventLoop)
                 .channelFactory(ProcessFiles.sparingReserve(netty.channelFactory()))
-                .resolver(netty.addressResolver()));
+                .disableResolver());
         int connections = Math.max(1, netty.connectionsPerDirector() / eventLoopCount);
         this.http1Limits = new UpstreamConnectionPool.Limits(connections, HTTP1_IDLE);
         this.http2Limits = new UpstreamConnectionPool.Limits(connections, HTTP2_IDLE);
@@ -97,14 +128,8 @@ final class UpstreamPools {
     }
 
     private EndpointPools create(PoolKey key) {
-        var address = InetSocketAddress.createUnresolved(key.host, key.port);
-        var endpoint = new UpstreamEndpoint(bootstrap, address, tlsHandlers(key.tls, key.host));
         return new EndpointPools(
-                endpoint,
-                new Http1ConnectionPool(loop, endpoint, http1Limits),
-                new Http2ConnectionPool(loop, endpoint, http2Limits),
-                new Http2ConnectionPool(loop, endpoint, http2Limits),
-                new LatencyHistogram());
+                new UpstreamEndpoint(bootstrap, HostLookup.of(key.host), key.port, tlsHandlers(key.tls, key.host)));
     }
 
     private UpstreamEndpoint.@Nullable TlsHandlerFactory tlsHandlers(@Nullable DirectorTls tls, String host) {
@@ -155,8 +180,9 @@ final class UpstreamPools {
         });
     }
 
-    /// Closes connections that have been idle for too long.
+    /// Closes connections that have been idle for too long, or lead to an earlier address of their Director.
     void closeExpired() {
+        pools.values().forEach(EndpointPools::followAddress);
         pools.values().forEach(pool -> pool.forEach(UpstreamConnectionPool::closeExpired));
     }
 }

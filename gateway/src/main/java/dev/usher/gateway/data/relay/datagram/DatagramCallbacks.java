@@ -6,8 +6,6 @@ import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.relay.device.DirectorSelector;
 import dev.usher.gateway.data.state.DeviceAccount;
 import dev.usher.gateway.data.state.EndpointHealth;
-import io.netty.util.concurrent.Future;
-import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /// What a [DatagramRelay] asks of the pipeline, and tells it. *Confined to one event loop.*
@@ -54,8 +52,6 @@ public interface DatagramCallbacks {
 
     /// Notes in `account` where its datagrams go; `director` is null if they are dealt out.
     void routeAccount(DeviceAccount account, @Nullable DirectorName director);
-
-    Future<InetSocketAddress> resolve(EndpointHealth.Address address);
 
     /// The endpoint's port is closed, or its host cannot be found or reached.
     void onUnreachable(EndpointHealth endpoint, String reason);

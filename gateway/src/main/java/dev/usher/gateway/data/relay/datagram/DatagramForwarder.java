@@ -6,10 +6,9 @@ import dev.usher.gateway.data.relay.device.DirectorSelector;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import dev.usher.membership.address.HostLookup;
 import io.netty.buffer.ByteBuf;
-import io.netty.util.concurrent.Future;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -35,7 +34,6 @@ final class DatagramForwarder {
     private @Nullable EndpointHealth preferred;
     /// Why the last attempt to open a socket failed; null if it did not.
     private @Nullable String openFailure;
-    private boolean resolving;
     private boolean listedAsUnflushed;
     /// Since when the queue has made no progress.
     private long waitingSinceNanos;
@@ -101,7 +99,7 @@ final class DatagramForwarder {
 
     /// Why datagrams have to wait.
     RejectionCause waitCause() {
-        if (resolving || openFailure != null) {
+        if (openFailure != null) {
             return RejectionCause.DIRECTOR_CONNECT_FAILED;
         }
         return endpoint() == null ? context.callbacks.directors().noDirectorCause() : RejectionCause.OVERLOADED;
@@ -128,7 +126,7 @@ final class DatagramForwarder {
     boolean replayBeside(DirectorSocket other) {
         if (endpoint() == null) {
             socket = null;
-            openSocket(other.endpoint(), other.address());
+            open(other.endpoint());
         }
         return socket == null || templates == null || templates.send(socket, queue);
     }
@@ -160,7 +158,7 @@ final class DatagramForwarder {
         if (socket != null && !(socket.isOpen() && directors.isSelectable(socket.endpoint()))) {
             leave();
         }
-        if (socket == null && !resolving && openFailure == null) {
+        if (socket == null && openFailure == null) {
             var target = target();
             var endpoint = target != null && directors.isSelectable(target) ? target : pick(directors);
             preferred = null;
@@ -168,7 +166,7 @@ final class DatagramForwarder {
                 if (exporter != null && !endpoint.equals(target)) {
                     exporter.moveTo(endpoint);
                 }
-                resolveAndOpen(endpoint);
+                open(endpoint);
             }
         }
         return socket != null && socket.isWritable();
@@ -187,36 +185,18 @@ final class DatagramForwarder {
                 : ExporterHashing.choose(session.key.source(), directors.selectable());
     }
 
-    private void resolveAndOpen(EndpointHealth endpoint) {
-        var address = context.callbacks.resolve(endpoint.address());
-        if (address.isDone()) {
-            open(endpoint, address);
-            return;
-        }
-        resolving = true;
-        address.addListener(_ -> context.handle(() -> {
-            resolving = false;
-            // Another session of its exporter may have connected or moved it meanwhile.
-            if (hasQueued() && socket == null && (exporter == null || endpoint.equals(exporter.endpoint()))) {
-                open(endpoint, address);
+    private void open(EndpointHealth endpoint) {
+        var host = HostLookup.of(endpoint.address().host());
+        if (host.address() == null) {
+            openFailure = "the host name " + host + " was not resolved";
+            if (host.problem() != null) {
+                context.callbacks.onUnreachable(endpoint, openFailure);
             }
-            flush();
-        }));
-    }
-
-    private void open(EndpointHealth endpoint, Future<InetSocketAddress> address) {
-        if (!address.isSuccess()) {
-            openFailure = "the host name " + endpoint.address().host() + " was not resolved";
-            context.callbacks.onUnreachable(endpoint, openFailure);
             return;
         }
-        openSocket(endpoint, address.getNow());
-    }
-
-    private void openSocket(EndpointHealth endpoint, InetSocketAddress address) {
         try {
             var device = session == null ? null : session.transparentAddress();
-            socket = new DirectorSocket(context, this, endpoint, address, device);
+            socket = new DirectorSocket(context, this, endpoint, host, device);
         } catch (IOException failure) {
             openFailure = String.valueOf(failure.getMessage());
             return;
@@ -259,13 +239,8 @@ final class DatagramForwarder {
         if (socket != null && !selectable.contains(socket.endpoint())) {
             leave();
         }
-        var current = socket;
-        if (current != null && current.isAddressCheckDue()) {
-            current.checkAddress(() -> {
-                if (current.equals(socket)) {
-                    moveTo(current.endpoint());
-                }
-            });
+        if (socket != null && socket.hasOutdatedAddress()) {
+            moveTo(socket.endpoint());
         }
         openFailure = null;
         flush();

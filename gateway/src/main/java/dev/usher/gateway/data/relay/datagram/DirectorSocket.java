@@ -3,10 +3,13 @@ package dev.usher.gateway.data.relay.datagram;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.InFlightSlot;
+import dev.usher.membership.address.HostLookup;
 import io.netty.channel.epoll.EpollIoOps;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// A socket that is connected to one Director, and counts as in flight there. *Confined to one event loop.*
@@ -21,37 +24,38 @@ final class DirectorSocket {
     /// The same before its health checks failed.
     private static final Duration UNREAD_IF_DOWN = Duration.ofSeconds(3);
 
-    private static final long RESOLVE_NANOS = Duration.ofSeconds(10).toNanos();
     private static final EpollIoOps READ_AND_WRITE = EpollIoOps.EPOLLIN.with(EpollIoOps.EPOLLOUT);
 
     private final DatagramRelayContext context;
     private final DatagramForwarder owner;
     private final UdpSocket socket;
     private final InFlightSlot slot;
-    private final InetSocketAddress address;
+    private final HostLookup host;
+    private final InetAddress address;
     private final RecentDatagrams recent;
     private final long openedNanos;
-    private long resolvedNanos;
     private boolean segmented;
     private boolean blocked;
     private long lastWriteNanos;
     private long awaitedReplies;
 
+    /// @param host must have an address
     /// @param device the foreign address to send from; null for one of this machine
     DirectorSocket(
             DatagramRelayContext context,
             DatagramForwarder owner,
             EndpointHealth endpoint,
-            InetSocketAddress address,
+            HostLookup host,
             @Nullable InetSocketAddress device)
             throws IOException {
         this.context = context;
         this.owner = owner;
-        this.address = address;
+        this.host = host;
+        this.address = Objects.requireNonNull(host.address());
         this.recent = new RecentDatagrams(context.nowNanos);
         this.openedNanos = context.nowNanos;
-        this.resolvedNanos = context.nowNanos;
-        this.socket = UdpSocket.connectTo(address, device);
+        this.socket = UdpSocket.connectTo(
+                new InetSocketAddress(address, endpoint.address().port()), device);
         try {
             socket.register(context.eventLoop, () -> context.handle(this::onReady));
         } catch (IOException failure) {
@@ -67,9 +71,7 @@ final class DirectorSocket {
         return slot.endpoint();
     }
 
-    InetSocketAddress address() {
-        return address;
-    }
+    
 
     boolean isOpen() {
         return socket.isOpen();
@@ -79,20 +81,9 @@ final class DirectorSocket {
         return isOpen() && !blocked;
     }
 
-    boolean isAddressCheckDue() {
-        return context.nowNanos - resolvedNanos >= RESOLVE_NANOS;
-    }
-
-    /// Runs `onChanged` if the Director's host name has got another address. Nothing else would
-    /// tell: health checks follow the name, and the old address may swallow datagrams in silence.
-    void checkAddress(Runnable onChanged) {
-        resolvedNanos = context.nowNanos;
-        var current = context.callbacks.resolve(endpoint().address());
-        current.addListener(_ -> {
-            if (current.isSuccess() && !current.getNow().equals(address)) {
-                onChanged.run();
-            }
-        });
+    /// Whether the Director's host name leads to another address now. The old one may swallow datagrams in silence.
+    boolean hasOutdatedAddress() {
+        return !address.equals(host.address());
     }
 
     /// Sends the first datagrams of `queue`, which stay there.
@@ -167,7 +158,7 @@ final class DirectorSocket {
 
     private boolean isDirectorDownOrSilent() {
         var health = endpoint().director().healthCheckStatus().health();
-        return health == DirectorHealth.DOWN || health == DirectorHealth.SILENT;
+        return health == DirectorHealth.DOWN || health == DirectorHealth.SILENT || hasOutdatedAddress() && host.hasFailed(address);
     }
 
     private void onReady() {

@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.relay.socket;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.membership.address.HostLookup;
 import dev.usher.membership.probe.TlsFailureDescriber;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBufAllocator;
@@ -16,6 +17,7 @@ import io.netty.channel.ChannelPromise;
 import io.netty.channel.EventLoop;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.Promise;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -36,7 +38,9 @@ public final class UpstreamEndpoint {
     public static final String NO_PROTOCOL = "";
 
     private final Bootstrap bootstrap;
-    private final SocketAddress address;
+    private final HostLookup host;
+    private final int port;
+    private final NamedHostConnections connections;
     private final @Nullable TlsHandlerFactory tls;
 
     /// Creates the TLS handler of a new connection, which verifies the Director.
@@ -48,9 +52,11 @@ public final class UpstreamEndpoint {
 
     /// @param bootstrap has the event loop and the channel type
     /// @param tls null for plain connections
-    public UpstreamEndpoint(Bootstrap bootstrap, SocketAddress address, @Nullable TlsHandlerFactory tls) {
+    public UpstreamEndpoint(Bootstrap bootstrap, HostLookup host, int port, @Nullable TlsHandlerFactory tls) {
         this.bootstrap = bootstrap;
-        this.address = address;
+        this.host = host;
+        this.port = port;
+        this.connections = new NamedHostConnections(host);
         this.tls = tls;
     }
 
@@ -72,6 +78,11 @@ public final class UpstreamEndpoint {
         return tls != null;
     }
 
+    /// Marks the connections that lead to an earlier address of the Director, and returns whether there were any.
+    public boolean markOutdatedConnections() {
+        return connections.markOutdated();
+    }
+
     /// Opens a connection.
     ///
     /// @param protocol [#HTTP1] or [#HTTP2]
@@ -81,7 +92,7 @@ public final class UpstreamEndpoint {
             ChannelHandler handler, String protocol, Duration timeout, Consumer<@Nullable ConnectFailure> done) {
         var options = withTimeout(timeout)
                 .handler(tls == null ? handler : initializer(handler, protocol, timeout, new byte[0]));
-        connect(options, protocol, done);
+        connect(options, timeout, protocol, done);
     }
 
     /// Opens a connection for relayed bytes, whose two directions end independently.
@@ -100,12 +111,28 @@ public final class UpstreamEndpoint {
         if (foreignSource != null) {
             options.option(EpollChannelOption.IP_TRANSPARENT, true).localAddress(foreignSource, 0);
         }
-        connect(options, NO_PROTOCOL, done);
+        connect(options, timeout, NO_PROTOCOL, done);
     }
 
     /// Not during an event: the socket could get the descriptor of one that was just closed, and its next event.
-    private void connect(Bootstrap options, String protocol, Consumer<@Nullable ConnectFailure> done) {
-        eventLoop().execute(() -> report(options.connect(address), protocol, done));
+    private void connect(
+            Bootstrap options, Duration timeout, String protocol, Consumer<@Nullable ConnectFailure> done) {
+        if (host instanceof HostLookup.Literal(var addresses)) {
+            eventLoop().execute(() -> report(options.connect(addresses.getFirst(), port), protocol, done));
+            return;
+        }
+        Promise<Channel> connected = eventLoop().newPromise();
+        connected.addListener(_ -> {
+            if (connected.isSuccess()) {
+                // Netty completes a connect before it fires channelActive, so the handlers miss no event.
+                connected.getNow().pipeline().addLast(options.config().handler());
+                connections.add(connected.getNow());
+                awaitHandshake(connected.getNow(), protocol, done);
+            } else {
+                done.accept(connectFailure(connected.cause()));
+            }
+        });
+        new NamedHostDialer(options, host, port).connect(timeout, connected);
     }
 
     private Bootstrap withTimeout(Duration timeout) {
@@ -116,7 +143,9 @@ public final class UpstreamEndpoint {
         return new ChannelInitializer<>() {
             @Override
             protected void initChannel(Channel channel) {
-                if (preface.length > 0) {
+                if (preface.length > 0 && channel.isActive()) {
+                    channel.write(Unpooled.wrappedBuffer(preface));
+                } else if (preface.length > 0) {
                     channel.pipeline().addLast(new PrefaceWriter(preface));
                 }
                 if (tls != null) {
@@ -142,21 +171,29 @@ public final class UpstreamEndpoint {
 
     private static void onConnected(ChannelFuture connected, String protocol, Consumer<@Nullable ConnectFailure> done) {
         var cause = connected.cause();
-        if (cause != null) {
-            var message = cause.getMessage();
-            done.accept(new ConnectFailure(
-                    causedByGateway(cause) ? RejectionCause.OVERLOADED : RejectionCause.DIRECTOR_CONNECT_FAILED,
-                    message == null ? cause.getClass().getSimpleName() : message));
-            return;
+        if (cause == null) {
+            awaitHandshake(connected.channel(), protocol, done);
+        } else {
+            done.accept(connectFailure(cause));
         }
-        var tls = connected.channel().pipeline().get(SslHandler.class);
+    }
+
+    private static ConnectFailure connectFailure(Throwable cause) {
+        var message = cause.getMessage();
+        return new ConnectFailure(
+                causedByGateway(cause) ? RejectionCause.OVERLOADED : RejectionCause.DIRECTOR_CONNECT_FAILED,
+                message == null ? cause.getClass().getSimpleName() : message);
+    }
+
+    private static void awaitHandshake(Channel channel, String protocol, Consumer<@Nullable ConnectFailure> done) {
+        var tls = channel.pipeline().get(SslHandler.class);
         if (tls == null) {
             done.accept(null);
         } else {
             tls.handshakeFuture().addListener(handshake -> {
                 var failure = handshakeFailure(tls, handshake.cause(), protocol);
                 if (failure != null) {
-                    connected.channel().close();
+                    channel.close();
                 }
                 done.accept(failure);
             });

@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.relay.syslog;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.relay.socket.NamedHostConnections;
 import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
 import dev.usher.gateway.data.relay.tcp.TcpPeer;
 import dev.usher.gateway.data.relay.tcp.TcpRelayCallbacks;
@@ -80,6 +81,11 @@ final class DirectorConnection implements TcpPeer.Listener {
     /// Whether it is connected and not yet half-closed.
     boolean isOpen() {
         return state == State.OPEN;
+    }
+
+    /// Whether the Director's host name leads to another address now. Only for an open connection.
+    boolean hasOutdatedAddress() {
+        return NamedHostConnections.isOutdated(peer.channel());
     }
 
     boolean isWritable() {

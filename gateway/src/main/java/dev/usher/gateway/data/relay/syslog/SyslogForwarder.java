@@ -220,7 +220,7 @@ final class SyslogForwarder implements DirectorConnection.Owner {
         if (current == null) {
             connect(nowNanos);
         } else if (current.isOpen()) {
-            boolean leaving = !current.endpoint().equals(endpoint);
+            boolean leaving = !current.endpoint().equals(endpoint) || current.hasOutdatedAddress();
             if (!leaving) {
                 write(current, nowNanos);
             }

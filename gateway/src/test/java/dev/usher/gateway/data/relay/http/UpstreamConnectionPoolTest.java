@@ -5,21 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
+import dev.usher.membership.address.TestHostName;
 import dev.usher.membership.time.FakeTicker;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.DefaultEventLoop;
 import io.netty.channel.local.LocalChannel;
-import io.netty.resolver.AddressResolver;
-import io.netty.resolver.AddressResolverGroup;
-import io.netty.resolver.InetNameResolver;
-import io.netty.resolver.InetSocketAddressResolver;
-import io.netty.util.concurrent.EventExecutor;
-import io.netty.util.concurrent.Promise;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -37,19 +28,19 @@ class UpstreamConnectionPoolTest {
 
     @Test
     void aHostNameThatCannotBeResolvedIsNotTheDirectorsFault() throws Exception {
-        var bootstrap =
-                new Bootstrap().group(eventLoop).channel(LocalChannel.class).resolver(new FailingResolverGroup());
-        var address = InetSocketAddress.createUnresolved("director-1.example", 8080);
+        var bootstrap = new Bootstrap().group(eventLoop).channel(LocalChannel.class);
+        var name = new TestHostName();
         var pool = new Http1ConnectionPool(
                 new HttpEventLoopState(new FakeTicker(), new Random(7), Integer.MAX_VALUE),
-                new UpstreamEndpoint(bootstrap, address, null),
+                new UpstreamEndpoint(bootstrap, name.lookup(), 8080, null),
                 new UpstreamConnectionPool.Limits(1, Duration.ofMinutes(1)));
         var failure = new CompletableFuture<ConnectFailure>();
 
         eventLoop.execute(() -> pool.connect(Duration.ofSeconds(1), new FailureCallback(failure)));
 
         assertThat(failure.get(10, TimeUnit.SECONDS))
-                .isEqualTo(new ConnectFailure(RejectionCause.OVERLOADED, "director-1.example"));
+                .isEqualTo(new ConnectFailure(
+                        RejectionCause.OVERLOADED, name + " has no address: no name server answers"));
     }
 
     private record FailureCallback(CompletableFuture<ConnectFailure> failure)
@@ -63,25 +54,6 @@ class UpstreamConnectionPoolTest {
         @Override
         public void onConnectFailure(ConnectFailure reason) {
             failure.complete(reason);
-        }
-    }
-
-    /// Fails to resolve every host name.
-    private static final class FailingResolverGroup extends AddressResolverGroup<InetSocketAddress> {
-
-        @Override
-        protected AddressResolver<InetSocketAddress> newResolver(EventExecutor executor) {
-            return new InetSocketAddressResolver(executor, new InetNameResolver(executor) {
-                @Override
-                protected void doResolve(String name, Promise<InetAddress> promise) {
-                    promise.setFailure(new UnknownHostException(name));
-                }
-
-                @Override
-                protected void doResolveAll(String name, Promise<List<InetAddress>> promise) {
-                    promise.setFailure(new UnknownHostException(name));
-                }
-            });
         }
     }
 }

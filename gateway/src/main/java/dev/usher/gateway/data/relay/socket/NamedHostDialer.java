@@ -1,0 +1,83 @@
+package dev.usher.gateway.data.relay.socket;
+
+import dev.usher.membership.address.AddressRace;
+import dev.usher.membership.address.HostLookup;
+import dev.usher.membership.time.Timers;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ConnectTimeoutException;
+import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.Promise;
+import java.net.InetAddress;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/// Opens a channel to one of the addresses of a host name. The channel has no handlers, as these serve only one channel
+/// and there may be several attempts. *Confined to one event loop.*
+final class NamedHostDialer implements AddressRace.Dialer<Channel> {
+
+    private static final ChannelHandler NO_HANDLERS = new ChannelInitializer<>() {
+        @Override
+        protected void initChannel(Channel channel) {}
+    };
+
+    private final Bootstrap options;
+    private final EventLoop eventLoop;
+    private final HostLookup host;
+    private final int port;
+
+    NamedHostDialer(Bootstrap options, HostLookup host, int port) {
+        this.options = options.clone().handler(NO_HANDLERS);
+        this.eventLoop = (EventLoop) options.config().group();
+        this.host = host;
+        this.port = port;
+    }
+
+    void connect(Duration timeout, Promise<Channel> connected) {
+        var _ = host.firstLookup().thenRunAsync(() -> start(timeout, connected), eventLoop);
+    }
+
+    private void start(Duration timeout, Promise<Channel> connected) {
+        var address = host.address();
+        // From a Device's address, a failure may be that of the route back to it: no reason to move all traffic.
+        var attempt = address != null && options.config().localAddress() != null
+                ? open(address)
+                : AddressRace.connect(host, timeout, Timers.on(eventLoop), this);
+        var _ = attempt.whenComplete((channel, failure) -> {
+            switch (failure) {
+                case null -> connected.setSuccess(channel);
+                case SocketTimeoutException _ ->
+                    connected.setFailure(new ConnectTimeoutException(failure.getMessage()));
+                default -> connected.setFailure(failure);
+            }
+        });
+    }
+
+    @Override
+    public int port() {
+        return port;
+    }
+
+    /// Not during an event, for the reason that [UpstreamEndpoint] gives.
+    @Override
+    public CompletableFuture<Channel> open(InetAddress address) {
+        var attempt = new CompletableFuture<Channel>();
+        eventLoop.execute(() -> options.connect(address, port).addListener((ChannelFuture connecting) -> {
+            if (connecting.isSuccess()) {
+                attempt.complete(connecting.channel());
+            } else {
+                attempt.completeExceptionally(connecting.cause());
+            }
+        }));
+        return attempt;
+    }
+
+    @Override
+    public void close(Channel channel) {
+        channel.close();
+    }
+}
