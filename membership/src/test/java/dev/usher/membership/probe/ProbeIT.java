@@ -1,5 +1,7 @@
 package dev.usher.membership.probe;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import dev.usher.membership.time.Eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.membership.address.TestHostName;
@@ -114,7 +116,21 @@ class ProbeIT {
         assertThat(result.durationNanos()).isBetween(timeout.toNanos(), timeout.toNanos() * 3);
     }
 
-    @Test
+    /// Collectors log each connection that they accept.
+@Test
+void aTcpCheckNeverReachesTheProcess() {
+Eventually.holds("a check that is not delayed", LONG_TIMEOUT, () -> tcp().ok() && !assertDoesNotThrow(this::acceptsAnotherBeforeOurOwn));
+}
+
+private boolean acceptsAnotherBeforeOurOwn() throws IOException {
+try (var own = new Socket(server.getInetAddress(), server.getLocalPort())) {
+for (int others = 0; ; others++) {
+try (var accepted = server.accept()) { if (accepted.getPort() == own.getLocalPort()) { return others > 0; } }
+}
+}
+}
+
+@Test
     void aHungProcessStillAcceptsConnections() {
         assertThat(tcp()).returns(Cause.ANSWERED, ProbeResult::cause);
     }

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.pipeline;
 
+import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.RoutedExchange;
@@ -209,9 +210,9 @@ final class EventLoopState {
     }
 
     /// Called when an endpoint refused a connection, or did not accept it in time.
-    void recordConnectFailure(EndpointHealth endpoint, String reason) {
-        notifyObserver(
-                endpoint, endpoint.ejectUnreachable(reason, shared.ticker().nanos()));
+    void recordConnectFailure(EndpointHealth endpoint, ConnectFailure failure) {
+long nowNanos = shared.ticker().nanos();
+notifyObserver(endpoint, failure.timedOut() ? endpoint.ejectFailing(failure.reason(), nowNanos) : endpoint.ejectUnreachable(failure.reason(), nowNanos));
     }
 
     /// Logs that an endpoint does not speak HTTP/2, which may be a mistake in the configuration.

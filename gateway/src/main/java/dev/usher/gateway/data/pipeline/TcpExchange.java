@@ -242,7 +242,7 @@ final class TcpExchange implements TcpRelayCallbacks {
                             && failure.cause().directorFailed()
                             && foreignSource == null
                             && !peer.isAbandoned()) {
-                        state.recordConnectFailure(endpoint, failure.reason());
+                        state.recordConnectFailure(endpoint, failure);
                     }
                     done.accept(failure);
                 });

@@ -121,7 +121,7 @@ final class UpstreamConnector implements UpstreamConnectionPool.ConnectCallback 
         slot = null;
         failedSlot.release(cause.directorFailed());
         if (cause.directorFailed()) {
-            state.recordConnectFailure(failedSlot.endpoint(), reason);
+            state.recordConnectFailure(failedSlot.endpoint(), connectFailure);
         }
         if (!exchange.isLive()) {
             return;

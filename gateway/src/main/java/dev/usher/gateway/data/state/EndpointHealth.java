@@ -53,7 +53,7 @@ public final class EndpointHealth {
 
     /// Why an endpoint gets no requests.
     ///
-    /// @param unreachable whether it accepts no connections; otherwise it fails one request after the other
+    /// @param unreachable whether it refuses connections; otherwise it accepts them too late, or fails requests
     /// @param udp whether it refused a datagram, so that a check by TCP says nothing about it
     /// @param reason explanation for people
     /// @param sinceNanos by the monotonic clock
@@ -138,7 +138,7 @@ public final class EndpointHealth {
         }
     }
 
-    /// Ejects the endpoint because it refused a connection or did not accept it in time; one is enough.
+    /// Ejects the endpoint because it refused a connection; one is enough.
     ///
     /// @return whether this call ejected it
     public boolean ejectUnreachable(String reason, long nowNanos) {
@@ -155,8 +155,10 @@ public final class EndpointHealth {
         return (current == null || !current.unreachable) && eject(current, next);
     }
 
-    /// @return whether this call ejected it
-    boolean ejectFailing(String reason, long nowNanos) {
+    /// Ejects the endpoint, but leaves it as a last resort.
+///
+/// @return whether this call ejected it
+public boolean ejectFailing(String reason, long nowNanos) {
         return eject(null, new Ejection(false, false, reason, nowNanos));
     }
 

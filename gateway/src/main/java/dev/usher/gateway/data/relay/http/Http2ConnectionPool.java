@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
 /// requests or how much data each may have. *Confined to one event loop.*
 public final class Http2ConnectionPool implements UpstreamConnectionPool {
 
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
+    static final String SETTINGS_LATE = "sent no HTTP/2 settings in time";
+
+private static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(60);
 
     private final HttpEventLoopState loop;
@@ -36,6 +38,7 @@ public final class Http2ConnectionPool implements UpstreamConnectionPool {
     private long suspendedUntilNanos;
     private int openCount;
     private boolean closed;
+private boolean hasSpokenHttp2;
 
     public Http2ConnectionPool(HttpEventLoopState loop, UpstreamEndpoint endpoint, Limits limits) {
         this.loop = loop;
@@ -130,6 +133,7 @@ public final class Http2ConnectionPool implements UpstreamConnectionPool {
     void onReady(Http2UpstreamHandler connection, Duration timeout) {
         connecting = null;
         ready.add(connection);
+hasSpokenHttp2 = true;
         suspended = false;
         pause.reset();
         boolean used = false;
@@ -155,7 +159,8 @@ public final class Http2ConnectionPool implements UpstreamConnectionPool {
     /// @param reason why, if it never took any
     void onRetired(Http2UpstreamHandler connection, String reason) {
         if (connection.equals(connecting)) {
-            onConnectFailure(new ConnectFailure(RejectionCause.DIRECTOR_WITHOUT_HTTP2, reason));
+            boolean slow = hasSpokenHttp2 && reason.equals(SETTINGS_LATE);
+onConnectFailure(new ConnectFailure(slow ? RejectionCause.DIRECTOR_CONNECT_FAILED : RejectionCause.DIRECTOR_WITHOUT_HTTP2, reason, slow));
         } else {
             ready.remove(connection);
         }

@@ -96,7 +96,7 @@ final class Http2UpstreamHandler extends Http2Connection {
                 HEAD_BYTES_MAX);
         settingsTimeout = channel()
                 .eventLoop()
-                .schedule(() -> end("sent no HTTP/2 settings in time"), timeout.toNanos(), TimeUnit.NANOSECONDS);
+                .schedule(() -> end(Http2ConnectionPool.SETTINGS_LATE), timeout.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     /// Closes the connection at once.

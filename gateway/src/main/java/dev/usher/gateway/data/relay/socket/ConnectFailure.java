@@ -6,4 +6,8 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 ///
 /// @param cause the Director's fault if [RejectionCause#directorFailed]; else the gateway's own, such as a
 ///     connection limit
-public record ConnectFailure(RejectionCause cause, String reason) {}
+/// @param timedOut whether the Director may be only slow
+public record ConnectFailure(RejectionCause cause, String reason, boolean timedOut) {
+
+public ConnectFailure(RejectionCause cause, String reason) { this(cause, reason, false); }
+}

@@ -1,5 +1,7 @@
 package dev.usher.gateway.data.relay.socket;
 
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
+import io.netty.channel.ConnectTimeoutException;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.membership.address.HostLookup;
 import dev.usher.membership.probe.TlsFailureDescriber;
@@ -182,7 +184,7 @@ public final class UpstreamEndpoint {
         var message = cause.getMessage();
         return new ConnectFailure(
                 causedByGateway(cause) ? RejectionCause.OVERLOADED : RejectionCause.DIRECTOR_CONNECT_FAILED,
-                message == null ? cause.getClass().getSimpleName() : message);
+                message == null ? cause.getClass().getSimpleName() : message, cause instanceof ConnectTimeoutException);
     }
 
     private static void awaitHandshake(Channel channel, String protocol, Consumer<@Nullable ConnectFailure> done) {
@@ -207,7 +209,7 @@ public final class UpstreamEndpoint {
             var description = TlsFailureDescriber.describe(cause, protocol);
             return TlsFailureDescriber.isProtocolRefusal(cause)
                     ? new ConnectFailure(RejectionCause.DIRECTOR_WITHOUT_HTTP2, description)
-                    : new ConnectFailure(RejectionCause.DIRECTOR_TLS_FAILED, description);
+                    : new ConnectFailure(RejectionCause.DIRECTOR_TLS_FAILED, description, cause instanceof SslHandshakeTimeoutException);
         }
         if (protocol.equals(HTTP2) && !HTTP2.equals(tls.applicationProtocol())) {
             return new ConnectFailure(
