@@ -279,17 +279,17 @@ listeners:
       # Proxies that must begin each connection with a header of version 1 or 2: IP addresses, ranges, CIDR blocks. Others
       # connect directly, and are refused if they send one. Default: [].
       accept_from: [10.0.0.0/28]
-      # v2 is the same as source_address: proxy_v2. Default: none.
+      # v1 and v2 are the same as source_address: proxy_v1 and proxy_v2. Default: none.
       send: none
-    # How Directors learn a Device's address: none, proxy_v2, syslog_header (needs framing) or transparent (needs
+    # How Directors learn a Device's address: none, proxy_v1, proxy_v2, syslog_header (needs framing) or transparent (needs
     # CAP_NET_ADMIN and routing). Default: none.
     source_address: syslog_header
-    # Where syslog messages end: lf, octet_counted, or auto (as the first message shows; a NUL ends a line too). With none,
+    # Where syslog messages end: lf, octet_counted, or auto (either of them, a NUL, or no line end at all). With none,
     # bytes are relayed both ways, a connection ends with its Director, and the next four keys are not allowed. Default: none.
     framing: auto
     # The framing for Directors: as_received, octet_counted, or lf, for which a line feed within a message becomes a space.
     # Default: as_received.
-    director_framing: octet_counted
+    director_framing: lf
     # Deals the messages of each connection out to all Directors; their order is lost. Default: false.
     spread: false
     # on: messages that a failed Director may not have read are sent again, and some arrive twice. off: they are not, and

@@ -97,11 +97,11 @@ keys:
   listeners[http].timeouts.header: How long a client may take from the first byte of a request to the end of its headers.
   listeners[http].timeouts.body: How long a client may take for a body with `Content-Length`, plus the time that `limits.min_body_rate` adds. Time in which the gateway does not read is not counted.
   listeners[http].timeouts.idle: The longest pause between two requests, two parts of a body, or two frames of a WebSocket.
-  listeners[tcp].framing: Where syslog messages end. `auto` decides by the first message, and lets a NUL end a line too. With `none`, bytes are relayed both ways, a connection ends with its Director, and `director_framing`, `spread`, `resend` and `messages` are not allowed.
+  listeners[tcp].framing: Where syslog messages end. `auto` decides by the first messages, lets a NUL end a line too, and finds messages without line ends. With `none`, bytes are relayed both ways, a connection ends with its Director, and `director_framing`, `spread`, `resend` and `messages` are not allowed.
   listeners[tcp].tls_passthrough: Whether the Director answers the TLS handshake, in place of the gateway. Routes can then match the server name by `host`.
   listeners[tcp].token: "How a client proves that it may connect. With `required`, it sends an HTTP `CONNECT` request with `Proxy-Authorization: Bearer TOKEN` before its data. With `first_line`, it sends the line `Bearer TOKEN`. With `client_certificate`, its certificate takes the token's place. `as_cluster` means `required` if the cluster requires tokens, which is a mistake with `framing` or `tls_passthrough`."
   listeners[tcp].proxy_protocol: Whether the listener reads and sends headers of the PROXY protocol.
-  listeners[tcp].proxy_protocol.send: "`v2` sends a PROXY header to Directors, like `source_address: proxy_v2`."
+  listeners[tcp].proxy_protocol.send: "`v1` and `v2` send a PROXY header to Directors, like `source_address: proxy_v1` and `proxy_v2`."
   listeners[tcp].timeouts.header: How long a client may take to finish a PROXY header that it has begun, and to send the token.
   listeners[tcp].timeouts.idle: A connection is closed after this time without a byte in either direction. A Device that has vanished is noticed after 4 minutes in any case.
   listeners[tcp].timeouts.response: Without framing, this time replaces `idle` once one side has ended its output.

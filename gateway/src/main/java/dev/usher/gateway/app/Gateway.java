@@ -155,7 +155,7 @@ final class Gateway {
                         configuration.listeners(),
                         new ListenerChange.Dependencies(dataPlane, certificateReloader, timers, drainTimeout)),
                 DataPlaneListeners::close);
-        this.shutdown = new GracefulShutdown(configuration.gateway(), dataPlane, listeners, sockets, timers);
+        this.shutdown = new GracefulShutdown(configuration.gateway(), dataPlane, listeners, sockets, timers, meters);
         var drainer = new DirectorDrainer(
                 directorStates, dataPlane::cut, directorEvents, ticker, dataPlane::closeIdleUpstream);
         snapshots.onPublished(healthMonitor::apply);

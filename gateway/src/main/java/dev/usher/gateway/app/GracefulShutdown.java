@@ -1,11 +1,15 @@
 package dev.usher.gateway.app;
 
+import dev.usher.gateway.app.takeover.LostMessages;
 import dev.usher.gateway.core.config.GatewayProcessSettings;
 import dev.usher.gateway.data.ingress.ServerSockets;
+import dev.usher.gateway.data.observability.GatewayMeters;
 import dev.usher.gateway.data.pipeline.DataPlane;
+import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.membership.configreader.DurationAndSizeFormat;
 import dev.usher.membership.time.Timers;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -25,6 +29,8 @@ final class GracefulShutdown {
     private final DataPlaneListeners listeners;
     private final ServerSockets sockets;
     private final Timers timers;
+    private final GatewayMeters meters;
+    private volatile LostMessages lostBefore = new LostMessages(Map.of());
     private volatile boolean hasBegun;
     private volatile boolean replaced;
 
@@ -33,12 +39,14 @@ final class GracefulShutdown {
             DataPlane dataPlane,
             DataPlaneListeners listeners,
             ServerSockets sockets,
-            Timers timers) {
+            Timers timers,
+            GatewayMeters meters) {
         this.settings = settings;
         this.dataPlane = dataPlane;
         this.listeners = listeners;
         this.sockets = sockets;
         this.timers = timers;
+        this.meters = meters;
     }
 
     /// Whether the shutdown has begun, so that the gateway is not ready.
@@ -65,6 +73,7 @@ final class GracefulShutdown {
     /// @param meanwhile runs as soon as nothing is accepted any more
     void giveWay(Runnable meanwhile) {
         replaced = true;
+        lostBefore = LostMessages.read(meters);
         sockets.stopAccepting();
         listeners.stopListening();
         dataPlane.beginShutdown();
@@ -75,6 +84,9 @@ final class GracefulShutdown {
     /// Runs all steps; returns after the last one.
     void run() {
         hasBegun = true;
+        if (!replaced) {
+            lostBefore = LostMessages.read(meters);
+        }
         dataPlane.beginShutdown();
         LOG.log(
                 System.Logger.Level.INFO,
@@ -91,11 +103,30 @@ final class GracefulShutdown {
         boolean finished = exchangesFinish(settings.drainTimeout());
         int cut = finished ? 0 : dataPlane.cutAll().join();
         boolean disconnected = connectionsClose();
+        var losses = describe(LostMessages.read(meters).since(lostBefore));
         LOG.log(
-                System.Logger.Level.INFO,
-                "shutdown complete: {0} requests cut{1}",
+                losses.isEmpty() ? System.Logger.Level.INFO : System.Logger.Level.WARNING,
+                "shutdown complete: {0} requests cut{1}{2}",
                 cut,
+                losses,
                 disconnected ? "" : ", some connections still open");
+    }
+
+    /// Empty if nothing was lost.
+    private static String describe(LostMessages lost) {
+        long dropped = sum(lost, Outcome.DROPPED);
+        long unconfirmed = sum(lost, Outcome.POSSIBLY_LOST);
+        return dropped + unconfirmed == 0
+                ? ""
+                : ", %s messages given up (%s dropped, %s possibly lost)"
+                        .formatted(dropped + unconfirmed, dropped, unconfirmed);
+    }
+
+    private static long sum(LostMessages lost, Outcome outcome) {
+        return lost.counts().entrySet().stream()
+                .filter(count -> count.getKey().outcome() == outcome)
+                .mapToLong(Map.Entry::getValue)
+                .sum();
     }
 
     /// Clients repeat a request that finds a reused connection closed, but not one that fails on a new connection.

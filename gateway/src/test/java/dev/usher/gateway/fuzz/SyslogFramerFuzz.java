@@ -12,12 +12,11 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Jazzer target: the framer finds the same messages however the bytes are split, none longer than the limit, and the
-/// origin can be inserted into each of them.
+/// Jazzer target: the framer finds the same messages however the bytes are split, none longer than the limit, and each
+/// gets the origin, or stays as it is and claims none.
 public final class SyslogFramerFuzz {
     private static final int MESSAGE_BYTES_MAX = 96;
     private static final List<Framing> FRAMINGS = List.of(Framing.LF, Framing.OCTET_COUNTED, Framing.AUTO);
-    private static final String PARAMETER = "[origin ip=\"192.0.2.1\"";
 
     private SyslogFramerFuzz() {}
 
@@ -59,7 +58,8 @@ public final class SyslogFramerFuzz {
         if (length == 0
                 || length > MESSAGE_BYTES_MAX
                 || announced != out.readableBytes()
-                || !out.toString(ISO_8859_1).contains(PARAMETER)) {
+                || !out.toString(ISO_8859_1).contains("192.0.2.1")
+                        && (!out.equals(message) || message.toString(ISO_8859_1).contains("[origin ip"))) {
             throw new AssertionError(message.toString(ISO_8859_1) + " became " + out.toString(ISO_8859_1));
         }
     }

@@ -20,6 +20,7 @@ final class TcpListenerSettingsReader implements ListenerSettings.ProtocolReader
 
     private enum Send {
         NONE,
+        V1,
         V2
     }
 
@@ -111,13 +112,17 @@ final class TcpListenerSettingsReader implements ListenerSettings.ProtocolReader
         if (proxyProtocol.send == Send.NONE) {
             return mode;
         }
-        if (mode != SourceAddressMode.NONE && mode != SourceAddressMode.PROXY_V2) {
+        var sent = proxyProtocol.send == Send.V1 ? SourceAddressMode.PROXY_V1 : SourceAddressMode.PROXY_V2;
+        if (mode != SourceAddressMode.NONE && mode != sent) {
             section.addMistake(
                     "source_address",
-                    ClusterPolicies.lowerCaseName(mode)
-                            + " (expected: proxy_v2 or absent, as proxy_protocol.send is v2)");
+                    "%s (expected: %s or absent, as proxy_protocol.send is %s)"
+                            .formatted(
+                                    ClusterPolicies.lowerCaseName(mode),
+                                    ClusterPolicies.lowerCaseName(sent),
+                                    ClusterPolicies.lowerCaseName(proxyProtocol.send)));
         }
-        return SourceAddressMode.PROXY_V2;
+        return sent;
     }
 
     private @Nullable SyslogSettings syslog() {

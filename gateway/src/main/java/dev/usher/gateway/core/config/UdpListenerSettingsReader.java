@@ -110,6 +110,9 @@ final class UdpListenerSettingsReader implements ListenerSettings.ProtocolReader
 
     private SourceAddressMode sourceAddress() {
         var mode = section.choice("source_address", SourceAddressMode.NONE);
+        if (mode == SourceAddressMode.PROXY_V1) {
+            section.addMistake("source_address", "proxy_v1 (expected: proxy_v2, as version 1 exists only for TCP)");
+        }
         if (mode == SourceAddressMode.SYSLOG_HEADER && flow != FlowProtocol.NONE) {
             section.addMistake(
                     "source_address",

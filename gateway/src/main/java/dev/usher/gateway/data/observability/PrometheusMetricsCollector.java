@@ -127,6 +127,8 @@ final class PrometheusMetricsCollector {
                 "usher_grpc_calls", "Finished gRPC calls by status, including those that the gateway rejected.");
         var bytes = counter("usher_bytes", "Bytes from clients (in) and to them (out); by HTTP those of the bodies.");
         var frames = counter("usher_frames", "Syslog messages and datagrams, by what happened to them.");
+        var discarded =
+                counter("usher_frames_discarded_bytes", "Bytes of syslog that were read and are in no message.");
         var durations = HistogramSnapshot.builder()
                 .name("usher_request_duration_seconds")
                 .help("Time from the first byte of a request to the last byte of its response.");
@@ -164,6 +166,7 @@ final class PrometheusMetricsCollector {
                 bytesIn += messages.bytesIn.sum();
                 bytesOut += messages.bytesOut.sum();
                 addFrames(frames, messages, listenerLabels);
+                discarded.add(messages.discardedBytes.sum(), listenerLabels);
             }
             bytes.add(bytesIn, listenerLabels.add("direction", "in"));
             bytes.add(bytesOut, listenerLabels.add("direction", "out"));

@@ -11,6 +11,7 @@ import dev.usher.gateway.core.status.TrafficLedger;
 import dev.usher.gateway.data.explain.DecisionHistory;
 import dev.usher.gateway.data.ingress.ProcessFiles;
 import dev.usher.gateway.data.limit.OverloadGuard;
+import dev.usher.gateway.data.relay.tcp.UrgentByte;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
 import dev.usher.membership.log.LogThrottle;
@@ -115,7 +116,9 @@ public final class DataPlane {
         if (settings.protocol() instanceof TcpListenerSettings tcp) {
             // Makes the listener's metrics exist before its first connection.
             listener.meters.messages();
-            if (tcp.syslog() == null && certificates == null) {
+            if (tcp.syslog() != null) {
+                UrgentByte.prepare();
+            } else if (certificates == null) {
                 for (var state : states.values()) {
                     state.openSplicer();
                 }

@@ -29,6 +29,7 @@ import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.MessageCounters;
 import dev.usher.gateway.data.state.TrafficCounters.Count;
 import dev.usher.membership.time.Ticker;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,9 @@ import org.jspecify.annotations.Nullable;
 /// configuration changes, and counts and logs it. *Confined to one event loop.*
 final class TcpExchange implements TcpRelayCallbacks {
     private static final System.Logger LOG = System.getLogger(TcpExchange.class.getName());
+
+    /// A timeout that is noticed this much too late shows that the gateway itself was not running.
+    private static final long STALLED_NANOS = Duration.ofMillis(200).toNanos();
 
     final AuthorisedTcpConnection client;
     final TcpRelay relay;
@@ -227,25 +231,39 @@ final class TcpExchange implements TcpRelayCallbacks {
             done.accept(new ConnectFailure(RejectionCause.ROUTE_CHANGED, "the Director was removed"));
             return;
         }
-        var mode = settings.sourceAddress();
-        var header = mode == SourceAddressMode.PROXY_V2
-                ? ProxyHeaderWriter.forStream(
-                        client.source(), client.destination(), client.identity().proxyTlvs())
-                : new byte[0];
-        var foreignSource =
-                mode == SourceAddressMode.TRANSPARENT ? client.source().getAddress() : null;
-        connector.openForRelay(
-                peer, header, foreignSource, listenerSettings.timeouts().connect(), failure -> {
-                    // From a Device's address, a failure may be that of the route back to it: no reason to eject a
-                    // Director.
-                    if (failure != null
-                            && failure.cause().directorFailed()
-                            && foreignSource == null
-                            && !peer.isAbandoned()) {
-                        state.recordConnectFailure(endpoint, failure);
-                    }
-                    done.accept(failure);
-                });
+        var foreignSource = settings.sourceAddress() == SourceAddressMode.TRANSPARENT
+                ? client.source().getAddress()
+                : null;
+        var timeout = listenerSettings.timeouts().connect();
+        long deadlineNanos = ticker.nanos() + timeout.toNanos();
+        connector.openForRelay(peer, proxyHeader(), foreignSource, timeout, failure -> {
+            if (failure == null || !failure.cause().directorFailed()) {
+                done.accept(failure);
+                return;
+            }
+            long overdueNanos = settings.syslog() == null ? -1 : ticker.nanos() - deadlineNanos;
+            // From a Device's address, a failure may be that of the route back to it: no reason to eject a Director.
+            if (foreignSource == null && !peer.isAbandoned() && overdueNanos < STALLED_NANOS) {
+                state.recordConnectFailure(endpoint, failure);
+            }
+            done.accept(
+                    overdueNanos < 0 ? failure : new ConnectFailure(RejectionCause.DIRECTOR_TIMEOUT, failure.reason()));
+        });
+    }
+
+    private byte[] proxyHeader() {
+        return switch (settings.sourceAddress()) {
+            case PROXY_V1 -> ProxyHeaderWriter.version1(client.source(), client.destination());
+            case PROXY_V2 ->
+                ProxyHeaderWriter.forStream(
+                        client.source(), client.destination(), client.identity().proxyTlvs());
+            case NONE, SYSLOG_HEADER, TRANSPARENT -> new byte[0];
+        };
+    }
+
+    @Override
+    public long nextScheduleNumber() {
+        return state.tcpExchanges.nextScheduleNumber();
     }
 
     @Override

@@ -18,6 +18,7 @@ final class TcpExchangeRegistry implements RelayGroup {
     private final Ticker ticker;
     private final Map<TcpPeer, TcpExchange> byConnection = new LinkedHashMap<>();
     private boolean finishing;
+    private long schedules;
 
     TcpExchangeRegistry(Ticker ticker) {
         this.ticker = ticker;
@@ -25,6 +26,10 @@ final class TcpExchangeRegistry implements RelayGroup {
 
     void add(TcpExchange exchange) {
         byConnection.put(exchange.client.connection(), exchange);
+    }
+
+    long nextScheduleNumber() {
+        return schedules++;
     }
 
     void remove(TcpExchange exchange) {

@@ -27,6 +27,9 @@ public final class MessageCounters {
     public final LongAdder bytesIn = new LongAdder();
     public final LongAdder bytesOut = new LongAdder();
 
+    /// Bytes of syslog over TCP that were read and are in no message.
+    public final LongAdder discardedBytes = new LongAdder();
+
     public MessageCounters() {
         for (var outcome : Outcome.values()) {
             outcomes.put(outcome, new LongAdder());

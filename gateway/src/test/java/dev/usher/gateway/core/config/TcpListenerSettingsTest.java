@@ -15,7 +15,8 @@ class TcpListenerSettingsTest {
             spread: true                                             | spread: has no effect (expected: together with framing: lf, octet_counted or auto)
             source_address: syslog_header                            | source_address: syslog_header (expected: together with framing
             source_address: transparent, proxy_protocol: {send: v2}  | source_address: transparent (expected: proxy_v2 or absent
-            proxy_protocol: {send: v1}                               | proxy_protocol.send: v1 (expected: none, v2)
+            source_address: proxy_v2, proxy_protocol: {send: v1}     | source_address: proxy_v2 (expected: proxy_v1 or absent
+            proxy_protocol: {send: v3}                               | proxy_protocol.send: v3 (expected: none, v1, v2)
             tls_passthrough: true, framing: lf, token: not_required  | framing: lf (expected: none with tls_passthrough
             tls_passthrough: true, token: first_line                 | token: first_line (expected: not_required with tls_passthrough
             token: client_certificate                                | token: client_certificate (expected: together with tls.client_ca_file)

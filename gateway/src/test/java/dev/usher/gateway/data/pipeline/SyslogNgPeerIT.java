@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.testkit.ExternalProgram;
 import dev.usher.gateway.testkit.LocalPorts;
+import dev.usher.gateway.testkit.SyslogDaemon;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import dev.usher.membership.time.Eventually;
 import java.io.IOException;
@@ -62,7 +63,7 @@ class SyslogNgPeerIT {
 
     private static ExternalProgram startSyslogNg(Path folder, String driver, int port) throws IOException {
         Files.writeString(folder.resolve("received"), "");
-        Files.writeString(folder.resolve("syslog-ng.conf"), """
+        return SyslogDaemon.SYSLOG_NG.start(folder, """
                 @version: 3.38
                 options { use-dns(no); dns-cache(no); };
                 log {
@@ -71,8 +72,6 @@ class SyslogNgPeerIT {
                   flags(flow-control);
                 };
                 """.formatted(driver, port, folder));
-        var script = "exec syslog-ng -F --no-caps -f $PWD/syslog-ng.conf -R $PWD/persist -p $PWD/pid -c $PWD/control";
-        return ExternalProgram.start(folder, List.of("sh", "-c", script));
     }
 
     private static List<Integer> sequences(Path folder) {

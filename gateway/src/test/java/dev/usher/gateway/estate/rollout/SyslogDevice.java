@@ -2,6 +2,7 @@ package dev.usher.gateway.estate.rollout;
 
 import dev.usher.gateway.testkit.ExternalProgram;
 import dev.usher.gateway.testkit.LocalPorts;
+import dev.usher.gateway.testkit.SyslogDaemon;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,9 +12,6 @@ import java.util.regex.Pattern;
 /// A `loggen` with one connection to a listener of its own, directly or through rsyslog. `loggen` never sends a
 /// message again, and ends when its connection breaks. *Confined to the test's thread.*
 final class SyslogDevice implements AutoCloseable {
-    /// `.ci/run` unpacks it there, as it cannot be installed beside syslog-ng.
-    private static final String RSYSLOG = "/opt/usher-tests/rsyslog/usr";
-
     private static final Pattern COUNT = Pattern.compile("count=(\\d+),");
     /// Ends a `loggen` that a killed test has left.
     private static final String SECONDS_MAX = "900";
@@ -82,19 +80,14 @@ final class SyslogDevice implements AutoCloseable {
     /// Without a queue rsyslog slows `loggen` down instead of discarding messages.
     private int startRsyslog() {
         int input = new LocalPorts().findFree();
-        var file = EstateFiles.write(folder.resolve("rsyslog.conf"), """
+        programs.add(SyslogDaemon.RSYSLOG.start(folder, """
                 module(load="imtcp")
                 template(name="unchanged" type="string" string="%%rawmsg%%\\n")
                 ruleset(name="forward" queue.type="Direct") {
                   action(type="omfwd" target="127.0.0.1" port="%d" protocol="tcp" tcp_framing="octet-counted" template="unchanged")
                 }
                 input(type="imtcp" address="127.0.0.1" port="%d" ruleset="forward")
-                """.formatted(port, input));
-        var script = """
-                libraries=$(echo $0/lib/*-linux-gnu)
-                LD_LIBRARY_PATH=$libraries exec $0/sbin/rsyslogd -n -i NONE -M $libraries/rsyslog -f "$1"
-                """;
-        programs.add(ExternalProgram.start(folder, List.of("sh", "-c", script, RSYSLOG, file.toString())));
+                """.formatted(port, input)));
         programs.getLast().awaitListening(input);
         return input;
     }

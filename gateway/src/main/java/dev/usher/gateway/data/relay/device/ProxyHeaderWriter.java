@@ -6,9 +6,9 @@ import dev.usher.gateway.core.net.IpAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 
-/// Writes headers of the PROXY protocol, version 2 (haproxy.org/download/3.2/doc/proxy-protocol.txt). *Stateless.*
+/// Writes headers of the PROXY protocol (haproxy.org/download/3.2/doc/proxy-protocol.txt). *Stateless.*
 public final class ProxyHeaderWriter {
-    /// The first 12 bytes of every header.
+    /// The first 12 bytes of every header of version 2.
     public static final String SIGNATURE = "\r\n\r\n\0\r\nQUIT\n";
 
     private static final int VERSION_2_PROXY = 0x21;
@@ -24,6 +24,21 @@ public final class ProxyHeaderWriter {
     /// @param tlvs fields of type, length and value that follow the addresses
     public static byte[] forStream(InetSocketAddress source, InetSocketAddress destination, byte[] tlvs) {
         return header(STREAM, source, destination, tlvs);
+    }
+
+    /// The line of version 1, which exists only for TCP.
+    public static byte[] version1(InetSocketAddress source, InetSocketAddress destination) {
+        var from = IpAddress.of(source.getAddress());
+        var to = IpAddress.of(destination.getAddress());
+        var addresses = from.v4() && to.v4() ? "TCP4 " + from + " " + to : "TCP6 " + asIpv6(from) + " " + asIpv6(to);
+        return ("PROXY " + addresses + " " + source.getPort() + " " + destination.getPort() + "\r\n")
+                .getBytes(US_ASCII);
+    }
+
+    /// Version 1 allows only hexadecimal digits and colons.
+    private static String asIpv6(IpAddress address) {
+        int bits = (int) address.low();
+        return address.v4() ? "::ffff:%x:%x".formatted(bits >>> 16, bits & 0xffff) : address.toString();
     }
 
     public static byte[] forDatagram(InetSocketAddress source, InetSocketAddress destination) {

@@ -1,5 +1,8 @@
 package dev.usher.gateway.data.relay.device;
 
+import static dev.usher.gateway.data.relay.device.SyslogSyntax.at;
+import static dev.usher.gateway.data.relay.device.SyslogSyntax.find;
+import static dev.usher.gateway.data.relay.device.SyslogSyntax.matches;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.usher.gateway.core.net.IpAddress;
@@ -10,23 +13,26 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.function.LongSupplier;
 
-/// Inserts the address of a Device into its syslog messages, as `[origin ip="192.0.2.1"]`. No byte of a message is
-/// changed or removed, except the `-` that stands for no structured data.
+/// Inserts the address of a Device into its syslog messages, where it changes no field that a collector parses. No byte
+/// of a message is changed or removed, except the `-` that stands for no structured data.
 ///
-/// - RFC 5424: it is the first element of the structured data (section 7.2). If the message has an `origin` element,
+/// - RFC 5424: `[origin ip="192.0.2.1"]` is the first element of the structured data (section 7.2). If the message has
+/// an `origin` element,
 ///   which may not occur twice, the address takes its place, and that one follows as `origin@0`.
-/// - RFC 3164: it is the beginning of the content, after `TAG: `.
-/// - Anything else gets a new RFC 3164 header as section 4.3 asks of relays, and follows as content.
+/// - Text: the same follows the `TAG: ` of RFC 3164, or else the whole text.
+/// - CEF, LEEF, JSON and `key=value` pairs get a last field `originIp`.
+/// - A message without such a place stays as it is.
+/// - A message whose own origin could be taken for the gateway's follows a new RFC 3164 header.
 ///
 /// *Confined to one event loop:* [#prepare] leaves its result for [#write].
 public final class SyslogOriginInserter {
-    private static final byte[] ORIGIN = "[origin".getBytes(US_ASCII);
-    private static final String MONTHS = "JanFebMarAprMayJunJulAugSepOctNovDec";
-    /// What follows the month in a timestamp of RFC 3164: `9` is a digit, `_` a digit or a space.
-    private static final String DAY_AND_TIME = " _9 99:99:99 ";
+    private static final String ORIGIN = "[origin";
+    private static final String KEY = "originIp";
+    private static final byte[] NOTHING = {};
+    /// The time of day ends within this many bytes of a timestamp.
+    private static final int DATE_BYTES_MAX = "Oct 11 2026 22:14:15".length();
     private static final DateTimeFormatter TIMESTAMP =
             DateTimeFormatter.ofPattern("MMM ppd HH:mm:ss", Locale.ENGLISH).withZone(ZoneId.systemDefault());
-    private static final int PRIORITY_MAX = 191;
     /// Timestamp, host name, application, process and message id.
     private static final int RFC_5424_FIELDS = 5;
     private static final int FIELD_BYTES_MAX = 255;
@@ -39,6 +45,8 @@ public final class SyslogOriginInserter {
 
     private final byte[] element;
     private final byte[] elementAndSpace;
+    private final byte[] attribute;
+    private final byte[] jsonMember;
 
     private byte[] newHeader = new byte[0];
     private byte[] newHeaderWithPriority = newHeader;
@@ -46,6 +54,10 @@ public final class SyslogOriginInserter {
 
     private byte[] inserted = newHeader;
     private int offset;
+
+    /// Is written before `inserted`.
+    private int delimiter;
+
     private int removedBytes;
 
     /// @param epochMillis the time for messages that need a new header
@@ -55,6 +67,8 @@ public final class SyslogOriginInserter {
         this.elementEnd = (" ip=\"" + address + "\"][origin@0").getBytes(US_ASCII);
         this.element = ("[origin ip=\"" + address + "\"]").getBytes(US_ASCII);
         this.elementAndSpace = ("[origin ip=\"" + address + "\"] ").getBytes(US_ASCII);
+        this.attribute = (KEY + "=" + address).getBytes(US_ASCII);
+        this.jsonMember = (",\"" + KEY + "\":\"" + address + "\"").getBytes(US_ASCII);
     }
 
     /// Finds the place for the address in a message without its framing.
@@ -62,39 +76,28 @@ public final class SyslogOriginInserter {
     /// @return the length of the message with the address
     public int prepare(ByteBuf in, int start, int length) {
         int end = start + length;
-        int header = skipPriority(in, start, end);
+        int header = Math.max(start, SyslogSyntax.skipPriority(in, start, end));
         removedBytes = 0;
-        int place = header < 0 ? -1 : placeInRfc5424(in, header, end);
-        if (place < 0 && header >= 0) {
-            inserted = elementAndSpace;
-            place = placeInRfc3164(in, header, end);
+        delimiter = EventAttributes.NO_DELIMITER;
+        int place = header == start ? -1 : placeInRfc5424(in, header, end);
+        if (place < 0) {
+            place = placeInContent(in, header, SyslogSyntax.trimLineEnd(in, header, end));
         }
         if (place < 0) {
-            inserted = newHeader(header < 0);
-            place = header < 0 ? start : header;
+            inserted = newHeader(header == start);
+            place = header;
         }
         offset = place - start;
-        return length + inserted.length - removedBytes;
+        return length + (delimiter > 0 ? 1 : 0) + inserted.length - removedBytes;
     }
 
     /// Appends the message that was prepared last, with the address.
     public void write(ByteBuf in, int start, int length, ByteBuf out) {
-        out.writeBytes(in, start, offset)
-                .writeBytes(inserted)
-                .writeBytes(in, start + offset + removedBytes, length - offset - removedBytes);
-    }
-
-    /// The index after `<13>`, or -1.
-    private static int skipPriority(ByteBuf in, int start, int end) {
-        if (at(in, start, end) != '<') {
-            return -1;
+        out.writeBytes(in, start, offset);
+        if (delimiter > 0) {
+            out.writeByte(delimiter);
         }
-        int priority = 0;
-        int i = start + 1;
-        for (; i <= start + 3 && isDigit(at(in, i, end)); i++) {
-            priority = priority * 10 + in.getByte(i) - '0';
-        }
-        return i > start + 1 && priority <= PRIORITY_MAX && at(in, i, end) == '>' ? i + 1 : -1;
+        out.writeBytes(inserted).writeBytes(in, start + offset + removedBytes, length - offset - removedBytes);
     }
 
     private int placeInRfc5424(ByteBuf in, int header, int end) {
@@ -128,7 +131,7 @@ public final class SyslogOriginInserter {
             }
             if (origin) {
                 inserted = elementEnd;
-                place = i + ORIGIN.length;
+                place = i + ORIGIN.length();
             }
         }
         return place;
@@ -136,12 +139,7 @@ public final class SyslogOriginInserter {
 
     /// -1 unless the element begins with `[origin`.
     private static int byteAfterOrigin(ByteBuf in, int start, int end) {
-        for (int i = 0; i < ORIGIN.length; i++) {
-            if (at(in, start + i, end) != ORIGIN[i]) {
-                return -1;
-            }
-        }
-        return at(in, start + ORIGIN.length, end);
+        return matches(in, start, end, ORIGIN) ? at(in, start + ORIGIN.length(), end) : -1;
     }
 
     /// The index after the element of structured data that begins at `start`.
@@ -160,38 +158,77 @@ public final class SyslogOriginInserter {
         return end;
     }
 
-    /// After `Oct 11 22:14:15 host tag: `, where the host may be missing.
-    private static int placeInRfc3164(ByteBuf in, int header, int end) {
-        if (!isTimestamp(in, header, end)) {
+    /// -1 if an origin of the Device would be the first or the only one.
+    private int placeInContent(ByteBuf in, int header, int end) {
+        int last = end;
+        while (last > header && in.getByte(last - 1) == ' ') {
+            last--;
+        }
+        int host = skipTimestamp(in, header, end);
+        int text = host == header ? -1 : skipTag(in, host, end);
+        var format = last == header
+                ? SyslogContentFormat.CLOSED
+                : SyslogContentFormat.of(in, header, Math.max(host, text), last, text >= 0);
+        if (format == SyslogContentFormat.TEXT && text >= 0) {
+            inserted = elementAndSpace;
+            return text;
+        }
+        if (claimsOrigin(in, header, end)) {
             return -1;
         }
-        int first = skipField(in, header + 3 + DAY_AND_TIME.length(), end);
-        if (first < 0 || in.getByte(first - 2) == ':') {
-            return first;
-        }
-        int second = skipField(in, first, end);
-        return second >= 0 && in.getByte(second - 2) == ':' ? second : -1;
+        return switch (format) {
+            case CEF -> insert(EventAttributes.cefDelimiter(in, host, end), attribute, end);
+            case LEEF -> insert(EventAttributes.leefDelimiter(in, host, end), attribute, end);
+            case JSON_OBJECT -> insert(EventAttributes.NO_DELIMITER, jsonMember, last - 1);
+            case CISCO -> insert(' ', element, end);
+            case CLOSED -> insert(EventAttributes.UNKNOWN, NOTHING, end);
+            case TEXT -> {
+                int first = find(in, host, end, "=");
+                boolean pairs = first >= 0 && find(in, first + 1, end, "=") >= 0;
+                // Collectors take the first two words for the host and the program.
+                boolean hasText = find(in, host, last, " ") >= 0;
+                yield insert(hasText ? ' ' : EventAttributes.UNKNOWN, pairs ? attribute : element, end);
+            }
+        };
     }
 
-    private static boolean isTimestamp(ByteBuf in, int start, int end) {
-        for (int i = 0; i < DAY_AND_TIME.length(); i++) {
-            int actual = at(in, start + 3 + i, end);
-            char expected = DAY_AND_TIME.charAt(i);
-            boolean matches = switch (expected) {
-                case '9' -> isDigit(actual);
-                case '_' -> isDigit(actual) || actual == ' ';
-                default -> actual == expected;
-            };
-            if (!matches) {
-                return false;
-            }
-        }
-        for (int i = 0; i < MONTHS.length(); i += 3) {
-            if (in.getMedium(start) == (MONTHS.charAt(i) << 16 | MONTHS.charAt(i + 1) << 8 | MONTHS.charAt(i + 2))) {
+    private int insert(int before, byte[] origin, int place) {
+        delimiter = before;
+        inserted = before == EventAttributes.UNKNOWN ? NOTHING : origin;
+        return place;
+    }
+
+    private static boolean claimsOrigin(ByteBuf in, int start, int end) {
+        for (int i = find(in, start, end, ORIGIN); i >= 0; i = find(in, i + 1, end, ORIGIN)) {
+            int next = byteAfterOrigin(in, i, end);
+            if (next <= ' ' || next == '.') {
                 return true;
             }
         }
-        return false;
+        return find(in, start, end, KEY) >= 0;
+    }
+
+    /// The index after a timestamp such as `Oct 11 22:14:15 ` or that of ISO 8601; `start` if there is none.
+    private static int skipTimestamp(ByteBuf in, int start, int end) {
+        int time = SyslogSyntax.isDate(in, start, end)
+                ? find(in, start, Math.min(end, start + DATE_BYTES_MAX), ":99:99")
+                : -1;
+        return time < 0 || find(in, start, time, "[") >= 0 ? start : Math.max(start, skipField(in, time, end));
+    }
+
+    /// The index after `host tag: `, where the host may be missing; or -1.
+    private static int skipTag(ByteBuf in, int host, int end) {
+        int next = skipField(in, host, end);
+        if (next >= 0 && in.getByte(next - 2) != ':') {
+            next = skipField(in, next, end);
+        }
+        for (int i = host; i < next; i++) {
+            byte character = in.getByte(i);
+            if (character == '|' || character == ',' || character == '=') {
+                return -1;
+            }
+        }
+        return next >= 0 && in.getByte(next - 2) == ':' ? next : -1;
     }
 
     /// The index after a field of a header and its space, or -1. A field with a quotation mark is none, so that a
@@ -214,14 +251,5 @@ public final class SyslogOriginInserter {
             newHeaderWithPriority = ("<13>" + text).getBytes(US_ASCII);
         }
         return withPriority ? newHeaderWithPriority : newHeader;
-    }
-
-    /// The byte at `index`, or -1 after the end.
-    private static int at(ByteBuf in, int index, int end) {
-        return index < end ? in.getUnsignedByte(index) : -1;
-    }
-
-    private static boolean isDigit(int character) {
-        return character >= '0' && character <= '9';
     }
 }

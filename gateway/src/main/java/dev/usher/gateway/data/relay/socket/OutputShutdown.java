@@ -6,6 +6,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.ssl.SslHandler;
+import org.jspecify.annotations.Nullable;
 
 /// Half-closes one connection after everything that was written to it. *Confined to one event loop.*
 public final class OutputShutdown {
@@ -20,11 +21,19 @@ public final class OutputShutdown {
 
     /// Starts it, and calls `then` afterwards, unless the connection broke. Does nothing when called again.
     public void start(Runnable then) {
+        start(channel.pipeline().get(SslHandler.class), then);
+    }
+
+    /// The same without TLS's close_notify.
+    public void startWithoutCloseNotify() {
+        start(null, () -> {});
+    }
+
+    private void start(@Nullable SslHandler tls, Runnable then) {
         if (started) {
             return;
         }
         started = true;
-        var tls = channel.pipeline().get(SslHandler.class);
         var written = tls == null ? channel.writeAndFlush(Unpooled.EMPTY_BUFFER) : tls.closeOutbound();
         written.addListener((ChannelFuture done) -> {
             if (done.isSuccess() && channel instanceof DuplexChannel duplex) {

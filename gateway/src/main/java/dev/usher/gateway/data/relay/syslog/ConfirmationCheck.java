@@ -22,8 +22,8 @@ final class ConfirmationCheck implements DirectorConnection.Owner {
     private final Runnable onFailed;
 
     /// @param onFailed called if the confirmation was false; the check has ended then
-    ConfirmationCheck(EndpointHealth endpoint, TcpRelayCallbacks callbacks, Runnable onFailed) {
-        this.connection = new DirectorConnection(endpoint, callbacks, this);
+    ConfirmationCheck(EndpointHealth endpoint, TcpRelayCallbacks callbacks, TimeoutClock clock, Runnable onFailed) {
+        this.connection = new DirectorConnection(endpoint, callbacks, clock, this);
         this.startNanos = callbacks.nowNanos();
         this.onFailed = onFailed;
     }
@@ -52,6 +52,9 @@ final class ConfirmationCheck implements DirectorConnection.Owner {
 
     @Override
     public void onFailed(RejectionCause cause, String reason) {
-        onFailed.run();
+        // Neither silence nor the gateway's own lack of files shows that the Director is being stopped.
+        if (cause.directorFailed() && cause != RejectionCause.DIRECTOR_TIMEOUT) {
+            onFailed.run();
+        }
     }
 }

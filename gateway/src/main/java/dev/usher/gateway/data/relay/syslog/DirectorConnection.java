@@ -16,19 +16,27 @@ import java.time.Duration;
 ///
 /// Syslog has no acknowledgements, and that of TCP comes from the Director's kernel. But a server closes a connection
 /// when it has read its end. So if the Director closes in order after the gateway has half-closed, it has read
-/// everything, unless it had another reason just then ([ConfirmationCheck]). *Confined to one event loop.*
+/// everything, unless it had another reason just then ([ConfirmationCheck]).
+///
+/// A Director that ends its output first has either closed its socket, or asks its senders to leave and reads on, as
+/// Vector does. Only the first answers further data with a reset, so a probe tells them apart. *Confined to one event
+/// loop.*
 final class DirectorConnection implements TcpPeer.Listener {
     /// The kernel takes little more than it can send, so that a slow Director's progress can be seen.
     private static final long UNSENT_BYTES_MAX = 256 << 10;
 
-    private static final long DELIVERY_CHECK_MILLIS_MAX = 512;
+    /// The pauses between two looks at the socket double up to this. A Director that ends its output only in order to
+    /// close has done so by then, so that is when the probe is sent.
+    private static final long DELIVERY_CHECK_MILLIS_MAX = 128;
 
     private final InFlightSlot slot;
     private final TcpRelayCallbacks callbacks;
     private final Owner owner;
+    private final TimeoutClock clock;
     private final TcpPeer peer = new TcpPeer(this);
     private State state = State.CONNECTING;
     private boolean hasWritten;
+    private boolean endedFirst;
     private long toleratedBytes = 64 << 10;
     private long firstWriteNanos;
     private long lastProgressNanos;
@@ -38,6 +46,8 @@ final class DirectorConnection implements TcpPeer.Listener {
         OPEN,
         /// Nothing more is written; it is about to be half-closed.
         QUIET,
+        /// The Director has ended its output first, and may still reset the connection.
+        PROBING,
         CONFIRMING,
         CLOSED
     }
@@ -53,7 +63,8 @@ final class DirectorConnection implements TcpPeer.Listener {
         void onFailed(RejectionCause cause, String reason);
     }
 
-    DirectorConnection(EndpointHealth endpoint, TcpRelayCallbacks callbacks, Owner owner) {
+    DirectorConnection(EndpointHealth endpoint, TcpRelayCallbacks callbacks, TimeoutClock clock, Owner owner) {
+        this.clock = clock;
         this.slot = InFlightSlot.acquireIdle(endpoint);
         this.callbacks = callbacks;
         this.owner = owner;
@@ -67,7 +78,7 @@ final class DirectorConnection implements TcpPeer.Listener {
                 fail(failure.cause(), failure.reason());
             } else {
                 state = State.OPEN;
-                lastProgressNanos = callbacks.nowNanos();
+                lastProgressNanos = clock.at(callbacks.nowNanos());
                 peer.channel().config().setOption(EpollChannelOption.TCP_NOTSENT_LOWAT, UNSENT_BYTES_MAX);
                 owner.onReady();
             }
@@ -96,25 +107,30 @@ final class DirectorConnection implements TcpPeer.Listener {
         return hasWritten;
     }
 
+    /// Whether the Director has ended its output before the gateway did.
+    boolean endedFirst() {
+        return endedFirst;
+    }
+
     /// The time since the first write; 0 before it.
     long ageNanos(long nowNanos) {
         return hasWritten ? nowNanos - firstWriteNanos : 0;
     }
 
-    /// The time since it was opened, took data or was half-closed.
+    /// The time since it was opened, took data or was half-closed, by the [TimeoutClock].
     long idleNanos(long nowNanos) {
-        return nowNanos - lastProgressNanos;
+        return clock.at(nowNanos) - lastProgressNanos;
     }
 
     /// Whether the Director has to read or confirm before anything else can happen.
     boolean waitsForDirector() {
-        return state == State.CONFIRMING || isOpen() && !peer.isWritable();
+        return state == State.CONFIRMING || state == State.PROBING || isOpen() && !peer.isWritable();
     }
 
     void write(ByteBuf messages, long nowNanos) {
         firstWriteNanos = hasWritten ? firstWriteNanos : nowNanos;
         hasWritten = true;
-        lastProgressNanos = nowNanos;
+        lastProgressNanos = clock.at(nowNanos);
         toleratedBytes += 2L * messages.readableBytes();
         peer.write(messages);
         peer.flush();
@@ -123,7 +139,7 @@ final class DirectorConnection implements TcpPeer.Listener {
     /// Half-closes it after `delay`, so that the Director confirms what was written.
     void requestConfirmation(Duration delay, long nowNanos) {
         state = State.QUIET;
-        lastProgressNanos = nowNanos;
+        lastProgressNanos = clock.at(nowNanos);
         after(delay, () -> {
             if (state == State.QUIET) {
                 state = State.CONFIRMING;
@@ -162,7 +178,7 @@ final class DirectorConnection implements TcpPeer.Listener {
 
     @Override
     public void onWritable() {
-        lastProgressNanos = callbacks.nowNanos();
+        lastProgressNanos = clock.at(callbacks.nowNanos());
         if (isOpen()) {
             owner.onReady();
         }
@@ -172,14 +188,19 @@ final class DirectorConnection implements TcpPeer.Listener {
     public void onInputEnd() {
         if (state == State.CONFIRMING && peer.isFinished()) {
             checkDelivery(1);
+        } else if (state != State.CONNECTING && state != State.CLOSED && peer.canProbe()) {
+            endedFirst = true;
+            // If the gateway's own end waits behind messages, those are the probe.
+            state = state == State.CONFIRMING ? state : State.PROBING;
+            lastProgressNanos = clock.at(callbacks.nowNanos());
+            checkDelivery(1);
         } else {
             onClosedByDirector("it closed the connection");
         }
     }
 
     /// The Director's FIN may have crossed the last messages, or only our own FIN. No event tells which, so the
-    /// socket is asked again. A Director that has only half-closed acknowledges without reading, so the answer must
-    /// come within a round trip.
+    /// socket is asked again, until it knows or the owner gives up.
     private void checkDelivery(long retryMillis) {
         switch (peer.delivery()) {
             case ACKNOWLEDGED -> {
@@ -187,19 +208,29 @@ final class DirectorConnection implements TcpPeer.Listener {
                 slot.endpoint().recordSuccess();
                 owner.onConfirmed();
             }
-            case REJECTED -> onClosedByDirector("it closed the connection before it had read everything");
+            case REJECTED ->
+                onClosedByDirector(
+                        endedFirst
+                                ? "it closed the connection"
+                                : "it closed the connection before it had read everything");
             case PENDING -> {
-                if (retryMillis > DELIVERY_CHECK_MILLIS_MAX) {
-                    onClosedByDirector("it closed the connection before it had got everything");
-                    return;
+                if (state == State.PROBING && retryMillis == DELIVERY_CHECK_MILLIS_MAX && peer.probe()) {
+                    state = State.CONFIRMING;
+                    peer.endOutput(() -> {});
+                    checkDeliveryAfter(1);
+                } else {
+                    checkDeliveryAfter(retryMillis);
                 }
-                after(Duration.ofMillis(retryMillis), () -> {
-                    if (state == State.CONFIRMING) {
-                        checkDelivery(2 * retryMillis);
-                    }
-                });
             }
         }
+    }
+
+    private void checkDeliveryAfter(long millis) {
+        after(Duration.ofMillis(millis), () -> {
+            if (state != State.CLOSED) {
+                checkDelivery(Math.min(2 * millis, DELIVERY_CHECK_MILLIS_MAX));
+            }
+        });
     }
 
     @Override

@@ -55,6 +55,7 @@ final class SyslogForwarder implements DirectorConnection.Owner {
     private final Observer observer;
     private final Set<DirectorRuntimeState> failedDirectors = new HashSet<>();
     private final UnconfirmedCount withoutResend;
+    private final ConfirmationSchedule schedule;
 
     /// Where messages go while it can be selected.
     private @Nullable EndpointHealth endpoint;
@@ -76,6 +77,8 @@ final class SyslogForwarder implements DirectorConnection.Owner {
 
     /// Is told what a forwarder does.
     interface Observer {
+        TimeoutClock clock();
+
         /// Called when messages were written, confirmed or put back.
         void onQueueChanged();
 
@@ -100,6 +103,8 @@ final class SyslogForwarder implements DirectorConnection.Owner {
         this.nextAttemptNanos = callbacks.nowNanos();
         this.lastDeliveryNanos = nextAttemptNanos;
         this.withoutResend = new UnconfirmedCount(settings.windowBytes());
+        this.schedule =
+                new ConfirmationSchedule(settings.confirmInterval(), callbacks.nextScheduleNumber(), nextAttemptNanos);
     }
 
     @Nullable
@@ -140,9 +145,7 @@ final class SyslogForwarder implements DirectorConnection.Owner {
         if (check != null && check.hasPassed(nowNanos)) {
             endCheck();
         }
-        if (nowNanos - confirmedNanos >= CONFIRMED_NANOS) {
-            queue.forgetConfirmed();
-        }
+        expireConfirmed(nowNanos);
         if (queue.waitingBytes() == 0) {
             lastDeliveryNanos = nowNanos;
         }
@@ -155,6 +158,12 @@ final class SyslogForwarder implements DirectorConnection.Owner {
             failOver(current.endpoint(), "it did not read its messages within messages.confirm_timeout");
         } else {
             advance();
+        }
+    }
+
+    private void expireConfirmed(long nowNanos) {
+        if (nowNanos - confirmedNanos >= CONFIRMED_NANOS) {
+            queue.forgetConfirmed();
         }
     }
 
@@ -172,6 +181,10 @@ final class SyslogForwarder implements DirectorConnection.Owner {
         var current = connection;
         if (current == null || !director.equals(current.endpoint().director())) {
             advance();
+            return false;
+        }
+        if (current.endedFirst() && cause == RejectionCause.DIRECTOR_RESET) {
+            // A Director that stops in order refuses health checks while it reads on. The probe shows whether it does.
             return false;
         }
         current.abort(cause.directorFailed());
@@ -233,6 +246,7 @@ final class SyslogForwarder implements DirectorConnection.Owner {
 
     private void leave(EndpointHealth left) {
         endpoint = null;
+        expireConfirmed(callbacks.nowNanos());
         if (connection == null && (left.ejection() != null || !left.director().passesHealthChecks())) {
             queue.resendWritten();
         } else if (connection == null) {
@@ -251,7 +265,7 @@ final class SyslogForwarder implements DirectorConnection.Owner {
         if (endpoint == null) {
             moveTo(target);
         }
-        var opening = new DirectorConnection(target, callbacks, this);
+        var opening = new DirectorConnection(target, callbacks, observer.clock(), this);
         connection = opening;
         resending = queue.nextIsResent();
         opening.open();
@@ -289,9 +303,7 @@ final class SyslogForwarder implements DirectorConnection.Owner {
             return true;
         }
         return settings.resend()
-                && (queue.unconfirmedBytes() >= windowBytes()
-                        || current.ageNanos(nowNanos)
-                                >= settings.confirmInterval().toNanos());
+                && (queue.unconfirmedBytes() >= windowBytes() || schedule.isDue(current.ageNanos(nowNanos), nowNanos));
     }
 
     @Override
@@ -311,9 +323,14 @@ final class SyslogForwarder implements DirectorConnection.Owner {
         failuresInARow = 0;
         failedDirectors.clear();
         withoutResend.take();
-        recordConfirmation(confirming.endpoint(), confirming.idleNanos(confirmedNanos) >= ConfirmationCheck.LATE_NANOS);
+        onProbation = false;
+        // A Director that has asked its senders to leave may stop now, which says nothing against its confirmation.
+        boolean askedToLeave = confirming.endedFirst();
+        recordConfirmation(
+                confirming.endpoint(),
+                !askedToLeave && confirming.idleNanos(confirmedNanos) >= ConfirmationCheck.LATE_NANOS);
         observer.onConfirmed();
-        if (!confirming.endpoint().equals(endpoint)) {
+        if (askedToLeave || !confirming.endpoint().equals(endpoint)) {
             queue.forgetConfirmed();
         }
         advance();
@@ -326,7 +343,7 @@ final class SyslogForwarder implements DirectorConnection.Owner {
         if (!late) {
             queue.confirm();
         } else if (queue.doubt()) {
-            check = new ConfirmationCheck(confirming, callbacks, this::onFalseConfirmation);
+            check = new ConfirmationCheck(confirming, callbacks, observer.clock(), this::onFalseConfirmation);
             check.start();
         }
     }
@@ -357,6 +374,10 @@ final class SyslogForwarder implements DirectorConnection.Owner {
                     queue.recordBrokenConnection(atOnce ? 2 : 3),
                     "one Director after the other closed its connection when it got them; check that they "
                             + "expect this framing, size and source_address");
+        }
+        if (cause == RejectionCause.DIRECTOR_TIMEOUT || !cause.directorFailed()) {
+            // Nothing says that the Director has died with what it has just confirmed.
+            queue.forgetConfirmed();
         }
         onProbation = cause == RejectionCause.DIRECTOR_RESET || onProbation;
         failOver(failed.endpoint(), reason);

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.relay.syslog;
 
 import dev.usher.gateway.core.config.SyslogSettings;
 import dev.usher.gateway.data.relay.device.SyslogOriginInserter;
+import dev.usher.gateway.data.relay.device.SyslogSyntax;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
@@ -23,14 +24,15 @@ final class SyslogFrameWriter {
     record Message(ByteBuf in, int start, int length) {}
 
     /// @param followingBytes about how much more `queue` gets from the same read
-    /// @return whether the message had to be truncated to make room for the address
-    boolean write(Message message, boolean cameCounted, MessageQueue queue, int followingBytes) {
+    /// @return how many bytes of the message were cut off to make room for the address
+    int write(Message message, boolean cameCounted, MessageQueue queue, int followingBytes) {
         boolean countsOctets = switch (framing) {
             case AS_RECEIVED -> cameCounted;
             case LF -> false;
             case OCTET_COUNTED -> true;
         };
-        int kept = message.length;
+        int whole = cameCounted && !countsOctets ? lengthAsLine(message) : message.length;
+        int kept = whole;
         int length = origin == null ? kept : origin.prepare(message.in, message.start, kept);
         while (origin != null && length > messageBytesMax) {
             kept -= length - messageBytesMax;
@@ -50,7 +52,13 @@ final class SyslogFrameWriter {
         if (!countsOctets) {
             endLine(out, out.writerIndex() - length, cameCounted);
         }
-        return kept < message.length;
+        return whole - kept;
+    }
+
+    /// Many senders count a line end too, which must not become a space.
+    private static int lengthAsLine(Message message) {
+        int end = SyslogSyntax.trimLineEnd(message.in, message.start, message.start + message.length);
+        return Math.max(1, end - message.start);
     }
 
     /// Some servers end a line at a NUL too, and would take the rest for a message with an origin of the Device's

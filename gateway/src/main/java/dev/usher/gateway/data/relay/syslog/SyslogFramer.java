@@ -1,38 +1,42 @@
 package dev.usher.gateway.data.relay.syslog;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import dev.usher.gateway.core.config.SyslogSettings.Framing;
+import dev.usher.gateway.data.relay.device.SyslogSyntax;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
-import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /// Splits the bytes of a connection into syslog messages (RFC 6587). Only a message that spans two reads is copied.
 ///
-/// The framing is the same for the whole connection. If it were detected for each message, a line of a multi-line
-/// message that begins with a number would swallow the messages after it. *Confined to one event loop.*
+/// Whether octets are counted is decided once for the whole connection. If it were detected for each message, a line of
+/// a multi-line message that begins with a number would swallow the messages after it.
+///
+/// With `auto`, lines may lack their ends ([UnterminatedReader]). That is examined only for the first line, and for a
+/// line that is overdue or too long, so it costs other Devices nothing. *Confined to one event loop.*
 public final class SyslogFramer {
-    private static final int LENGTH_DIGITS_MAX = 9;
     private static final long ONE_IN_EACH_BYTE = 0x0101_0101_0101_0101L;
 
-    private final int messageBytesMax;
     private final ByteBufAllocator allocator;
     private final Sink sink;
+    private final MessageAssembler message;
+    private final boolean auto;
+
     /// With `auto` a NUL ends a line too, as some senders write nothing else.
     private final char otherLineEnd;
 
     private Framing framing;
 
-    /// The beginning of the current message; null if it has none in an earlier read.
-    private @Nullable ByteBuf held;
+    /// Null unless the Device seems to send no line ends.
+    private @Nullable UnterminatedReader unterminated;
 
-    private boolean truncated;
+    /// Bytes whose meaning depends on those that follow.
+    private @Nullable ByteBuf undecided;
 
-    /// Whether the current message was passed on already, without its end.
-    private boolean skipping;
+    private boolean sawLineEnd;
+    private boolean overdueExamined;
+    private boolean invalid;
 
     /// The length that is being read; then how many bytes of the message are still to come.
     private int length;
@@ -40,20 +44,26 @@ public final class SyslogFramer {
     private int digits;
     private boolean inMessage;
 
-    /// Receives the messages.
+    /// Receives all bytes but those of the framing.
     public interface Sink {
-        /// Gets a message that is not empty, without its length or line feed. `in` is valid only during the call.
+        /// Gets a message that is not empty, without its length or line end. `in` is valid only during the call.
         ///
         /// @param truncated whether its end is missing
         void onMessage(ByteBuf in, int start, int length, boolean truncated);
+
+        /// Counts bytes that are in no message.
+        ///
+        /// @param messages 1 if the framing broke off with them; 0 if they continue what was reported before
+        default void onDiscarded(long bytes, int messages) {}
     }
 
     public SyslogFramer(Framing framing, int messageBytesMax, ByteBufAllocator allocator, Sink sink) {
         this.framing = framing;
-        this.otherLineEnd = framing == Framing.AUTO ? '\0' : '\n';
-        this.messageBytesMax = messageBytesMax;
+        this.auto = framing == Framing.AUTO;
+        this.otherLineEnd = auto ? '\0' : '\n';
         this.allocator = allocator;
         this.sink = sink;
+        this.message = new MessageAssembler(messageBytesMax, allocator, sink);
     }
 
     /// Whether each message follows its length; known from the first message on.
@@ -61,59 +71,148 @@ public final class SyslogFramer {
         return framing == Framing.OCTET_COUNTED;
     }
 
+    /// Whether it waits for the rest of a message.
+    public boolean isWithinMessage() {
+        return message.hasBegun() || undecided != null;
+    }
+
     /// The memory that an incomplete message takes.
     public int heldBytes() {
-        return held == null ? 0 : held.capacity();
+        return message.heldBytes() + (undecided == null ? 0 : undecided.capacity());
     }
 
     /// Reads all of `in`.
     ///
     /// @return false if a length was expected and something else came; no later message can be found then
     public boolean read(ByteBuf in) {
-        if (framing == Framing.AUTO) {
-            detectFraming(in);
+        overdueExamined = false;
+        if (undecided == null) {
+            frame(in, false);
         }
+        if (in.isReadable()) {
+            undecided = undecided == null ? allocator.buffer(in.readableBytes()) : undecided;
+            undecided.writeBytes(in);
+        }
+        frameUndecided(false);
+        return !invalid;
+    }
+
+    /// Stops waiting for the bytes that would show the framing, as no message was found for a while.
+    ///
+    /// @param silent whether no byte came either; that ends a message of a Device that sends no line ends
+    public void flush(boolean silent) {
+        if (framing == Framing.AUTO && undecided != null) {
+            framing = FramingDetector.detect(undecided, true);
+            frameUndecided(false);
+        }
+        if (!overdueExamined) {
+            overdueExamined = true;
+            examineLine(false);
+        }
+        frameUndecided(silent);
+        if (silent && unterminated != null) {
+            message.end(false);
+        }
+    }
+
+    /// Passes on the incomplete message, if there is one, and will skip the rest of it.
+    public void truncateHeld() {
+        message.truncate();
+    }
+
+    /// Passes on the incomplete message, if there is one, as the connection has ended.
+    ///
+    /// @param orderly whether the Device closed it: then a last line needs no line feed
+    public void end(boolean orderly) {
+        try {
+            flush(false);
+            framing = framing == Framing.AUTO ? Framing.LF : framing;
+            frameUndecided(true);
+            if (digits > 0 && !message.hasBegun()) {
+                sink.onDiscarded(digits + (inMessage ? 1 : 0), 1);
+            }
+            message.end(!orderly || countsOctets());
+        } finally {
+            // Something is left only if memory ran out.
+            message.clear();
+            if (undecided != null) {
+                sink.onDiscarded(undecided.readableBytes(), 1);
+                undecided.release();
+                undecided = null;
+            }
+        }
+    }
+
+    private void frameUndecided(boolean all) {
+        for (boolean again = true; again && undecided != null; ) {
+            var in = undecided;
+            undecided = null;
+            try {
+                frame(in, all);
+            } finally {
+                again = undecided != null;
+                keepRest(in);
+            }
+        }
+    }
+
+    /// Takes over `in`. A few last bytes do not keep the memory of a whole read.
+    private void keepRest(ByteBuf in) {
+        try {
+            if (undecided != null) {
+                undecided.writeBytes(in);
+            } else if (in.isReadable()) {
+                undecided = in.readerIndex() == 0 ? in.retain() : in.copy();
+            }
+        } finally {
+            in.release();
+        }
+    }
+
+    /// Stops where it needs more bytes, or has put a line back into `undecided`.
+    ///
+    /// @param all whether no more bytes are to be expected for now
+    private void frame(ByteBuf in, boolean all) {
+        if (framing == Framing.AUTO) {
+            while (in.isReadable() && SyslogSyntax.isLineEnd(in.getByte(in.readerIndex()))) {
+                in.skipBytes(1);
+            }
+            framing = FramingDetector.detect(in, false);
+        }
+        if (unterminated != null && !unterminated.read(in, all)) {
+            unterminated = null;
+            sawLineEnd = true;
+        }
+        if (countsOctets()) {
+            readFrames(in);
+        } else if (framing == Framing.LF && unterminated == null) {
+            readLines(in);
+        }
+    }
+
+    private void readFrames(ByteBuf in) {
+        message.keepCarriageReturns();
         while (in.isReadable()) {
-            if (framing == Framing.LF) {
-                readLines(in);
-            } else if (inMessage) {
+            if (inMessage) {
                 readCounted(in);
             } else if (!readLength(in.readByte())) {
-                return false;
+                invalid = true;
+                sink.onDiscarded(digits + 1L + in.readableBytes(), 1);
+                in.skipBytes(in.readableBytes());
+                digits = 0;
             }
-        }
-        return true;
-    }
-
-    /// A connection that begins with a number and a space counts octets.
-    private void detectFraming(ByteBuf in) {
-        while (framing == Framing.AUTO && in.isReadable()) {
-            if (readLength(in.getByte(in.readerIndex()))) {
-                in.skipBytes(1);
-                framing = inMessage ? Framing.OCTET_COUNTED : framing;
-            } else {
-                useLineFeeds();
-            }
-        }
-    }
-
-    /// The digits that were read are the beginning of the first line.
-    private void useLineFeeds() {
-        framing = Framing.LF;
-        if (digits > 0) {
-            hold(Unpooled.wrappedBuffer(Integer.toString(length).getBytes(US_ASCII)), digits);
         }
     }
 
     /// Reads one byte of a length. Line ends between messages are skipped, as some senders add them.
     private boolean readLength(byte next) {
-        if (next >= (digits == 0 ? '1' : '0') && next <= '9' && digits < LENGTH_DIGITS_MAX) {
+        if (next >= (digits == 0 ? '1' : '0') && next <= '9' && digits < FramingDetector.LENGTH_DIGITS_MAX) {
             length = length * 10 + next - '0';
             digits++;
             return true;
         }
         inMessage = next == ' ' && digits > 0;
-        return inMessage || digits == 0 && (next == '\n' || next == '\r' || next == 0);
+        return inMessage || digits == 0 && SyslogSyntax.isLineEnd(next);
     }
 
     private void readLines(ByteBuf in) {
@@ -121,12 +220,32 @@ public final class SyslogFramer {
         var bytes = in.nioBuffer().slice().order(ByteOrder.LITTLE_ENDIAN);
         while (in.isReadable()) {
             int end = start + findLineEnd(bytes, in.readerIndex() - start);
-            if (end == in.writerIndex()) {
-                hold(in, in.readableBytes());
-            } else {
-                complete(in, end - in.readerIndex());
-                in.skipBytes(1);
+            boolean ended = end < in.writerIndex();
+            boolean tooLong = end - in.readerIndex() > message.room();
+            if (auto && (tooLong || ended && !sawLineEnd)) {
+                message.add(in, Math.min(end - in.readerIndex(), message.room()));
+                examineLine(!tooLong);
+                if (unterminated != null) {
+                    return;
+                }
             }
+            if (ended) {
+                message.complete(in, end - in.readerIndex());
+                in.skipBytes(1);
+                sawLineEnd = true;
+            } else {
+                message.add(in, in.readableBytes());
+            }
+        }
+    }
+
+    /// Puts the current line back if it seems to be messages without line ends, to be read again as such.
+    private void examineLine(boolean ended) {
+        var line = auto && framing == Framing.LF && unterminated == null ? message.beginning() : null;
+        if (line != null && (!ended && !sawLineEnd || MessageStart.areSeveralIn(line))) {
+            undecided = allocator.buffer(line.readableBytes()).writeBytes(line);
+            message.clear();
+            unterminated = new UnterminatedReader(message);
         }
     }
 
@@ -158,65 +277,12 @@ public final class SyslogFramer {
     private void readCounted(ByteBuf in) {
         if (in.readableBytes() < length) {
             length -= in.readableBytes();
-            hold(in, in.readableBytes());
+            message.add(in, in.readableBytes());
         } else {
-            complete(in, length);
+            message.complete(in, length);
             length = 0;
             digits = 0;
             inMessage = false;
-        }
-    }
-
-    /// The next `count` bytes end a message.
-    private void complete(ByteBuf in, int count) {
-        if (held != null || skipping) {
-            hold(in, count);
-            passOnHeld(truncated);
-            skipping = false;
-        } else if (count > 0) {
-            sink.onMessage(in, in.readerIndex(), Math.min(count, messageBytesMax), count > messageBytesMax);
-            in.skipBytes(count);
-        }
-    }
-
-    private void hold(ByteBuf in, int count) {
-        if (!skipping) {
-            if (held == null) {
-                held = allocator.buffer(Math.min(count, messageBytesMax), messageBytesMax);
-            }
-            int kept = Math.min(count, held.maxWritableBytes());
-            held.writeBytes(in, in.readerIndex(), kept);
-            truncated |= kept < count;
-        }
-        in.skipBytes(count);
-    }
-
-    /// Passes on the incomplete message, if there is one, and will skip the rest of it.
-    public void truncateHeld() {
-        skipping |= held != null;
-        passOnHeld(true);
-    }
-
-    /// Passes on the incomplete message, if there is one, as the connection has ended.
-    ///
-    /// @param orderly whether the Device closed it: then a last line needs no line feed
-    public void end(boolean orderly) {
-        if (framing == Framing.AUTO) {
-            useLineFeeds();
-        }
-        passOnHeld(truncated || !orderly || countsOctets());
-    }
-
-    private void passOnHeld(boolean withoutEnd) {
-        var message = held;
-        held = null;
-        truncated = false;
-        if (message != null) {
-            try {
-                sink.onMessage(message, 0, message.writerIndex(), withoutEnd);
-            } finally {
-                message.release();
-            }
         }
     }
 }

@@ -12,11 +12,8 @@ import dev.usher.gateway.data.relay.tcp.TcpRelayCallbacks;
 import dev.usher.gateway.data.relay.tcp.TcpRelayResult;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
-import dev.usher.gateway.data.state.WeightedTurns;
 import io.netty.buffer.ByteBuf;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Whatever happens to Directors, the Device sees at most that it is not read for a while. The relay ends when the
 /// Device's connection has ended and every message is confirmed, or counted as lost. *Confined to one event loop.*
-public final class SyslogRelay implements TcpRelay, SyslogForwarder.Observer {
+public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogForwarder.Observer {
     /// The connection of a Device that was asked to close ends when that is silent for this long.
     private static final long CLOSE_SILENCE_NANOS = Duration.ofSeconds(2).toNanos();
 
@@ -42,8 +39,9 @@ public final class SyslogRelay implements TcpRelay, SyslogForwarder.Observer {
 
     private static final int MESSAGES_PER_ROOM_CHECK = 256;
 
-    /// Twice the largest cluster: one that takes messages and one that finishes, for each Director.
-    private static final int FORWARDERS_MAX = 30;
+    /// How long the framer may wait for a line end that may never come. A message then arrives within a second, and a
+    /// line is not split by a segment that TCP has to send again.
+    private static final long LINE_END_NANOS_MAX = Duration.ofMillis(650).toNanos();
 
     private final TcpPeer device;
     private final TcpRelayCallbacks callbacks;
@@ -52,12 +50,11 @@ public final class SyslogRelay implements TcpRelay, SyslogForwarder.Observer {
     private final MessageAccounting accounting;
     private final SyslogFramer framer;
     private final SyslogFrameWriter writer;
-    private final List<SyslogForwarder> forwarders = new ArrayList<>();
+    private final ForwarderGroup forwarders;
 
-    /// The forwarders that get the messages of the current read.
-    private final List<SyslogForwarder> receiving = new ArrayList<>();
+    /// The times below are by this clock.
+    private final TimeoutClock clock;
 
-    private final WeightedTurns turns = new WeightedTurns();
     private Input input = Input.OPEN;
     private long askedToCloseNanos;
     private long lastReadNanos;
@@ -98,14 +95,18 @@ public final class SyslogRelay implements TcpRelay, SyslogForwarder.Observer {
         this.idleTimeout = listener.timeouts().idle();
         this.accounting = accounting;
         this.framer = new SyslogFramer(
-                settings.framing(), settings.messageBytesMax(), device.channel().alloc(), this::onMessage);
+                settings.framing(), settings.messageBytesMax(), device.channel().alloc(), this);
         this.writer = new SyslogFrameWriter(origin, settings);
+        this.clock = new TimeoutClock(callbacks.nowNanos());
+        this.forwarders = new ForwarderGroup(
+                settings,
+                callbacks.directors(),
+                () -> new SyslogForwarder(
+                        settings, callbacks, accounting, device.channel().alloc(), this));
     }
 
     @Override
     public void start() {
-        lastReadNanos = callbacks.nowNanos();
-        lastMessageNanos = lastReadNanos;
         if (settings.spread()) {
             callbacks.onRouted(null);
         }
@@ -116,9 +117,10 @@ public final class SyslogRelay implements TcpRelay, SyslogForwarder.Observer {
     @Override
     public void onData(ByteBuf data) {
         int bytes = data.readableBytes();
-        lastReadNanos = callbacks.nowNanos();
+        long nowNanos = callbacks.nowNanos();
+        lastReadNanos = clock.at(nowNanos);
         if (!device.isPaused()) {
-            waitingBytesBeforeRead = waitingBytes();
+            waitingBytesBeforeRead = forwarders.waitingBytes();
         }
         boolean valid;
         try {
@@ -126,7 +128,7 @@ public final class SyslogRelay implements TcpRelay, SyslogForwarder.Observer {
             valid = framer.read(data);
         } finally {
             data.release();
-            countReceived(bytes);
+            countReceived(bytes, nowNanos);
         }
         if (valid) {
             advanceAll();
@@ -140,58 +142,63 @@ public final class SyslogRelay implements TcpRelay, SyslogForwarder.Observer {
 
     /// Pausing is not always enough to keep the limits: Netty reads a socket to its end once the peer has closed.
     private boolean hasRoom() {
-        long waitingBytes = waitingBytes();
+        long waitingBytes = forwarders.waitingBytes();
         boolean overrun = waitingBytes - waitingBytesBeforeRead >= OVERRUN_BYTES_MAX;
         return !(overrun && callbacks.isMemoryExhausted() || isReadInAnyCase() && isFull(waitingBytes));
     }
 
-    /// Those that are behind are left out, so that a slow Director does not hold up the others; all if there is no
-    /// room.
     private void chooseReceivers() {
-        receiving.clear();
-        if (!hasRoom()) {
-            return;
+        if (hasRoom()) {
+            forwarders.chooseReceivers();
+        } else {
+            forwarders.clearReceivers();
         }
-        long share = settings.queueBytes() / (2L * forwarders.size());
-        for (var forwarder : forwarders) {
-            if (!forwarder.isFinishing() && forwarder.queue.waitingBytes() < share) {
-                receiving.add(forwarder);
-            }
-        }
-        if (receiving.isEmpty()) {
-            forwarders.stream().filter(forwarder -> !forwarder.isFinishing()).forEach(receiving::add);
-        }
-        turns.setReceivers(receiving, forwarder -> callbacks.directors().share(forwarder.endpoint()));
     }
 
-    private void onMessage(ByteBuf in, int start, int length, boolean truncated) {
+    @Override
+    public void onMessage(ByteBuf in, int start, int length, boolean truncated) {
         // With its origin a tiny message is many times as long, so one read can add much.
         if (++uncountedMessages % MESSAGES_PER_ROOM_CHECK == 0 && !hasRoom()) {
-            receiving.clear();
+            forwarders.clearReceivers();
         }
-        if (receiving.isEmpty()) {
+        int receivers = forwarders.receivers();
+        if (receivers == 0) {
             uncountedDrops++;
             return;
         }
         int followingBytes = in.writerIndex() - start - length;
-        boolean shortened = writer.write(
+        int cutBytes = writer.write(
                 new SyslogFrameWriter.Message(in, start, length),
                 framer.countsOctets(),
-                receiving.get(turns.next()).queue,
-                receiving.size() == 1 ? followingBytes : followingBytes / receiving.size());
-        if (truncated || shortened) {
+                forwarders.nextQueue(),
+                receivers == 1 ? followingBytes : followingBytes / receivers);
+        if (truncated || cutBytes > 0) {
+            onDiscarded(cutBytes, 0);
             accounting.count(Outcome.TRUNCATED, 1);
             callbacks.onMessageTruncated();
         }
     }
 
-    private void countReceived(int bytes) {
+    @Override
+    public void onDiscarded(long bytes, int messages) {
+        accounting.listener().discardedBytes.add(bytes);
+        uncountedMessages += messages;
+        accounting.count(Outcome.DROPPED, messages);
+        callbacks.onMessagesLost(messages, "a length was malformed, or its message did not follow");
+    }
+
+    @Override
+    public void onDataAfterClose(int bytes) {
+        onDiscarded(bytes, 0);
+    }
+
+    private void countReceived(int bytes, long nowNanos) {
         if (uncountedMessages > 0 || reportedHeldBytes == 0) {
             lastMessageNanos = lastReadNanos;
         }
         accounting.count(Outcome.RECEIVED, uncountedMessages);
         if (bytes > 0 || uncountedMessages > 0) {
-            callbacks.onReceived(bytes, uncountedMessages, lastReadNanos);
+            callbacks.onReceived(bytes, uncountedMessages, nowNanos);
         }
         accounting.count(Outcome.DROPPED, uncountedDrops);
         callbacks.onMessagesLost(uncountedDrops, "there was no room for them");
@@ -202,8 +209,8 @@ public final class SyslogRelay implements TcpRelay, SyslogForwarder.Observer {
     }
 
     private void advanceAll() {
-        for (int i = 0; i < forwarders.size() && !ended; i++) {
-            forwarders.get(i).advance();
+        for (int i = 0; i < forwarders.all.size() && !ended; i++) {
+            forwarders.all.get(i).advance();
         }
     }
 
@@ -228,13 +235,13 @@ public final class SyslogRelay implements TcpRelay, SyslogForwarder.Observer {
             return;
         }
         stopReading(orderly);
-        forwarders.forEach(SyslogForwarder::finish);
+        forwarders.all.forEach(SyslogForwarder::finish);
         advanceAll();
     }
 
     private void stopReading(boolean orderly) {
         input = Input.CLOSED;
-        lastProgressNanos = callbacks.nowNanos();
+        lastProgressNanos = clock.at(callbacks.nowNanos());
         if (orderly) {
             device.close();
         } else {
@@ -246,7 +253,7 @@ public final class SyslogRelay implements TcpRelay, SyslogForwarder.Observer {
         } catch (OutOfMemoryError error) {
             setCause(callbacks.onInternalError(error), null);
         }
-        countReceived(0);
+        countReceived(0, callbacks.nowNanos());
     }
 
     /// Half-closes the Device's connection. Most senders notice that, and connect again before their next message.
@@ -254,9 +261,9 @@ public final class SyslogRelay implements TcpRelay, SyslogForwarder.Observer {
         if (input == Input.OPEN) {
             setCause(reason, explanation);
             input = Input.CLOSING;
-            askedToCloseNanos = callbacks.nowNanos();
+            askedToCloseNanos = clock.at(callbacks.nowNanos());
             lastReadNanos = askedToCloseNanos;
-            device.endOutput(() -> {});
+            device.endTcpOutput();
             onQueueChanged();
         }
     }
@@ -264,18 +271,10 @@ public final class SyslogRelay implements TcpRelay, SyslogForwarder.Observer {
     @Override
     public void onQueueChanged() {
         if (input != Input.CLOSED) {
-            device.setReading(!isFull(waitingBytes()) || isReadInAnyCase());
-        } else if (forwarders.stream().allMatch(SyslogForwarder::isFinished)) {
+            device.setReading(!isFull(forwarders.waitingBytes()) || isReadInAnyCase());
+        } else if (forwarders.all.stream().allMatch(SyslogForwarder::isFinished)) {
             end();
         }
-    }
-
-    private long waitingBytes() {
-        long bytes = 0;
-        for (var forwarder : forwarders) {
-            bytes += forwarder.queue.waitingBytes();
-        }
-        return bytes;
     }
 
     private boolean isFull(long waitingBytes) {
@@ -284,12 +283,17 @@ public final class SyslogRelay implements TcpRelay, SyslogForwarder.Observer {
     }
 
     private boolean isReadInAnyCase() {
-        return input == Input.CLOSING && callbacks.nowNanos() - askedToCloseNanos >= CLOSE_UNPAUSED_NANOS;
+        return input == Input.CLOSING && clock.at(callbacks.nowNanos()) - askedToCloseNanos >= CLOSE_UNPAUSED_NANOS;
+    }
+
+    @Override
+    public TimeoutClock clock() {
+        return clock;
     }
 
     @Override
     public void onConfirmed() {
-        lastProgressNanos = callbacks.nowNanos();
+        lastProgressNanos = clock.at(callbacks.nowNanos());
     }
 
     @Override
@@ -310,14 +314,16 @@ public final class SyslogRelay implements TcpRelay, SyslogForwarder.Observer {
 
     @Override
     public void runPeriodicTasks(long nowNanos) {
+        clock.tick(nowNanos);
         updateForwarders();
         long blockedNanos = 0;
-        for (int i = 0; i < forwarders.size() && !ended; i++) {
-            forwarders.get(i).runPeriodicTasks(nowNanos);
-            blockedNanos = Math.max(blockedNanos, forwarders.get(i).blockedNanos(nowNanos));
+        for (int i = 0; i < forwarders.all.size() && !ended; i++) {
+            forwarders.all.get(i).runPeriodicTasks(nowNanos);
+            blockedNanos = Math.max(blockedNanos, forwarders.all.get(i).blockedNanos(nowNanos));
         }
         if (!ended) {
-            checkTimeouts(nowNanos, blockedNanos >= settings.queueTimeout().toNanos());
+            checkTimeouts(
+                    clock.at(nowNanos), blockedNanos >= settings.queueTimeout().toNanos());
         }
     }
 
@@ -329,6 +335,9 @@ public final class SyslogRelay implements TcpRelay, SyslogForwarder.Observer {
         }
         long silentNanos = nowNanos - lastReadNanos;
         long closingNanos = nowNanos - askedToCloseNanos;
+        if (input != Input.CLOSED && framer.isWithinMessage() && nowNanos - lastMessageNanos >= LINE_END_NANOS_MAX) {
+            flushFramer(silentNanos, nowNanos - lastMessageNanos);
+        }
         switch (input) {
             case OPEN -> {
                 if (undeliverable && device.isPaused()) {
@@ -336,12 +345,6 @@ public final class SyslogRelay implements TcpRelay, SyslogForwarder.Observer {
                             callbacks.directors().noDirectorCause(), "the queue was full for messages.queue_timeout");
                 } else if (silentNanos >= idleTimeout.toNanos()) {
                     askDeviceToClose(RejectionCause.IDLE_TIMEOUT, null);
-                } else if (reportedHeldBytes > 0
-                        && nowNanos - lastMessageNanos >= INCOMPLETE_NANOS_MAX
-                        && callbacks.isMemoryShort()) {
-                    chooseReceivers();
-                    framer.truncateHeld();
-                    countReceived(0);
                 }
             }
             case CLOSING -> {
@@ -360,53 +363,34 @@ public final class SyslogRelay implements TcpRelay, SyslogForwarder.Observer {
         }
     }
 
+    private void flushFramer(long silentNanos, long incompleteNanos) {
+        waitingBytesBeforeRead = forwarders.waitingBytes();
+        chooseReceivers();
+        framer.flush(silentNanos >= LINE_END_NANOS_MAX);
+        if (incompleteNanos >= INCOMPLETE_NANOS_MAX && callbacks.isMemoryShort()) {
+            framer.truncateHeld();
+        }
+        countReceived(0, callbacks.nowNanos());
+        advanceAll();
+    }
+
     @Override
     public void onDirectorsChanged() {
         updateForwarders();
         advanceAll();
     }
 
-    /// Sees to it that there is one forwarder that takes messages; with `spread` one for each Director in rotation.
     private void updateForwarders() {
-        if (input == Input.CLOSED) {
-            return;
+        if (input != Input.CLOSED) {
+            forwarders.update();
         }
-        if (settings.spread()) {
-            updateSpread();
-        }
-        if (forwarders.isEmpty()) {
-            addForwarder();
-        }
-    }
-
-    private void updateSpread() {
-        forwarders.stream().filter(SyslogForwarder::isFinished).forEach(SyslogForwarder::abort);
-        forwarders.removeIf(SyslogForwarder::isFinished);
-        var missing = new ArrayList<>(callbacks.directors().selectable());
-        // Forwarders that cannot deliver are not replaced again and again.
-        if (missing.isEmpty() || forwarders.size() >= FORWARDERS_MAX) {
-            return;
-        }
-        for (var forwarder : forwarders) {
-            if (!forwarder.isFinishing() && !missing.remove(forwarder.endpoint())) {
-                forwarder.finish();
-            }
-        }
-        missing.forEach(endpoint -> addForwarder().moveTo(endpoint));
-    }
-
-    private SyslogForwarder addForwarder() {
-        var forwarder = new SyslogForwarder(
-                settings, callbacks, accounting, device.channel().alloc(), this);
-        forwarders.add(forwarder);
-        return forwarder;
     }
 
     @Override
     public boolean cut(DirectorRuntimeState director, RejectionCause reason) {
         boolean connected = false;
-        for (int i = 0; i < forwarders.size() && !ended; i++) {
-            connected |= forwarders.get(i).cut(director, reason);
+        for (int i = 0; i < forwarders.all.size() && !ended; i++) {
+            connected |= forwarders.all.get(i).cut(director, reason);
         }
         return connected;
     }
@@ -436,7 +420,7 @@ public final class SyslogRelay implements TcpRelay, SyslogForwarder.Observer {
 
     @Override
     public @Nullable DirectorRuntimeState director() {
-        var endpoint = settings.spread() ? null : forwarders.getFirst().endpoint();
+        var endpoint = settings.spread() ? null : forwarders.all.getFirst().endpoint();
         return endpoint == null ? null : endpoint.director();
     }
 
@@ -449,7 +433,7 @@ public final class SyslogRelay implements TcpRelay, SyslogForwarder.Observer {
     public void moveTo(DirectorRuntimeState target) {
         for (var endpoint : callbacks.directors().selectable()) {
             if (canMove() && endpoint.director().equals(target)) {
-                forwarders.getFirst().moveTo(endpoint);
+                forwarders.all.getFirst().moveTo(endpoint);
                 advanceAll();
             }
         }
@@ -465,7 +449,7 @@ public final class SyslogRelay implements TcpRelay, SyslogForwarder.Observer {
     private void end() {
         if (!ended) {
             ended = true;
-            forwarders.forEach(SyslogForwarder::abort);
+            forwarders.all.forEach(SyslogForwarder::abort);
             callbacks.onEnded(new TcpRelayResult(cause, detail, lastDirector, retries));
         }
     }

@@ -27,6 +27,7 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter {
     private Listener listener;
     private @Nullable Connected connected;
     private boolean inputEnded;
+    private boolean closeNotified;
     private boolean outputEnding;
     private boolean closed;
     private boolean abandoned;
@@ -35,6 +36,9 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter {
     public interface Listener {
         /// Must release `data`.
         void onData(ByteBuf data);
+
+        /// Bytes that were read already are discarded, as the connection is closed.
+        default void onDataAfterClose(int bytes) {}
 
         /// All that was read has been passed to [#onData].
         default void onReadComplete() {}
@@ -104,6 +108,30 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter {
             outputEnding = true;
             connected().output.start(then);
         }
+    }
+
+    /// Half-closes the connection without TLS's close_notify; nothing may be written afterwards. A sender that never
+    /// reads, as rsyslog, only peeks at its socket for the end, and would find that record in front of it.
+    public void endTcpOutput() {
+        if (!closed) {
+            connected().output.startWithoutCloseNotify();
+        }
+    }
+
+    /// Whether the peer may still read after the end of its output, and [#probe] can find that out. After a
+    /// close_notify, TLS libraries discard what they read.
+    public boolean canProbe() {
+        return !closeNotified && channel() instanceof EpollSocketChannel;
+    }
+
+    /// Sends an [UrgentByte], after which [#delivery] is rejected if the peer has closed its socket.
+    ///
+    /// @return false if it cannot be sent yet
+    public boolean probe() {
+        return pendingBytes() == 0
+                && channel() instanceof EpollSocketChannel socket
+                && socket.isOpen()
+                && UrgentByte.send(socket.fd().intValue());
     }
 
     /// Whether both directions have ended in order, or the connection is closed.
@@ -177,6 +205,7 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter {
     /// Passes `data` to the listener as if it had just been read.
     public void deliver(ByteBuf data) {
         if (closed || inputEnded || !data.isReadable()) {
+            listener.onDataAfterClose(data.readableBytes());
             data.release();
         } else {
             listener.onData(data);
@@ -204,6 +233,7 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter {
             onInputEnd();
         } else if (event instanceof SslCloseCompletionEvent notified && notified.isSuccess() && !outputEnding) {
             // After our own close_notify, Netty fires this event with the next record of any kind.
+            closeNotified = true;
             onInputEnd();
         }
     }

@@ -14,13 +14,16 @@ public interface TcpRelayCallbacks {
 
     DirectorSelector directors();
 
+    /// Counts up within the event loop, so that relays can spread their periodic work.
+    long nextScheduleNumber();
+
     /// That of the event loop; null if bytes cannot be spliced here.
     @Nullable
     SocketSplicer splicer();
 
     /// Opens a connection to `endpoint`, with the PROXY header and TLS if they are configured.
     ///
-    /// @param done gets null once `peer` can be used, or why it cannot
+    /// @param done gets null once `peer` can be used, or why it cannot; for syslog, silence is `DIRECTOR_TIMEOUT`
     void connect(EndpointHealth endpoint, TcpPeer peer, Consumer<@Nullable ConnectFailure> done);
 
     /// Records a failure of `endpoint` that nothing in the Device's data can have caused.

@@ -48,7 +48,7 @@ class UdpLimitsIT extends UdpFixture {
     void beyondTheLimitOfSessionsSyslogIsRelayedWithoutOne() {
         try (var gateway =
                 one("source_address: syslog_header, limits: {sessions: 2}").start()) {
-            IntStream.range(10, 20).forEach(i -> peer("127.0.0." + i, 0).send(gateway, "message"));
+            IntStream.range(10, 20).forEach(i -> peer("127.0.0." + i, 0).send(gateway, "a message"));
 
             a.await(9);
             assertThat(a.texts()).anyMatch(text -> text.contains("[origin ip=\"127.0.0.19\"]"));

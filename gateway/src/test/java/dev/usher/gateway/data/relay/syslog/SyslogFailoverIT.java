@@ -230,7 +230,7 @@ class SyslogFailoverIT {
     @Test
     void aDirectorThatEndsWhileMessagesAreStillOnTheirWayHasNotConfirmedThem() throws IOException {
         var message = "x".repeat(999) + "\n";
-        try (var gateway = gateway("").start();
+        try (var gateway = gateway(", messages: {confirm_timeout: 2s}").start();
                 var device = connect(gateway.port())) {
             var full = unreadAt(first, device, message);
             write(device, message.repeat(199));

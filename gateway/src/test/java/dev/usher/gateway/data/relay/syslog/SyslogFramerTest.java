@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// A truncated message is shown with `…` at its end, and input that is not valid as `!`. `~` is a line
-/// feed, `^` a NUL.
+/// feed, `^` a NUL, `¬` a carriage return.
 class SyslogFramerTest {
     private final List<String> messages = new ArrayList<>();
 
@@ -34,9 +34,23 @@ class SyslogFramerTest {
             AUTO          | 3 a^b^1 c^               | a^b,c
             LF            | abc^defgh~               | abc^defgh
             AUTO          | 42                       | 42
+            LF            | a¬~¬~b¬c¬¬~0123456789¬~  | a,b¬c,0123456789
+            AUTO          | 0123456789¬a¬~b¬~        | 0123456789…,b
+            OCTET_COUNTED | 2 a¬                     | a¬
+            AUTO          | 2 10020 a~2 b~           | 2 10020 a,2 b
+            AUTO          | 1 a~2 bb~3 ccc~          | 1 a,2 bb,3 ccc
+            AUTO          | 404 gone~                | 404 gone
+            AUTO          | 3 ab~                    | 3 ab
+            AUTO          | 7 <b>~1 <13>a~           | 7 <b>,1 <13>a
+            AUTO          | 1 <13>a~                 | 1 <13>a
+            AUTO          | 3 {}~3 {}~               | {}~,{}~
+            AUTO          | <1>a<2>b¬<3>c<4>d        | <1>a,<2>b,<3>c,<4>d
+            AUTO          | <1>0123456789<2>b        | <1>0123456…,<2>b
+            AUTO          | <1>a<2>b~                | <1>a<2>b
+            LF            | <1>a<2>b                 | <1>a<2>b
             """)
     void findsTheSameMessagesHoweverTheBytesAreSplit(Framing framing, String input, String expected) {
-        var text = input.replace('~', '\n').replace('^', '\0');
+        var text = input.replace('¬', '\r').replace('~', '\n').replace('^', '\0');
         for (int size = 1; size <= text.length(); size++) {
             messages.clear();
             var framer = framer(framing);
@@ -48,7 +62,7 @@ class SyslogFramerTest {
 
             assertThat(String.join(",", messages) + (valid ? "" : messages.isEmpty() ? "!" : ",!"))
                     .as("in pieces of %d", size)
-                    .isEqualTo(expected.replace('~', '\n').replace('^', '\0'));
+                    .isEqualTo(expected.replace('¬', '\r').replace('~', '\n').replace('^', '\0'));
         }
     }
 

@@ -25,6 +25,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -32,6 +33,8 @@ import org.junit.jupiter.api.Test;
 
 /// The Device's side of a syslog connection: its queue, its end, and what is done to its messages.
 class SyslogRelayIT {
+    private static final String DISCARDED_BYTES = "usher_frames_discarded_bytes_total{listener=\"agents\"} ";
+
     private final SocketDirector director = new SocketDirector("director-1");
 
     @AfterEach
@@ -185,11 +188,13 @@ class SyslogRelayIT {
     void aBrokenLengthEndsTheConnectionAfterTheMessagesBeforeIt() throws IOException {
         try (var gateway = gateway("").start();
                 var device = connect(gateway.port())) {
-            write(device, "1 a1 bc");
+            write(device, "4 <1>a1 bcde");
 
             expectReset(device);
-            assertThat(director.readNextConnection()).isEqualTo("1 a1 b");
+            assertThat(director.readNextConnection()).isEqualTo("4 <1>a1 b");
             assertThat(gateway.logEntry(0).cause()).isEqualTo(RejectionCause.BAD_REQUEST);
+            assertThat(gateway.messages(Outcome.DROPPED)).isOne();
+            assertThat(gateway.metrics()).contains(DISCARDED_BYTES + 3);
         }
     }
 
@@ -204,6 +209,7 @@ class SyslogRelayIT {
             assertThat(director.readNextConnection())
                     .isEqualTo("480 <13>1 - - - - - [origin ip=\"127.0.0.9\"] " + "x".repeat(440));
             assertThat(gateway.messages(Outcome.TRUNCATED)).isOne();
+            assertThat(gateway.metrics()).contains(DISCARDED_BYTES + 560);
         }
     }
 
@@ -211,6 +217,40 @@ class SyslogRelayIT {
     void directorsCanGetOneFramingWhateverDevicesSend() throws IOException {
         assertThat(relayed("lf", "3 a\nb1 c")).isEqualTo("a b\nc\n");
         assertThat(relayed("octet_counted", "ab\nc\n")).isEqualTo("2 ab1 c");
+    }
+
+    @Test
+    void lineEndsAreNoPartOfAMessage() throws IOException {
+        assertThat(relayed("octet_counted", "ab\r\nc\r\n")).isEqualTo("2 ab1 c");
+        assertThat(relayed("lf", "6 <1>a\r\n5 <1>b\n")).isEqualTo("<1>a\n<1>b\n");
+    }
+
+    @Test
+    void messagesWithoutLineEndsArriveWhileTheConnectionIsOpen() throws IOException {
+        var message = "<189>12: *Mar  1 00:00:01: %SYS-5-CONFIG_I: text";
+
+        assertArrivesWhileOpen(message.repeat(3000), (message + "\n").repeat(3000));
+    }
+
+    @Test
+    void aLineThatBeginsWithANumberArrivesUnchanged() throws IOException {
+        for (var line : List.of("2 100200300 eni-1 ACCEPT\n", "404 not found\n")) {
+            assertArrivesWhileOpen(line, line);
+        }
+    }
+
+    private void assertArrivesWhileOpen(String sent, String expected) throws IOException {
+        try (var gateway = gateway("").start();
+                var device = connect(gateway.port())) {
+            write(device, sent);
+            try (var connection = director.accept()) {
+                expect(connection, expected);
+                device.shutdownOutput();
+                assertThat(readToEnd(connection)).isEmpty();
+            }
+            assertThat(gateway.logEntry(0).cause()).isNull();
+            assertThat(gateway.messages(Outcome.TRUNCATED)).isZero();
+        }
     }
 
     private String relayed(String directorFraming, String sent) throws IOException {
@@ -259,17 +299,17 @@ class SyslogRelayIT {
     @Test
     void tinyMessagesThatGrowByTheirOriginDoNotExhaustMemory() throws IOException {
         var options =
-                gateway(", source_address: syslog_header").bufferBytes(4 << 20).healthUnknown();
+                gateway(", source_address: syslog_header").bufferBytes(1 << 20).healthUnknown();
         try (var gateway = options.start()) {
             try (var device = connect(gateway.port())) {
-                write(device, "a\n".repeat(40_000));
+                write(device, "a b\n".repeat(20_000));
             }
-            await("all are read or dropped", () -> gateway.messages(Outcome.RECEIVED) == 40_000);
+            await("all are read or dropped", () -> gateway.messages(Outcome.RECEIVED) == 20_000);
 
-            assertThat(gateway.usedBufferBytes()).isLessThan(2 << 20);
+            assertThat(gateway.usedBufferBytes()).isLessThan(1 << 19);
             assertThat(gateway.messages(Outcome.DROPPED)).isPositive();
             gateway.dataPlane().cutAll().join();
-            assertThat(gateway.messages(Outcome.DROPPED)).isEqualTo(40_000);
+            assertThat(gateway.messages(Outcome.DROPPED)).isEqualTo(20_000);
         }
     }
 

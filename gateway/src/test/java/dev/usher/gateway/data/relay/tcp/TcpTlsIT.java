@@ -186,6 +186,34 @@ class TcpTlsIT {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDirectorThatEndsItsOutputFirstHasConfirmedUnlessItEndsTls(boolean endsTls) throws IOException {
+        var context = authority.serverContext(authority.issue(folder, "director", NAME));
+        var verified = new DirectorTls(new ServiceSettings.Tls("", NAME), authority.trustManager());
+        var options = gateway("framing: lf, timeouts: {connect: 30s}").service(ServiceSettings.Protocol.AUTO, verified);
+        try (var gateway = options.start();
+                var device = connect(gateway.port())) {
+            write(device, "a\n");
+            var plain = director.accept();
+            var secure = context.getSocketFactory().createSocket(plain, null, false);
+            expect(secure, "a\n");
+
+            (endsTls ? secure : plain).shutdownOutput();
+
+            if (endsTls) {
+                try (var next = context.getSocketFactory().createSocket(director.accept(), null, true)) {
+                    expect(next, "a\n");
+                    gateway.dataPlane().cutAll().join();
+                }
+            } else {
+                assertThat(readToEnd(secure)).isEmpty();
+                device.shutdownOutput();
+            }
+            assertThat(gateway.logEntry(0).retries()).isEqualTo(endsTls ? 1 : 0);
+        }
+    }
+
     @Test
     void syslogIsConfirmedByADirectorWithTls() throws IOException {
         var sockets = authority

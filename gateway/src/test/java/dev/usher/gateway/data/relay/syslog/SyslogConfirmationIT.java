@@ -1,0 +1,147 @@
+package dev.usher.gateway.data.relay.syslog;
+
+import static dev.usher.gateway.testkit.ConnectionFaults.await;
+import static dev.usher.gateway.testkit.Sockets.connect;
+import static dev.usher.gateway.testkit.Sockets.expect;
+import static dev.usher.gateway.testkit.Sockets.readToEnd;
+import static dev.usher.gateway.testkit.Sockets.write;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import dev.usher.gateway.testkit.ConnectionFaults;
+import dev.usher.gateway.testkit.SocketDirector;
+import dev.usher.gateway.testkit.TestGateway;
+import dev.usher.gateway.testkit.TestGatewayOptions;
+import java.io.IOException;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Directors that end their output first, and pauses of either side. The gateway takes the Directors in turn.
+class SyslogConfirmationIT {
+    private final SocketDirector first = new SocketDirector("director-1");
+    private final SocketDirector second = new SocketDirector("director-2");
+
+    @AfterEach
+    void closeDirectors() {
+        first.close();
+        second.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"<13>a\n", "5 <13>a"})
+    void aDirectorThatEndsItsOutputAndReadsOnHasConfirmed(String message) throws IOException {
+        try (var gateway = gateway("");
+                var device = connect(gateway.port())) {
+            write(device, message);
+            try (var connection = first.accept()) {
+                await("it is written", () -> gateway.messages(Outcome.RELAYED) == 1);
+                connection.shutdownOutput();
+                assertThat(readToEnd(connection)).isEqualTo(message);
+            }
+            write(device, message.replace('a', 'b'));
+            device.shutdownOutput();
+
+            assertThat(first.readNextConnection()).isEqualTo(message.replace('a', 'b'));
+            assertNothingFailed(gateway);
+        }
+    }
+
+    @Test
+    void aDirectorThatStopsInOrderFailsItsChecksAndStillReadsItsBacklog() throws IOException {
+        var backlog = ("x".repeat(999) + "\n").repeat(200);
+        try (var gateway = gateway("");
+                var device = connect(gateway.port())) {
+            write(device, backlog);
+            var connection = first.accept();
+            await("all are written", () -> gateway.messages(Outcome.RELAYED) == 200);
+
+            connection.shutdownOutput();
+            letEventLoopRun(gateway, 200);
+            gateway.markDown("director-1", RejectionCause.DIRECTOR_RESET);
+            assertThat(readToEnd(connection)).isEqualTo(backlog);
+            first.kill();
+            write(device, "next\n");
+            device.shutdownOutput();
+
+            assertThat(second.readNextConnection()).isEqualTo("next\n");
+            assertNothingFailed(gateway);
+        }
+    }
+
+    /// Its kernel sends the same FIN as for a half-close.
+    @Test
+    void aDirectorThatDiesAfterItHasReadEverythingHasNotConfirmed() throws IOException {
+        try (var gateway = gateway("");
+                var device = connect(gateway.port())) {
+            write(device, "a\n");
+            expect(first.accept(), "a\n");
+
+            first.kill();
+
+            assertThat(second.readNextConnection()).isEqualTo("a\n");
+        }
+    }
+
+    @Test
+    void aPauseOfTheGatewayNeitherTimesADirectorOutNorSplitsALine() throws IOException {
+        try (var gateway = gateway(", messages: {confirm_interval: 100ms, confirm_timeout: 2s}");
+                var device = connect(gateway.port())) {
+            write(device, "a\nhalf of ");
+            try (var connection = first.accept()) {
+                assertThat(readToEnd(connection)).isEqualTo("a\n");
+
+                gateway.runOnEventLoop(() -> ConnectionFaults.pause(Duration.ofSeconds(2)));
+                letEventLoopRun(gateway, 0);
+            }
+            write(device, "b\n");
+
+            assertThat(first.readNextConnection()).isEqualTo("half of b\n");
+            assertThat(gateway.messages(Outcome.POSSIBLY_DUPLICATED)).isZero();
+            gateway.dataPlane().cutAll().join();
+        }
+    }
+
+    @Test
+    @Tag("soak")
+    void aDirectorThatLeavesTheRotationForAPauseKeepsItsMessages() throws IOException {
+        try (var gateway = gateway("");
+                var device = connect(gateway.port())) {
+            write(device, "a\n");
+            await("it is written", () -> gateway.messages(Outcome.RELAYED) == 1);
+
+            gateway.drain("director-1", Duration.ofHours(1));
+            letEventLoopRun(gateway, 9000);
+            write(device, "b\n");
+            device.shutdownOutput();
+
+            assertThat(first.readNextConnection()).isEqualTo("a\n");
+            assertThat(second.readNextConnection()).isEqualTo("b\n");
+            assertNothingFailed(gateway);
+        }
+    }
+
+    /// Returns after `millis`, when the event loop has handled all that happened before.
+    private static void letEventLoopRun(TestGateway gateway, int millis) {
+        gateway.awaitReauthorised();
+        ConnectionFaults.pause(Duration.ofMillis(millis));
+        gateway.awaitReauthorised();
+    }
+
+    private static void assertNothingFailed(TestGateway gateway) {
+        assertThat(gateway.logEntry(0).retries()).isZero();
+        assertThat(gateway.messages(Outcome.POSSIBLY_DUPLICATED)).isZero();
+        assertThat(gateway.directorState("director-1").failures()).isZero();
+    }
+
+    private TestGateway gateway(String settings) {
+        return TestGatewayOptions.with()
+                .directors(first, second)
+                .listener("protocol: tcp, framing: auto" + settings)
+                .start();
+    }
+}
