@@ -4,6 +4,7 @@ import dev.usher.gateway.data.ingress.ServerSockets;
 import dev.usher.membership.address.HostAndPort;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.ServerChannel;
@@ -35,10 +36,23 @@ final class InheritingTransport extends EpollTransport implements Transport {
         var address = Objects.requireNonNull(addresses.poll(), "more servers than addresses");
         var unbound = super.serverChannelFactory(domainSocket);
         return () -> {
-            var channel = sockets.openTcp(address, unbound);
+            var channel = sockets.openTcp(address, () -> acceptingLater(unbound.newChannel()));
             channel.pipeline().addLast(new PortCheck(address.port()));
             return channel;
         };
+    }
+
+    /// Vert.x closes the connections that it accepts between binding a socket and setting its server up.
+    private ServerChannel acceptingLater(ServerChannel channel) {
+        channel.config().setAutoRead(false);
+        channel.pipeline().addLast(new ChannelInboundHandlerAdapter() {
+            @Override
+            public void channelActive(ChannelHandlerContext ctx) {
+                sockets.whenAccepting(() -> channel.config().setAutoRead(true));
+                ctx.fireChannelActive();
+            }
+        });
+        return channel;
     }
 
     @Override

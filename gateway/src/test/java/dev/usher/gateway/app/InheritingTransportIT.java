@@ -4,16 +4,48 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usher.gateway.data.ingress.ServerSockets;
+import dev.usher.gateway.testkit.RawClient;
 import dev.usher.membership.address.HostAndPort;
+import dev.usher.membership.time.FreePorts;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.buffer.Buffer;
+import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 @EnabledOnOs(OS.LINUX)
 class InheritingTransportIT {
+
+    @Test
+    void aClientThatConnectsWhileItsServerStartsIsServed() throws Exception {
+        int port = FreePorts.reserveConsecutive(1);
+        var sockets = new ServerSockets(Map.of());
+        var vertx = EventLoopFactory.forServers(
+                new VertxOptions().setEventLoopPoolSize(1), sockets, List.of(new HostAndPort("127.0.0.1", port)));
+        try {
+            var started = new AtomicBoolean();
+            vertx.createNetServer()
+                    .connectHandler(socket -> socket.end(Buffer.buffer("started: " + started)))
+                    .listen(port, "127.0.0.1")
+                    .await();
+            try (var client = RawClient.connect(port)) {
+                client.socket().setSoTimeout(300);
+                assertThatThrownBy(() -> client.read(1)).isInstanceOf(SocketTimeoutException.class);
+                client.socket().setSoTimeout(10_000);
+
+                started.set(true);
+                sockets.startAccepting();
+
+                assertThat(client.readToEnd()).isEqualTo("started: true");
+            }
+        } finally {
+            vertx.close().await();
+        }
+    }
 
     @Test
     void aServerThatListensOutOfTurnGetsNoSocket() {
