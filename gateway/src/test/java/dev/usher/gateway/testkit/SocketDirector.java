@@ -62,11 +62,16 @@ public final class SocketDirector implements AutoCloseable {
         return text;
     }
 
+    /// Refuses new connections, and keeps those that it has.
+    public void stopListening() throws IOException {
+        server.close();
+        FreePorts.awaitTcpClosed(port());
+    }
+
     /// Does to its sockets what the death of a process does.
     public void kill() {
         try {
-            server.close();
-            FreePorts.awaitTcpClosed(port());
+            stopListening();
             for (var socket : accepted) {
                 socket.close();
             }

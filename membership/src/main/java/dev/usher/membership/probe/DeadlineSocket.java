@@ -1,11 +1,11 @@
 package dev.usher.membership.probe;
 
-import jdk.net.ExtendedSocketOptions;
-import java.net.SocketAddress;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
+import java.net.SocketAddress;
+import jdk.net.ExtendedSocketOptions;
 
 /// A client socket whose reads all end at one deadline, also those of a TLS layer over
 /// it. So a peer that sends single bytes slowly gains no time. *Confined to one thread.*
@@ -15,19 +15,22 @@ final class DeadlineSocket extends Socket {
 
     private final boolean onlyConnects;
 
-/// @param onlyConnects whether it is closed as soon as it is connected
-DeadlineSocket(Deadline deadline, boolean onlyConnects) { this.deadline = deadline; this.onlyConnects = onlyConnects; }
+    /// @param onlyConnects whether it is closed as soon as it is connected
+    DeadlineSocket(Deadline deadline, boolean onlyConnects) {
+        this.deadline = deadline;
+        this.onlyConnects = onlyConnects;
+    }
 
-/// A socket that only connects holds back the last packet of TCP's handshake, and sends a reset in its place. The
-/// server's process then has no connection to accept and to log.
-@Override
-public void connect(SocketAddress address, int timeoutMillis) throws IOException {
-if (onlyConnects && supportedOptions().contains(ExtendedSocketOptions.TCP_QUICKACK)) {
-setOption(ExtendedSocketOptions.TCP_QUICKACK, false);
-setSoLinger(true, 0);
-}
-super.connect(address, timeoutMillis);
-}
+    /// A socket that only connects holds back the last packet of TCP's handshake, and sends a reset in its place. The
+    /// server's process then has no connection to accept and to log.
+    @Override
+    public void connect(SocketAddress address, int timeoutMillis) throws IOException {
+        if (onlyConnects && supportedOptions().contains(ExtendedSocketOptions.TCP_QUICKACK)) {
+            setOption(ExtendedSocketOptions.TCP_QUICKACK, false);
+            setSoLinger(true, 0);
+        }
+        super.connect(address, timeoutMillis);
+    }
 
     /// Applies to reads from now on.
     void changeDeadline(Deadline newDeadline) {

@@ -63,7 +63,8 @@ public final class Probe {
     private ProbeResult check() {
         var deadline = Deadline.after(timeout.toNanos(), ticker);
         boolean onlyConnects = target instanceof ProbeTarget.Tcp(var _, var _, var tls) && tls == null;
-try (var socket = HostSockets.connect(lookup, target.port(), timeout, () -> new DeadlineSocket(deadline, onlyConnects))) {
+        try (var socket =
+                HostSockets.connect(lookup, target.port(), timeout, () -> new DeadlineSocket(deadline, onlyConnects))) {
             return switch (target) {
                 case ProbeTarget.Tcp tcp -> checkTcp(tcp, socket, deadline);
                 case ProbeTarget.Http http -> checkHttp(http, socket, deadline);

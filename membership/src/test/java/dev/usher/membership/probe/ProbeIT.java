@@ -1,11 +1,11 @@
 package dev.usher.membership.probe;
 
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
-import dev.usher.membership.time.Eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import dev.usher.membership.address.TestHostName;
 import dev.usher.membership.probe.ProbeResult.Cause;
+import dev.usher.membership.time.Eventually;
 import dev.usher.membership.time.FreePorts;
 import dev.usher.membership.time.Ticker;
 import java.io.IOException;
@@ -117,20 +117,27 @@ class ProbeIT {
     }
 
     /// Collectors log each connection that they accept.
-@Test
-void aTcpCheckNeverReachesTheProcess() {
-Eventually.holds("a check that is not delayed", LONG_TIMEOUT, () -> tcp().ok() && !assertDoesNotThrow(this::acceptsAnotherBeforeOurOwn));
-}
+    @Test
+    void aTcpCheckNeverReachesTheProcess() {
+        Eventually.holds(
+                "a check that is not delayed",
+                LONG_TIMEOUT,
+                () -> tcp().ok() && !assertDoesNotThrow(this::acceptsAnotherBeforeOurOwn));
+    }
 
-private boolean acceptsAnotherBeforeOurOwn() throws IOException {
-try (var own = new Socket(server.getInetAddress(), server.getLocalPort())) {
-for (int others = 0; ; others++) {
-try (var accepted = server.accept()) { if (accepted.getPort() == own.getLocalPort()) { return others > 0; } }
-}
-}
-}
+    private boolean acceptsAnotherBeforeOurOwn() throws IOException {
+        try (var own = new Socket(server.getInetAddress(), server.getLocalPort())) {
+            for (int others = 0; ; others++) {
+                try (var accepted = server.accept()) {
+                    if (accepted.getPort() == own.getLocalPort()) {
+                        return others > 0;
+                    }
+                }
+            }
+        }
+    }
 
-@Test
+    @Test
     void aHungProcessStillAcceptsConnections() {
         assertThat(tcp()).returns(Cause.ANSWERED, ProbeResult::cause);
     }

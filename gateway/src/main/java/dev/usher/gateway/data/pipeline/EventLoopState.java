@@ -1,6 +1,5 @@
 package dev.usher.gateway.data.pipeline;
 
-import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.RoutedExchange;
@@ -15,6 +14,7 @@ import dev.usher.gateway.data.limit.OverloadGuard;
 import dev.usher.gateway.data.pipeline.ClusterConnectionPools.ServicePools;
 import dev.usher.gateway.data.relay.http.HttpEventLoopState;
 import dev.usher.gateway.data.relay.http.HttpExchange;
+import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.data.relay.tcp.SocketSplicer;
 import dev.usher.gateway.data.state.ClusterBalancingState;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
@@ -211,8 +211,12 @@ final class EventLoopState {
 
     /// Called when an endpoint refused a connection, or did not accept it in time.
     void recordConnectFailure(EndpointHealth endpoint, ConnectFailure failure) {
-long nowNanos = shared.ticker().nanos();
-notifyObserver(endpoint, failure.timedOut() ? endpoint.ejectFailing(failure.reason(), nowNanos) : endpoint.ejectUnreachable(failure.reason(), nowNanos));
+        long nowNanos = shared.ticker().nanos();
+        notifyObserver(
+                endpoint,
+                failure.timedOut()
+                        ? endpoint.ejectFailing(failure.reason(), nowNanos)
+                        : endpoint.ejectUnreachable(failure.reason(), nowNanos));
     }
 
     /// Logs that an endpoint does not speak HTTP/2, which may be a mistake in the configuration.

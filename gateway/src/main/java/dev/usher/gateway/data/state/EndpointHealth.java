@@ -156,9 +156,9 @@ public final class EndpointHealth {
     }
 
     /// Ejects the endpoint, but leaves it as a last resort.
-///
-/// @return whether this call ejected it
-public boolean ejectFailing(String reason, long nowNanos) {
+    ///
+    /// @return whether this call ejected it
+    public boolean ejectFailing(String reason, long nowNanos) {
         return eject(null, new Ejection(false, false, reason, nowNanos));
     }
 

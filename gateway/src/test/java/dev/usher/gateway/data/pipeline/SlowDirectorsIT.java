@@ -1,19 +1,19 @@
 package dev.usher.gateway.data.pipeline;
 
-import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.testkit.RawHttp2Connection;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.RawClient;
+import dev.usher.gateway.testkit.RawHttp2Connection;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.stream.Stream;
@@ -73,44 +73,53 @@ class SlowDirectorsIT {
     }
 
     @Test
-void theLastDirectorStillServesAfterItsBacklogWasFull() throws IOException {
-try (var listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-var _ = RawClient.connect(listener.getLocalPort()); var _ = RawClient.connect(listener.getLocalPort());
-var gateway = inFrontOf(listener); var client = RawClient.connect(gateway.port())) {
-assertThat(client.get("/").code()).isEqualTo("director_connect_failed");
-listener.accept().close();
-listener.accept().close();
+    void theLastDirectorStillServesAfterItsBacklogWasFull() throws IOException {
+        try (var listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                var _ = RawClient.connect(listener.getLocalPort());
+                var _ = RawClient.connect(listener.getLocalPort());
+                var gateway = inFrontOf(listener);
+                var client = RawClient.connect(gateway.port())) {
+            assertThat(client.get("/").code()).isEqualTo("director_connect_failed");
+            listener.accept().close();
+            listener.accept().close();
 
-client.send("GET / HTTP/1.1\r\nHost: x\r\n\r\n");
+            client.send("GET / HTTP/1.1\r\nHost: x\r\n\r\n");
 
-try (var director = RawClient.connect(listener.accept())) {
-director.read(3);
-director.send("HTTP/1.1 204 No Content\r\n\r\n");
-assertThat(client.reply().status()).isEqualTo(204);
-}
-}
-}
+            try (var director = RawClient.connect(listener.accept())) {
+                director.read(3);
+                director.send("HTTP/1.1 204 No Content\r\n\r\n");
+                assertThat(client.reply().status()).isEqualTo(204);
+            }
+        }
+    }
 
-@Test
-void aGrpcDirectorThatPausesIsNotTakenForOneWithoutHttp2() throws IOException {
-try (var listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress()); var gateway = inFrontOf(listener); var client = RawHttp2Connection.connect(gateway.port())) {
-client.request(1, "POST", "/", true, "content-type: application/grpc");
-try (var director = RawHttp2Connection.accept(listener)) { director.nextRequest(); }
-client.response(1);
+    @Test
+    void aGrpcDirectorThatPausesIsNotTakenForOneWithoutHttp2() throws IOException {
+        try (var listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+                var gateway = inFrontOf(listener);
+                var client = RawHttp2Connection.connect(gateway.port())) {
+            client.request(1, "POST", "/", true, "content-type: application/grpc");
+            try (var director = RawHttp2Connection.accept(listener)) {
+                director.nextRequest();
+            }
+            client.response(1);
 
-client.request(3, "POST", "/", true, "content-type: application/grpc");
-client.response(3);
+            client.request(3, "POST", "/", true, "content-type: application/grpc");
+            client.response(3);
 
-assertThat(gateway.logEntry(1).cause()).isEqualTo(RejectionCause.DIRECTOR_CONNECT_FAILED);
-}
-}
+            assertThat(gateway.logEntry(1).cause()).isEqualTo(RejectionCause.DIRECTOR_CONNECT_FAILED);
+        }
+    }
 
-private static TestGateway inFrontOf(ServerSocket listener) throws IOException {
-listener.setSoTimeout(10_000);
-return TestGatewayOptions.with().director("a", listener.getLocalPort()).connectTimeout(Duration.ofSeconds(2)).start();
-}
+    private static TestGateway inFrontOf(ServerSocket listener) throws IOException {
+        listener.setSoTimeout(10_000);
+        return TestGatewayOptions.with()
+                .director("a", listener.getLocalPort())
+                .connectTimeout(Duration.ofSeconds(2))
+                .start();
+    }
 
-private static boolean isWell(TestGateway gateway, String name) {
+    private static boolean isWell(TestGateway gateway, String name) {
         return gateway.directorState(name).healthCheckStatus().health() == DirectorHealth.UP;
     }
 

@@ -71,8 +71,6 @@ final class DirectorSocket {
         return slot.endpoint();
     }
 
-    
-
     boolean isOpen() {
         return socket.isOpen();
     }
@@ -158,7 +156,9 @@ final class DirectorSocket {
 
     private boolean isDirectorDownOrSilent() {
         var health = endpoint().director().healthCheckStatus().health();
-        return health == DirectorHealth.DOWN || health == DirectorHealth.SILENT || hasOutdatedAddress() && host.hasFailed(address);
+        return health == DirectorHealth.DOWN
+                || health == DirectorHealth.SILENT
+                || hasOutdatedAddress() && host.hasFailed(address);
     }
 
     private void onReady() {

@@ -16,7 +16,7 @@ public final class Http2ConnectionPool implements UpstreamConnectionPool {
 
     static final String SETTINGS_LATE = "sent no HTTP/2 settings in time";
 
-private static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
+    private static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(60);
 
     private final HttpEventLoopState loop;
@@ -38,7 +38,7 @@ private static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
     private long suspendedUntilNanos;
     private int openCount;
     private boolean closed;
-private boolean hasSpokenHttp2;
+    private boolean hasSpokenHttp2;
 
     public Http2ConnectionPool(HttpEventLoopState loop, UpstreamEndpoint endpoint, Limits limits) {
         this.loop = loop;
@@ -133,7 +133,7 @@ private boolean hasSpokenHttp2;
     void onReady(Http2UpstreamHandler connection, Duration timeout) {
         connecting = null;
         ready.add(connection);
-hasSpokenHttp2 = true;
+        hasSpokenHttp2 = true;
         suspended = false;
         pause.reset();
         boolean used = false;
@@ -160,7 +160,10 @@ hasSpokenHttp2 = true;
     void onRetired(Http2UpstreamHandler connection, String reason) {
         if (connection.equals(connecting)) {
             boolean slow = hasSpokenHttp2 && reason.equals(SETTINGS_LATE);
-onConnectFailure(new ConnectFailure(slow ? RejectionCause.DIRECTOR_CONNECT_FAILED : RejectionCause.DIRECTOR_WITHOUT_HTTP2, reason, slow));
+            onConnectFailure(new ConnectFailure(
+                    slow ? RejectionCause.DIRECTOR_CONNECT_FAILED : RejectionCause.DIRECTOR_WITHOUT_HTTP2,
+                    reason,
+                    slow));
         } else {
             ready.remove(connection);
         }

@@ -9,5 +9,7 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 /// @param timedOut whether the Director may be only slow
 public record ConnectFailure(RejectionCause cause, String reason, boolean timedOut) {
 
-public ConnectFailure(RejectionCause cause, String reason) { this(cause, reason, false); }
+    public ConnectFailure(RejectionCause cause, String reason) {
+        this(cause, reason, false);
+    }
 }

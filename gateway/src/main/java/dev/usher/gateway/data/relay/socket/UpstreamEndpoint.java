@@ -1,7 +1,5 @@
 package dev.usher.gateway.data.relay.socket;
 
-import io.netty.handler.ssl.SslHandshakeTimeoutException;
-import io.netty.channel.ConnectTimeoutException;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.membership.address.HostLookup;
 import dev.usher.membership.probe.TlsFailureDescriber;
@@ -16,9 +14,11 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
+import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.EventLoop;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.netty.util.concurrent.Promise;
 import java.io.IOException;
 import java.net.BindException;
@@ -184,7 +184,8 @@ public final class UpstreamEndpoint {
         var message = cause.getMessage();
         return new ConnectFailure(
                 causedByGateway(cause) ? RejectionCause.OVERLOADED : RejectionCause.DIRECTOR_CONNECT_FAILED,
-                message == null ? cause.getClass().getSimpleName() : message, cause instanceof ConnectTimeoutException);
+                message == null ? cause.getClass().getSimpleName() : message,
+                cause instanceof ConnectTimeoutException);
     }
 
     private static void awaitHandshake(Channel channel, String protocol, Consumer<@Nullable ConnectFailure> done) {
@@ -209,7 +210,10 @@ public final class UpstreamEndpoint {
             var description = TlsFailureDescriber.describe(cause, protocol);
             return TlsFailureDescriber.isProtocolRefusal(cause)
                     ? new ConnectFailure(RejectionCause.DIRECTOR_WITHOUT_HTTP2, description)
-                    : new ConnectFailure(RejectionCause.DIRECTOR_TLS_FAILED, description, cause instanceof SslHandshakeTimeoutException);
+                    : new ConnectFailure(
+                            RejectionCause.DIRECTOR_TLS_FAILED,
+                            description,
+                            cause instanceof SslHandshakeTimeoutException);
         }
         if (protocol.equals(HTTP2) && !HTTP2.equals(tls.applicationProtocol())) {
             return new ConnectFailure(

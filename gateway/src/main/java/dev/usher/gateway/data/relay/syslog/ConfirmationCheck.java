@@ -3,27 +3,35 @@ package dev.usher.gateway.data.relay.syslog;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.relay.tcp.TcpRelayCallbacks;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
-import dev.usher.gateway.data.state.EndpointHealth;
 import java.time.Duration;
 
-/// Checks a confirmation that came late.
+/// Checks a confirmation that came late, or from a Director that ended its output first.
 ///
 /// Some servers, syslog-ng and those in Java among them, end their output before they close. When one has stalled and
 /// is then stopped, that looks like a confirmation although it has not read the messages. So an empty connection to it
-/// is held open for a moment: a Director that is being stopped refuses or closes it. *Confined to one event loop.*
+/// is held open for a moment: a Director that is being stopped refuses or closes it.
+///
+/// A Director that ended its output first may refuse, as it stops in order. But a proxy whose Director has died also
+/// ends its output first, and it shows by accepting the connection and ending it. *Confined to one event loop.*
 final class ConfirmationCheck implements DirectorConnection.Owner {
     /// A Director that keeps up confirms within a round trip.
     static final long LATE_NANOS = Duration.ofMillis(200).toNanos();
 
     private static final long DURATION_NANOS = Duration.ofSeconds(2).toNanos();
 
+    /// Below one second, the shortest time for which Vector can be told to keep a connection.
+    private static final long AFTER_HALF_CLOSE_NANOS = Duration.ofMillis(800).toNanos();
+
     private final DirectorConnection connection;
+    private final boolean afterHalfClose;
     private final long startNanos;
     private final Runnable onFailed;
 
     /// @param onFailed called if the confirmation was false; the check has ended then
-    ConfirmationCheck(EndpointHealth endpoint, TcpRelayCallbacks callbacks, TimeoutClock clock, Runnable onFailed) {
-        this.connection = new DirectorConnection(endpoint, callbacks, clock, this);
+    ConfirmationCheck(
+            DirectorConnection confirmed, TcpRelayCallbacks callbacks, TimeoutClock clock, Runnable onFailed) {
+        this.afterHalfClose = confirmed.endedFirst();
+        this.connection = new DirectorConnection(confirmed.endpoint(), callbacks, clock, this);
         this.startNanos = callbacks.nowNanos();
         this.onFailed = onFailed;
     }
@@ -37,7 +45,12 @@ final class ConfirmationCheck implements DirectorConnection.Owner {
     }
 
     boolean hasPassed(long nowNanos) {
-        return nowNanos - startNanos >= DURATION_NANOS;
+        return nowNanos - startNanos >= (afterHalfClose ? AFTER_HALF_CLOSE_NANOS : DURATION_NANOS);
+    }
+
+    /// Whether the confirmation holds although the Director fails its health checks.
+    boolean allowsStop() {
+        return afterHalfClose;
     }
 
     void stop() {
@@ -51,9 +64,16 @@ final class ConfirmationCheck implements DirectorConnection.Owner {
     public void onConfirmed() {}
 
     @Override
+    public boolean countsFailures() {
+        return !afterHalfClose;
+    }
+
+    @Override
     public void onFailed(RejectionCause cause, String reason) {
         // Neither silence nor the gateway's own lack of files shows that the Director is being stopped.
-        if (cause.directorFailed() && cause != RejectionCause.DIRECTOR_TIMEOUT) {
+        if (afterHalfClose
+                ? cause == RejectionCause.DIRECTOR_RESET
+                : cause.directorFailed() && cause != RejectionCause.DIRECTOR_TIMEOUT) {
             onFailed.run();
         }
     }

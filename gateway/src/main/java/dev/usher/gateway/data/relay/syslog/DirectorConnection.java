@@ -59,6 +59,11 @@ final class DirectorConnection implements TcpPeer.Listener {
 
         void onConfirmed();
 
+        /// Whether a failure of the connection counts against the Director.
+        default boolean countsFailures() {
+            return true;
+        }
+
         /// It could not be opened, or the Director closed or reset it.
         void onFailed(RejectionCause cause, String reason);
     }
@@ -188,7 +193,7 @@ final class DirectorConnection implements TcpPeer.Listener {
     public void onInputEnd() {
         if (state == State.CONFIRMING && peer.isFinished()) {
             checkDelivery(1);
-        } else if (state != State.CONNECTING && state != State.CLOSED && peer.canProbe()) {
+        } else if (hasWritten && state != State.CLOSED && peer.canProbe()) {
             endedFirst = true;
             // If the gateway's own end waits behind messages, those are the probe.
             state = state == State.CONFIRMING ? state : State.PROBING;
@@ -253,7 +258,7 @@ final class DirectorConnection implements TcpPeer.Listener {
     }
 
     private void fail(RejectionCause cause, String reason) {
-        abort(cause.directorFailed());
+        abort(cause.directorFailed() && owner.countsFailures());
         owner.onFailed(cause, reason);
     }
 }

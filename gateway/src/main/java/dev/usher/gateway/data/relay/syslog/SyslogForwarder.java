@@ -174,7 +174,9 @@ final class SyslogForwarder implements DirectorConnection.Owner {
     /// Leaves `director` at once; returns whether there was a connection to it.
     boolean cut(DirectorRuntimeState director, RejectionCause cause) {
         if (check != null && check.director().equals(director) && cause.directorFailed()) {
-            onFalseConfirmation();
+            if (!check.allowsStop()) {
+                onFalseConfirmation();
+            }
         } else if (check != null && check.director().equals(director)) {
             endCheck();
         }
@@ -327,8 +329,7 @@ final class SyslogForwarder implements DirectorConnection.Owner {
         // A Director that has asked its senders to leave may stop now, which says nothing against its confirmation.
         boolean askedToLeave = confirming.endedFirst();
         recordConfirmation(
-                confirming.endpoint(),
-                !askedToLeave && confirming.idleNanos(confirmedNanos) >= ConfirmationCheck.LATE_NANOS);
+                confirming, askedToLeave || confirming.idleNanos(confirmedNanos) >= ConfirmationCheck.LATE_NANOS);
         observer.onConfirmed();
         if (askedToLeave || !confirming.endpoint().equals(endpoint)) {
             queue.forgetConfirmed();
@@ -336,11 +337,12 @@ final class SyslogForwarder implements DirectorConnection.Owner {
         advance();
     }
 
-    private void recordConfirmation(EndpointHealth confirming, boolean late) {
-        if (check != null && (late || check.director().equals(confirming.director()))) {
+    private void recordConfirmation(DirectorConnection confirming, boolean doubtful) {
+        if (check != null
+                && (doubtful || check.director().equals(confirming.endpoint().director()))) {
             endCheck();
         }
-        if (!late) {
+        if (!doubtful) {
             queue.confirm();
         } else if (queue.doubt()) {
             check = new ConfirmationCheck(confirming, callbacks, observer.clock(), this::onFalseConfirmation);

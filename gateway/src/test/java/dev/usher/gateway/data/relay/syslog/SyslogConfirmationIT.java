@@ -8,6 +8,7 @@ import static dev.usher.gateway.testkit.Sockets.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.SocketDirector;
@@ -59,10 +60,11 @@ class SyslogConfirmationIT {
             write(device, backlog);
             var connection = first.accept();
             await("all are written", () -> gateway.messages(Outcome.RELAYED) == 200);
-
+            first.stopListening();
             connection.shutdownOutput();
             letEventLoopRun(gateway, 200);
             gateway.markDown("director-1", RejectionCause.DIRECTOR_RESET);
+
             assertThat(readToEnd(connection)).isEqualTo(backlog);
             first.kill();
             write(device, "next\n");
@@ -70,6 +72,24 @@ class SyslogConfirmationIT {
 
             assertThat(second.readNextConnection()).isEqualTo("next\n");
             assertNothingFailed(gateway);
+        }
+    }
+
+    @Test
+    void aProxyThatPassesOnTheDeathOfItsDirectorHasNotConfirmed() throws IOException {
+        try (var gateway = gateway("");
+                var device = connect(gateway.port())) {
+            write(device, "a\n");
+            var proxied = first.accept();
+            expect(proxied, "a\n");
+
+            proxied.shutdownOutput();
+            var check = first.accept();
+            gateway.setHealth("director-1", DirectorHealth.DOWN);
+            check.shutdownOutput();
+            device.shutdownOutput();
+
+            assertThat(second.readNextConnection()).isEqualTo("a\n");
         }
     }
 
