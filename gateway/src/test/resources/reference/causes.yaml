@@ -76,9 +76,9 @@ meanings:
   tls_handshake_failed: The TLS handshake between the client and the gateway failed or took longer than `timeouts.handshake`.
   token_expired: The access token is known, but its expiry date has passed.
   token_missing: The listener or the cluster requires an access token, and the client sent none.
-  token_revoked: The access token was revoked while the exchange that it had authorised was still open. New requests with that token get `token_unknown`.
+  token_revoked: The access token was revoked, or it was removed from the configuration file while the exchange that it had authorised was still open.
   token_scope: The access token is valid, but not at this listener or not from this source address.
-  token_unknown: The cluster has no such access token. The token is mistyped, belongs to another cluster, or was revoked.
+  token_unknown: The cluster has no such access token. The token is mistyped, belongs to another cluster, was removed from the configuration file, or is older than the cluster's last 1,000 revoked tokens.
   unknown_cluster: The route names a cluster that exists neither in the configuration file nor in the store.
   unsupported_coding: The request has a `Transfer-Encoding` other than `chunked`.
 remedies:

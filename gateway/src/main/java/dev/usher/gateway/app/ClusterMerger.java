@@ -80,7 +80,7 @@ final class ClusterMerger {
             List<ClusterSettings> clusters) {
         var overrides = copy.overrides().stream().collect(Collectors.toMap(ClusterOverrideRow::cluster, row -> row));
         var revoked = copy.tokens().stream()
-                .filter(token -> token.revokedEpochMillis() != null)
+                .filter(TokenRow::revokesDeclaredToken)
                 .map(TokenRow::digest)
                 .collect(Collectors.toUnmodifiableSet());
         for (var settings : declared) {
@@ -148,14 +148,17 @@ final class ClusterMerger {
 
     private static ClusterSettings toSettings(ClusterRow row, List<TokenRow> tokens, Set<DirectorName> disabled) {
         var settings = row.settings();
+        var valid = tokens.stream()
+                .filter(token -> token.revokedEpochMillis() == null)
+                .flatMap(token -> tokenSettings(token).stream())
+                .toList();
+        var revoked = tokens.stream()
+                .filter(token -> token.revokedEpochMillis() != null)
+                .collect(Collectors.toMap(TokenRow::digest, TokenRow::name, (first, _) -> first));
         return settings.withDirectors(settings.directors().stream()
                         .map(director -> director.withEnabled(!disabled.contains(director.name())))
                         .toList())
-                .withAccess(settings.access()
-                        .withTokens(tokens.stream()
-                                .filter(token -> token.revokedEpochMillis() == null)
-                                .flatMap(token -> tokenSettings(token).stream())
-                                .toList()));
+                .withAccess(settings.access().withTokens(valid, revoked));
     }
 
     /// Empty for a token with a source that is not understood, which might else be accepted from anywhere.
@@ -192,11 +195,14 @@ final class ClusterMerger {
         if (enabled == settings.enabled() && validTokens.size() == tokens.list().size()) {
             return settings;
         }
+        var revokedTokens = tokens.list().stream()
+                .filter(token -> revoked.contains(token.digest()))
+                .collect(Collectors.toMap(AccessTokenSettings::digest, AccessTokenSettings::name));
         return settings.withEnabled(enabled)
                 .withDirectors(settings.directors().stream()
                         .map(director -> director.withEnabled(director.enabled() && enabled))
                         .toList())
-                .withAccess(settings.access().withTokens(validTokens));
+                .withAccess(settings.access().withTokens(validTokens, revokedTokens));
     }
 
     /// Removes the time of last use, so that using a token does not rebuild its cluster.

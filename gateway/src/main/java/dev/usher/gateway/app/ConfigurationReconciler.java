@@ -2,20 +2,25 @@ package dev.usher.gateway.app;
 
 import dev.usher.gateway.control.channel.ServedClusters;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
+import dev.usher.gateway.control.cluster.DirectorHolds;
 import dev.usher.gateway.control.publish.SnapshotBuilder;
 import dev.usher.gateway.control.publish.SnapshotPublisher;
+import dev.usher.gateway.control.store.ClusterRow;
 import dev.usher.gateway.control.store.RowProblem;
 import dev.usher.gateway.control.store.StoreCopy;
 import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.membership.log.ProblemMemory;
 import dev.usher.membership.time.Timers;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
@@ -25,6 +30,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Applies the configuration file and the store's rows to the running gateway when either changes: to the
@@ -59,6 +65,9 @@ final class ConfigurationReconciler implements AutoCloseable {
     private final ProblemMemory problems = new ProblemMemory();
     private Set<RowProblem> loggedRowProblems = Set.of();
 
+    /// When each stored cluster that was last applied was created.
+    private Map<ClusterName, Long> creationTimes = Map.of();
+
     /// The components that apply configuration and store.
     ///
     /// @param updateControlChannel called last, with all clusters and the Directors without one; false when
@@ -66,6 +75,7 @@ final class ConfigurationReconciler implements AutoCloseable {
     /// @param onStoreCopyPublished called with the store copy that the data plane uses from now on
     record Targets(
             ClusterStateTracker clusterStates,
+            DirectorHolds holds,
             SnapshotPublisher publisher,
             RosterWatcherRegistry rosterWatchers,
             Predicate<ServedClusters> updateControlChannel,
@@ -240,22 +250,45 @@ final class ConfigurationReconciler implements AutoCloseable {
 
     private void applyToTargets(StoreCopy copy) {
         logRowProblems(copy.problems());
-        applyToTargets(merger.merge(configuration.clusters(), copy), copy);
+        var served = merger.merge(configuration.clusters(), copy);
+        removeRecreatedClusters(served, copy);
+        applyToTargets(served, copy);
         targets.onStoreCopyPublished().accept(copy);
     }
 
+    /// A cluster may be deleted and created again between two reads of the store. Its deletion is then applied first,
+    /// so that every component forgets the health and the counts that it keeps by name.
+    private void removeRecreatedClusters(ServedClusters served, StoreCopy copy) {
+        var before = creationTimes;
+        creationTimes = copy.clusters().stream()
+                .filter(row -> !served.declared().contains(row.name()))
+                .collect(Collectors.toMap(ClusterRow::name, ClusterRow::createdEpochMillis));
+        var others = new ArrayList<>(served.clusters());
+        boolean anyRecreated = others.removeIf(cluster -> {
+            var created = creationTimes.get(cluster.name());
+            return created != null && !created.equals(before.getOrDefault(cluster.name(), created));
+        });
+        if (anyRecreated) {
+            // An incomplete snapshot asks the senders to try again.
+            publish(others, copy, /* complete= */ false);
+        }
+    }
+
     private void applyToTargets(ServedClusters served, @Nullable StoreCopy copy) {
+        publish(served.clusters(), copy, storeComponents == null || storeLoaded);
+        retryNeeded = !targets.updateControlChannel().test(served);
+    }
+
+    private void publish(List<ClusterSettings> clusters, @Nullable StoreCopy copy, boolean complete) {
         retryNeeded = true;
-        var clusters = served.clusters();
-        var config = configBuilder.build(configuration.listeners(), clusters, storeComponents == null || storeLoaded);
+        var config = configBuilder.build(configuration.listeners(), clusters, complete);
         targets.publisher().updateConfig(config, () -> {
             targets.clusterStates().updateClusters(clusters);
             if (copy != null) {
-                targets.clusterStates().applyStoredDrains(copy.drains());
+                targets.holds().onStoreCopy(copy.drains());
             }
         });
         targets.rosterWatchers().updateClusters(clusters);
-        retryNeeded = !targets.updateControlChannel().test(served);
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.usher.gateway.control.channel.DirectorTrafficForSidecar;
 import dev.usher.gateway.control.channel.ServedClusters;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.ClusterTlsValidator;
+import dev.usher.gateway.control.cluster.SidecarDrainTargets;
 import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.config.GatewayConfiguration;
@@ -46,6 +47,7 @@ final class ControlChannelLifecycle implements AutoCloseable {
 
     private final GatewayConfiguration configuration;
     private final @Nullable StoreComponents storeComponents;
+    private final SidecarDrainTargets drainTargets;
     private final StartupSockets startupSockets;
     private final Ticker ticker;
     private final @Nullable ReloadableCertificates certificates;
@@ -58,14 +60,21 @@ final class ControlChannelLifecycle implements AutoCloseable {
     private ControlChannelLifecycle(
             GatewayConfiguration configuration,
             @Nullable StoreComponents storeComponents,
+            SidecarDrainTargets drainTargets,
             StartupSockets startupSockets,
-            Ticker ticker,
-            @Nullable ReloadableCertificates certificates) {
+            Ticker ticker)
+            throws CertificateLoadException {
         this.configuration = configuration;
         this.storeComponents = storeComponents;
         this.startupSockets = startupSockets;
         this.ticker = ticker;
-        this.certificates = certificates;
+        this.drainTargets = drainTargets;
+        var settings = configuration.control();
+        this.certificates = settings == null
+                ? null
+                : ReloadableCertificates.open(
+                        new ListenerTlsSettings(List.of(settings.tls()), MinVersion.TLS_1_2),
+                        SystemInstantSource.INSTANCE);
         this.servedClusters = ServedClusters.declared(configuration.clusters(), Set.of());
     }
 
@@ -76,17 +85,14 @@ final class ControlChannelLifecycle implements AutoCloseable {
     static ControlChannelLifecycle of(
             GatewayConfiguration configuration,
             @Nullable StoreComponents storeComponents,
+            SidecarDrainTargets drainTargets,
             StartupSockets startupSockets,
             Ticker ticker)
             throws CertificateLoadException {
-        var settings = configuration.control();
-        if (settings == null) {
-            return new ControlChannelLifecycle(configuration, storeComponents, startupSockets, ticker, null);
+        var control = new ControlChannelLifecycle(configuration, storeComponents, drainTargets, startupSockets, ticker);
+        if (configuration.control() != null) {
+            control.loadAuthority();
         }
-        var certificates = ReloadableCertificates.open(
-                new ListenerTlsSettings(List.of(settings.tls()), MinVersion.TLS_1_2), SystemInstantSource.INSTANCE);
-        var control = new ControlChannelLifecycle(configuration, storeComponents, startupSockets, ticker, certificates);
-        control.loadAuthority();
         return control;
     }
 
@@ -171,7 +177,7 @@ final class ControlChannelLifecycle implements AutoCloseable {
                             signer,
                             clusterStates,
                             servedClusters,
-                            this::isDrainStored,
+                            drainTargets,
                             () -> directorTraffic(snapshots, directorStatuses),
                             options -> EventLoopFactory.forServers(
                                     options, startupSockets.sockets(), List.of(settings.address())),
@@ -187,14 +193,6 @@ final class ControlChannelLifecycle implements AutoCloseable {
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }
-    }
-
-    private boolean isDrainStored(DirectorName director) {
-        return Objects.requireNonNull(storeComponents)
-                .store()
-                .read(rows -> rows.drains().stream()
-                        .anyMatch(drain -> drain.director().equals(director)))
-                .join();
     }
 
     private synchronized void loadAuthority() {

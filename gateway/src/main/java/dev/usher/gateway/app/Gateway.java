@@ -10,6 +10,7 @@ import dev.usher.gateway.control.api.events.EventBroadcaster;
 import dev.usher.gateway.control.api.events.EventStreamDependencies;
 import dev.usher.gateway.control.channel.ControlChannelServer;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
+import dev.usher.gateway.control.cluster.DirectorHolds;
 import dev.usher.gateway.control.cluster.RebalanceRequestBroadcaster;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.control.publish.SnapshotPublisher;
@@ -115,12 +116,13 @@ final class Gateway {
         if (storeComponents != null) {
             stops.push(storeComponents::close);
         }
+        var holds = new DirectorHolds(clusterStates, storeComponents == null ? null : storeComponents.store(), ticker);
         var vertx = stoppedBy(
                 EventLoopFactory.forDataPlane(), loops -> loops.close().await());
         this.adminServer = stoppedBy(AdminServerLifecycle.of(configuration, sockets), AdminServerLifecycle::close);
         var accessLog = stoppedBy(AccessLog.open(configuration.log().accessLog()), AccessLog::close);
         this.controlChannel = stoppedBy(
-                ControlChannelLifecycle.of(configuration, storeComponents, startupSockets, ticker),
+                ControlChannelLifecycle.of(configuration, storeComponents, holds, startupSockets, ticker),
                 ControlChannelLifecycle::close);
         var scheduler = stoppedBy(
                 Executors.newSingleThreadScheduledExecutor(
@@ -179,7 +181,12 @@ final class Gateway {
                         configuration,
                         storeComponents,
                         new ConfigurationReconciler.Targets(
-                                clusterStates, publisher, rosterWatchers, controlChannel::updateClusters, copy -> {
+                                clusterStates,
+                                holds,
+                                publisher,
+                                rosterWatchers,
+                                controlChannel::updateClusters,
+                                copy -> {
                                     if (heartbeat != null) {
                                         heartbeat.revocationReporter().onPublished(copy);
                                     }
@@ -190,6 +197,7 @@ final class Gateway {
         if (heartbeat != null) {
             heartbeat.start(timers, shutdown::isReplaced, () -> beingReplaced || startupSockets.isPredecessorRunning());
         }
+        holds.start(timers);
         publisher.start(timers);
         dataPlane.rebalancer().start(timers);
         dataPlane.trafficRecorder().start(timers);
@@ -237,6 +245,7 @@ final class Gateway {
                         () -> reloader.status().orProblems(certificateReloader.problems()),
                         meters::certificates),
                 clusterStates,
+                holds,
                 snapshots,
                 healthMonitor,
                 operatorAccess.authenticationDependencies(),

@@ -95,6 +95,7 @@ class ClusterMergerTest {
 
         assertThat(tokens.enabled()).isTrue();
         assertThat(tokens.list()).extracting(token -> token.name().value()).containsExactly("good");
+        assertThat(tokens.revoked()).containsOnlyKeys(REVOKED);
     }
 
     @Test
@@ -258,6 +259,16 @@ class ClusterMergerTest {
     }
 
     private static TokenRow revoked(TokenDigest digest) {
-        return new TokenRow("b2", DECLARED, new TokenName("bad"), digest, 1, null, 2L, Set.of(), List.of(), null);
+        return new TokenRow(
+                digest.toString().substring(7, 39),
+                DECLARED,
+                new TokenName("bad"),
+                digest,
+                1,
+                null,
+                2L,
+                Set.of(),
+                List.of(),
+                null);
     }
 }

@@ -10,6 +10,7 @@ import dev.usher.gateway.control.channel.ServedClusters;
 import dev.usher.gateway.control.cluster.ClusterEditor;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.DirectorEditor;
+import dev.usher.gateway.control.cluster.DirectorHolds;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.control.publish.SnapshotPublisher;
 import dev.usher.gateway.control.store.SecretEncryptor;
@@ -24,6 +25,7 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.snapshot.Cluster;
+import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.testkit.ConnectionFaults;
@@ -33,6 +35,7 @@ import dev.usher.membership.time.Timers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -102,6 +105,7 @@ class ConfigurationReconcilerIT {
                 storeComponents,
                 new ConfigurationReconciler.Targets(
                         clusterStates,
+                        new DirectorHolds(clusterStates, store, ticker),
                         new SnapshotPublisher(clusterStates, snapshots),
                         rosterWatchers,
                         this::updateControlChannel,
@@ -168,6 +172,25 @@ class ConfigurationReconcilerIT {
         ConnectionFaults.await(
                 "its Directors have no cluster",
                 () -> served.getLast().standaloneDirectors().contains(new DirectorName("d-1")));
+    }
+
+    @Test
+    void aClusterThatIsRecreatedBetweenTwoReadsIsDeletedFirst() {
+        createStoredCluster();
+        reconciler.applyConfiguration(configuration);
+        var seen = new ArrayList<ConfigurationSnapshot>();
+        snapshots.onPublished(seen::add);
+        done(clusters.disable(AUTHOR, STORED, null, false));
+        done(clusters.delete(AUTHOR, STORED, null, false));
+        createClusterOfStoredDirectors();
+
+        reconciler.applyConfiguration(configuration);
+        reconciler.applyConfiguration(configuration);
+
+        assertThat(seen)
+                .extracting(snapshot -> snapshot.clusters().keySet())
+                .containsExactly(Set.of(DECLARED), Set.of(DECLARED, STORED));
+        assertThat(seen).extracting(ConfigurationSnapshot::complete).containsExactly(false, true);
     }
 
     @Test
@@ -317,6 +340,10 @@ class ConfigurationReconcilerIT {
                 .forEach(number -> done(directors.create(AUTHOR, """
                         {"name": "d-%d", "type": "self_managed", "address": "127.0.0.1", "port": %d, "services": {"http": 8080}}
                         """.formatted(number, 19_201 + 2 * number), false)));
+        createClusterOfStoredDirectors();
+    }
+
+    private void createClusterOfStoredDirectors() {
         done(clusters.create(AUTHOR, """
                 {"name": "made", "type": "self_managed",
                  "directors": [{"name": "d-1"}, {"name": "d-2"}, {"name": "d-3"}]}

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.control.channel.ServedClusters;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
+import dev.usher.gateway.control.cluster.DirectorHolds;
 import dev.usher.gateway.control.store.SecretEncryptor;
 import dev.usher.gateway.control.store.StoreCopyFile;
 import dev.usher.gateway.core.config.GatewayConfiguration;
@@ -47,7 +48,11 @@ class ControlChannelLifecycleIT {
         var configuration = declaring(8080);
         this.clusterStates = new ClusterStateTracker(configuration.clusters(), Ticker.system());
         this.control = ControlChannelLifecycle.of(
-                configuration, storeComponents, new StartupSockets(new ServerSockets(Map.of()), null), Ticker.system());
+                configuration,
+                storeComponents,
+                new DirectorHolds(new ClusterStateTracker(List.of(), Ticker.system()), null, Ticker.system()),
+                new StartupSockets(new ServerSockets(Map.of()), null),
+                Ticker.system());
     }
 
     private GatewayConfiguration declaring(int port) {

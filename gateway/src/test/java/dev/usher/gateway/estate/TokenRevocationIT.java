@@ -131,6 +131,16 @@ class TokenRevocationIT {
             }
             assertThat(status(firstPort, value)).isEqualTo(401);
             assertThat(status(secondPort, value)).isEqualTo(401);
+            try (var client = RawClient.connect(secondPort)) {
+                assertThat(client.send(request("/", value)).reply().code()).isEqualTo("token_revoked");
+            }
+            for (var nameOrId : List.of("branch", id)) {
+                assertThat(firstGateway
+                                .adminApi()
+                                .get("/api/v1/explain?source=127.0.0.1&listener=agents&token=" + nameOrId)
+                                .body())
+                        .contains("token_revoked", "token branch was revoked");
+            }
             LOG.log(
                     Level.INFO,
                     "a new token was accepted by two gateways after {0}, and rejected by both {1} after its revocation",

@@ -143,6 +143,9 @@ class ReleasedStoresIT {
 
         assertAccessRules(installation);
         assertAnswers(installation, List.copyOf(answers(installation).fieldNames()));
+        assertThat(installation.verdict(installation.credential("revoked"))).isEqualTo("token_revoked");
+        assertThat(installation.verdict("127.0.0.1", "/declared", installation.credential("declared")))
+                .isEqualTo("token_revoked");
         var login = JsonObject.of("email", "admin@localhost", "password", installation.credential("password"));
         assertThat(installation.api.post("/api/v1/sessions", login.encode()).status())
                 .isEqualTo(201);

@@ -4,6 +4,7 @@ import dev.usher.gateway.control.api.events.EventBroadcaster;
 import dev.usher.gateway.control.authentication.AuthenticationDependencies;
 import dev.usher.gateway.control.channel.ControlChannelServer;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
+import dev.usher.gateway.control.cluster.DirectorHolds;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.core.explain.ExchangeExplainer;
 import dev.usher.gateway.core.model.ClusterName;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 public record AdminApiDependencies(
         GatewayInfo gatewayInfo,
         ClusterStateTracker clusterStates,
+        DirectorHolds holds,
         SnapshotHolder snapshots,
         DataPlaneDirectorStatuses directorStatusProvider,
         AuthenticationDependencies authentication,

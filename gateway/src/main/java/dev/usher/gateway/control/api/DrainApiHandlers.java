@@ -46,7 +46,8 @@ final class DrainApiHandlers {
     private static final String NOT_SAVED_YET =
             "The store is unreachable: other gateways follow the drain when it answers, unless this one restarts."
                     + " Drains that they began meanwhile are unknown here, so fewer than a majority may remain.";
-    private static final long SAVE_RETRY_MILLIS = 1_000;
+    private static final String SUPERSEDED =
+            "This changed nothing: another gateway took a later command for the Director meanwhile.";
     private static final String NOT_REMOVED_YET =
             "The store is unreachable: other gateways undrain the Director when it answers, unless this one restarts.";
 
@@ -58,12 +59,7 @@ final class DrainApiHandlers {
     DrainApiHandlers(Vertx vertx, AdminApiDependencies dependencies) {
         this.vertx = vertx;
         this.dependencies = dependencies;
-        var storeDependencies = dependencies.storeDependencies();
-        this.holds = new DirectorHolds(
-                dependencies.clusterStates(),
-                storeDependencies == null ? null : storeDependencies.store(),
-                dependencies.ticker(),
-                task -> vertx.setTimer(SAVE_RETRY_MILLIS, _ -> task.run()));
+        this.holds = dependencies.holds();
         this.sidecarNotifier = new SidecarDrainNotifier(vertx, dependencies.controlChannel());
     }
 
@@ -232,8 +228,10 @@ final class DrainApiHandlers {
         }
         return vertx.executeBlocking(() -> change.apply(director), false)
                 .compose(outcome -> Future.fromCompletionStage(outcome, vertx.getOrCreateContext()))
-                .compose(outcome -> onWorker(() -> toResponse(outcome.result(), outcome.saving(), request, action)))
-                .compose(response -> sidecarNotifier.notifySidecar(response, request, action));
+                .compose(outcome -> onWorker(() -> toResponse(outcome.result(), outcome.saving(), request, action))
+                        .compose(response -> outcome.saving() == DirectorHolds.Saving.SUPERSEDED
+                                ? Future.succeededFuture(response)
+                                : sidecarNotifier.notifySidecar(response, request, action)));
     }
 
     private Set<DirectorName> unhealthyDirectors() {
@@ -262,6 +260,7 @@ final class DrainApiHandlers {
                             case NONE -> json.put("note", NOT_PERSISTENT);
                             case DONE -> json;
                             case PENDING -> json.put("note", NOT_SAVED_YET);
+                            case SUPERSEDED -> json.put("note", SUPERSEDED);
                         });
             }
             case DrainResult.NotDraining(var _, var director) -> {
@@ -271,7 +270,11 @@ final class DrainApiHandlers {
                 log(request, action);
                 var json = directorJson(director);
                 yield JsonResponse.ok(
-                        saving == DirectorHolds.Saving.PENDING ? json.put("note", NOT_REMOVED_YET) : json);
+                        switch (saving) {
+                            case NONE, DONE -> json;
+                            case PENDING -> json.put("note", NOT_REMOVED_YET);
+                            case SUPERSEDED -> json.put("note", SUPERSEDED);
+                        });
             }
         };
     }

@@ -86,14 +86,14 @@ final class TokenApiHandlers {
                 .orElseGet(() -> tokenNotFound(request));
     }
 
-    /// Blocks while the store is read. While it is unreachable, revoked tokens are missing.
+    /// Blocks while the store is read. While it is unreachable, they are those of the store copy.
     private List<TokenListItem> tokens(InventoryCluster cluster, InventoryView view) {
         var declared = cluster.declared() ? cluster.row().settings() : null;
         if (declared != null) {
             return TokenListItem.declared(
                     declared,
                     view.copy().tokens().stream()
-                            .filter(row -> row.revokedEpochMillis() != null)
+                            .filter(TokenRow::revokesDeclaredToken)
                             .toList());
         }
         var name = cluster.view().settings().name();

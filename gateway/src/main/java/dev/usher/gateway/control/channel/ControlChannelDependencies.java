@@ -2,20 +2,18 @@ package dev.usher.gateway.control.channel;
 
 import dev.usher.gateway.control.certificate.CertificateAuthority;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
+import dev.usher.gateway.control.cluster.SidecarDrainTargets;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.membership.time.Ticker;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// What the control channel needs from the rest of the gateway.
 ///
 /// @param servedClusters those of the start; later ones come by [ControlChannelServer#updateServedClusters]
-/// @param isDrainStored whether the store has an operator's drain of a Director; blocks, and throws while the
-/// store is unavailable
 /// @param directorTraffic current traffic of each Director in the data plane; called a few times each
 /// second
 /// @param vertxFactory creates the channel's own instance of Vert.x
@@ -24,7 +22,7 @@ public record ControlChannelDependencies(
         CertificateAuthority authority,
         ClusterStateTracker clusterStates,
         ServedClusters servedClusters,
-        Predicate<DirectorName> isDrainStored,
+        SidecarDrainTargets drainTargets,
         Supplier<Map<DirectorName, DirectorTrafficForSidecar>> directorTraffic,
         Function<VertxOptions, Vertx> vertxFactory,
         Ticker ticker) {}

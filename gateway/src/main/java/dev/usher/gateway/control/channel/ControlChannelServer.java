@@ -3,12 +3,10 @@ package dev.usher.gateway.control.channel;
 import dev.usher.gateway.core.config.ControlChannelSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.membership.protocol.proto.Directive;
-import dev.usher.membership.protocol.proto.Drain;
 import dev.usher.membership.protocol.proto.EnrolReply;
 import dev.usher.membership.protocol.proto.EnrolRequest;
 import dev.usher.membership.protocol.proto.FromGateway;
 import dev.usher.membership.protocol.proto.FromSidecar;
-import dev.usher.membership.protocol.proto.Undrain;
 import dev.usher.membership.time.Timers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -40,8 +38,6 @@ public final class ControlChannelServer {
 
     /// Size limit of one message.
     public static final int MESSAGE_BYTES_MAX = 1024 * 1024;
-
-    private static final Duration DIRECTIVE_VALIDITY = Duration.ofSeconds(30);
 
     /// Short, as the coordinator repeats an order for as long as it is still right.
     private static final Duration UPDATE_VALIDITY = Duration.ofSeconds(3);
@@ -158,13 +154,12 @@ public final class ControlChannelServer {
 
     /// Sends the sidecar of `director`, if it is connected, the directive to drain.
     public CompletionStage<DirectiveResult> sendDrain(DirectorName director) {
-        return sendDirective(director, Directive.newBuilder().setDrain(Drain.getDefaultInstance()), DIRECTIVE_VALIDITY);
+        return sendDirective(director, ControlStreamHandler.drainDirective(true), ControlStreamHandler.DRAIN_VALIDITY);
     }
 
     /// Sends the sidecar of `director`, if it is connected, the directive to end its drain.
     public CompletionStage<DirectiveResult> sendUndrain(DirectorName director) {
-        return sendDirective(
-                director, Directive.newBuilder().setUndrain(Undrain.getDefaultInstance()), DIRECTIVE_VALIDITY);
+        return sendDirective(director, ControlStreamHandler.drainDirective(false), ControlStreamHandler.DRAIN_VALIDITY);
     }
 
     /// Sends a directive to the sidecar of `director`, if it is connected, and again on each new stream

@@ -11,7 +11,7 @@ import dev.usher.membership.log.LogThrottle;
 import dev.usher.membership.protocol.UpdateStepRules;
 import dev.usher.membership.protocol.proto.Ack;
 import dev.usher.membership.protocol.proto.Directive;
-import dev.usher.membership.protocol.proto.DirectorState;
+import dev.usher.membership.protocol.proto.Drain;
 import dev.usher.membership.protocol.proto.FromGateway;
 import dev.usher.membership.protocol.proto.FromSidecar;
 import dev.usher.membership.protocol.proto.Hello;
@@ -43,6 +43,9 @@ final class ControlStreamHandler {
 
     /// How often streams are checked.
     static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
+
+    /// Short, as a drain or undrain that is sent again on a later stream may undo a newer one from another gateway.
+    static final Duration DRAIN_VALIDITY = Duration.ofSeconds(3);
 
     private static final System.Logger LOG = System.getLogger(ControlStreamHandler.class.getName());
     /// Higher revisions are ignored, so that no sidecar can use up the range.
@@ -176,7 +179,7 @@ final class ControlStreamHandler {
         if (previous != null) {
             previous.endWithGoodbye("replaced by a newer stream");
         }
-        stream.onAuthorised(director, hello);
+        stream.onAuthorised(director, hello, drainReconciler(director));
         dependencies
                 .authority()
                 .recordSidecarCertificate(
@@ -200,34 +203,21 @@ final class ControlStreamHandler {
                 dependencies.directorTraffic().get().getOrDefault(director, DirectorTrafficForSidecar.NONE));
         pendingDirectives.directivesToResend(director).forEach(stream::sendDirective);
         onStatus(stream);
-        if (stream.status().getState() == DirectorState.DRAINING) {
-            undrainIfOutdated(stream);
-        }
     }
 
-    /// A sidecar keeps its drain on disk. If the drain ended while the sidecar was away, nobody has told it.
-    private void undrainIfOutdated(SidecarControlStream stream) {
-        var director = stream.director();
-        vertx.executeBlocking(() -> dependencies.isDrainStored().test(director), false)
-                .onSuccess(stored -> {
-                    if (!stored
-                            && !stream.isEnded()
-                            && dependencies
-                                    .clusterStates()
-                                    .deadline(director, HoldReason.OPERATOR)
-                                    .isEmpty()) {
-                        LOG.log(Level.INFO, "sidecar of {0} is drained, but its drain has ended: undraining", stream);
-                        sendDirective(
-                                director,
-                                Directive.newBuilder().setUndrain(Undrain.getDefaultInstance()),
-                                CONFIGURE_VALIDITY);
-                    }
-                })
-                .onFailure(failure -> LOG.log(
-                        Level.WARNING,
-                        "sidecar of {0} is drained; not checked whether it should be: {1}",
-                        stream,
-                        failure.getMessage()));
+    private SidecarDrainReconciler drainReconciler(DirectorName director) {
+        var context = vertx.getOrCreateContext();
+        return new SidecarDrainReconciler(
+                director,
+                dependencies.drainTargets(),
+                task -> context.runOnContext(_ -> task.run()),
+                drained -> sendDirective(director, drainDirective(drained), DRAIN_VALIDITY));
+    }
+
+    static Directive.Builder drainDirective(boolean drained) {
+        return drained
+                ? Directive.newBuilder().setDrain(Drain.getDefaultInstance())
+                : Directive.newBuilder().setUndrain(Undrain.getDefaultInstance());
     }
 
     void onStatus(SidecarControlStream stream) {

@@ -57,6 +57,7 @@ final class SidecarControlStream {
     /// Null until the stream is authorised.
     private @Nullable DirectorName director;
 
+    private @Nullable SidecarDrainReconciler drainReconciler;
     private Status status = Status.getDefaultInstance();
     private boolean isManaged;
     private long lastMessageNanos;
@@ -133,8 +134,9 @@ final class SidecarControlStream {
     }
 
     /// Accepts the stream as that of `name`, and continues to read it.
-    void onAuthorised(DirectorName name, Hello hello) {
+    void onAuthorised(DirectorName name, Hello hello, SidecarDrainReconciler reconciler) {
         director = name;
+        drainReconciler = reconciler;
         status = hello.getStatus();
         isManaged = hello.getManaged();
         lastMessageNanos = handler.now();
@@ -150,16 +152,20 @@ final class SidecarControlStream {
     }
 
     void sendDirective(Directive directive) {
+        if (directive.hasDrain() || directive.hasUndrain()) {
+            Objects.requireNonNull(drainReconciler).onSent(directive.hasDrain());
+        }
         send(FromGateway.newBuilder().setDirective(directive).build());
     }
 
-    /// Closes the connection of a silent sidecar; sends others heartbeats.
+    /// Closes the connection of a silent sidecar; sends others heartbeats, and the drain or undrain that they lack.
     void check(Map<DirectorName, DirectorTrafficForSidecar> traffic) {
         long limit = helloReceived && director == null ? AUTHORISATION_MAX_NANOS : SILENCE_MAX_NANOS;
         if (handler.now() - lastMessageNanos >= limit) {
             LOG.log(Level.WARNING, "{0}: no message for {1} ms, closing the connection", this, limit / 1_000_000);
             closeConnection();
         } else if (director != null) {
+            Objects.requireNonNull(drainReconciler).check(status, handler.now());
             sendHeartbeatIfDue(traffic.getOrDefault(director, DirectorTrafficForSidecar.NONE));
         }
     }

@@ -1,6 +1,5 @@
 package dev.usher.gateway.control.cluster;
 
-import dev.usher.gateway.control.store.DrainRow;
 import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
@@ -8,7 +7,6 @@ import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import dev.usher.gateway.core.status.LastReadClusterRoster;
 import dev.usher.membership.time.Ticker;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,16 +63,7 @@ public final class ClusterStateTracker {
     /// @param unhealthy Directors that fail the gateway's health checks
     public DrainResult hold(
             DirectorName director, HoldReason reason, Duration timeout, boolean force, Set<DirectorName> unhealthy) {
-        return holdUntil(director, reason, deadlineAfter(timeout), force, unhealthy);
-    }
-
-    /// Like [#hold], with a deadline that was set earlier.
-    DrainResult holdUntil(
-            DirectorName director,
-            HoldReason reason,
-            DrainDeadline deadline,
-            boolean force,
-            Set<DirectorName> unhealthy) {
+        var deadline = deadlineAfter(timeout);
         return changeHolds(state ->
                 state.hold(new ClusterStates.Hold(director, reason), deadline, force, unhealthy, ticker.nanos()));
     }
@@ -104,7 +93,7 @@ public final class ClusterStateTracker {
         return state.release(operatorHold(director)).result();
     }
 
-    /// Whether a Director is held, for whatever reason. Another hold takes nothing from its cluster.
+    /// Whether a Director is held, for whatever reason.
     boolean isHeld(DirectorName director) {
         return state.drain(director) != null;
     }
@@ -114,33 +103,43 @@ public final class ClusterStateTracker {
         return Optional.ofNullable(state.holds().get(new ClusterStates.Hold(director, reason)));
     }
 
-    /// Why too few Directors would remain without `director`, given these drains in the store; empty if enough
-    /// remain.
-    Optional<DrainResult> tooFewWithout(
-            DirectorName director, Collection<DrainRow> stored, Set<DirectorName> unhealthy) {
-        return Optional.ofNullable(
-                state.withStoredDrains(deadlines(stored)).tooFewWithout(director, unhealthy, ticker.nanos()));
+    /// The result of a command, without a change.
+    ///
+    /// @param accepted whether the store has accepted it, so that the majority is not checked again
+    DrainResult preview(OperatorDrainCommand command, boolean accepted) {
+        var drain = command.drain();
+        return drain == null
+                ? previewUndrain(command.director())
+                : state.hold(
+                                operatorHold(command.director()),
+                                drain.deadline(),
+                                accepted || drain.force(),
+                                drain.unhealthy(),
+                                ticker.nanos())
+                        .result();
     }
 
-    /// Whether the store contained a drain of this Director when it was last read.
-    public boolean isDrainStored(DirectorName director) {
-        return state.storedDrains().contains(director);
+    /// The result that a drain would have if the operators' drains were exactly those of `stored`.
+    DrainResult previewDrainGiven(StoredDrains stored, DirectorName director, OperatorDrainCommand.Drain drain) {
+        return state.withOperatorDrains(deadlines(stored.deadlines()))
+                .withUndrains(stored)
+                .hold(operatorHold(director), drain.deadline(), drain.force(), drain.unhealthy(), ticker.nanos())
+                .result();
     }
 
-    /// Applies the drains that are in the store now, and ends those that were removed from it.
-    public void applyStoredDrains(Collection<DrainRow> rows) {
-        var drains = deadlines(rows);
-        change(before -> before.withStoredDrains(drains));
+    /// Replaces all holds of operators. The caller calls [#notifyListeners] once it holds no lock.
+    ///
+    /// @param deadlines in milliseconds since the epoch
+    synchronized void replaceOperatorDrains(Map<DirectorName, Long> deadlines, StoredDrains stored) {
+        state = state.withOperatorDrains(deadlines(deadlines)).withUndrains(stored);
     }
 
-    private Map<DirectorName, DrainDeadline> deadlines(Collection<DrainRow> rows) {
+    private Map<DirectorName, DrainDeadline> deadlines(Map<DirectorName, Long> byWallClock) {
         long now = ticker.nanos();
         long epochMillis = ticker.epochMillis();
         var drains = new HashMap<DirectorName, DrainDeadline>();
-        for (var row : rows) {
-            var remaining = Duration.ofMillis(row.deadlineEpochMillis() - epochMillis);
-            drains.put(row.director(), new DrainDeadline(monotonicDeadline(now, remaining), row.deadlineEpochMillis()));
-        }
+        byWallClock.forEach((director, until) -> drains.put(
+                director, new DrainDeadline(monotonicDeadline(now, Duration.ofMillis(until - epochMillis)), until)));
         return drains;
     }
 
@@ -216,7 +215,7 @@ public final class ClusterStateTracker {
         notifyListeners();
     }
 
-    private void notifyListeners() {
+    void notifyListeners() {
         listeners.forEach(Runnable::run);
     }
 

@@ -5,6 +5,7 @@ import dev.usher.gateway.core.config.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
+import dev.usher.gateway.core.status.DirectorRosterEntry;
 import dev.usher.gateway.core.status.LastReadClusterRoster;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,18 +20,24 @@ import org.jspecify.annotations.Nullable;
 /// returns a new instance.
 ///
 /// @param holds deadlines of all holds; only of Directors that exist
-/// @param storedDrains Directors that had a drain in the store when it was last read
+/// @param reportedDrains of the Directors whose roster entries say that they are draining
 /// @param rosters the latest roster of each cluster
 /// @param hadQuorum clusters that had a quorum at least once
 record ClusterStates(
         List<ClusterSettings> clusters,
         Map<Hold, DrainDeadline> holds,
-        Set<DirectorName> storedDrains,
+        Map<DirectorName, ReportedDrain> reportedDrains,
         Map<ClusterName, LastReadClusterRoster> rosters,
         Set<ClusterName> hadQuorum) {
 
     /// A Director that is held out of rotation, and why.
     record Hold(DirectorName director, HoldReason reason) {}
+
+    /// A drain that a sidecar reports in the roster.
+    ///
+    /// @param sinceNanos when this gateway first saw it
+    /// @param ended whether the store has an undrain that was given later, which the sidecar has not followed yet
+    record ReportedDrain(long sinceNanos, boolean ended) {}
 
     /// The state after a request to hold or release a Director, and the request's result.
     record DrainTransition(ClusterStates state, DrainResult result) {}
@@ -38,13 +45,13 @@ record ClusterStates(
     ClusterStates {
         clusters = List.copyOf(clusters);
         holds = Map.copyOf(holds);
-        storedDrains = Set.copyOf(storedDrains);
+        reportedDrains = Map.copyOf(reportedDrains);
         rosters = Map.copyOf(rosters);
         hadQuorum = Set.copyOf(hadQuorum);
     }
 
     static ClusterStates of(List<ClusterSettings> clusters) {
-        return new ClusterStates(clusters, Map.of(), Set.of(), Map.of(), Set.of());
+        return new ClusterStates(clusters, Map.of(), Map.of(), Map.of(), Set.of());
     }
 
     /// Replaces the clusters; drops the drains of missing Directors and the rosters of missing clusters.
@@ -57,7 +64,12 @@ record ClusterStates(
         var remainingHadQuorum = hadQuorum.stream().filter(names::contains).collect(Collectors.toSet());
         var remainingHolds = new HashMap<>(holds);
         remainingHolds.keySet().removeIf(hold -> !directors.contains(hold.director));
-        return new ClusterStates(specs, remainingHolds, storedDrains, retainKeys(names, rosters), remainingHadQuorum);
+        return new ClusterStates(
+                specs,
+                remainingHolds,
+                retainKeys(directors, reportedDrains),
+                retainKeys(names, rosters),
+                remainingHadQuorum);
     }
 
     private static <K, V> Map<K, V> retainKeys(Set<K> keys, Map<K, V> map) {
@@ -67,7 +79,7 @@ record ClusterStates(
     }
 
     private ClusterStates withHolds(Map<Hold, DrainDeadline> next) {
-        return new ClusterStates(clusters, next, storedDrains, rosters, hadQuorum);
+        return new ClusterStates(clusters, next, reportedDrains, rosters, hadQuorum);
     }
 
     /// Holds a Director out of rotation, if enough others remain. Of two holds for the same reason the earlier
@@ -106,12 +118,6 @@ record ClusterStates(
                         cluster.directors().size());
     }
 
-    /// The same rule, for a Director that may be held here already.
-    DrainResult.@Nullable TooFewRemaining tooFewWithout(DirectorName name, Set<DirectorName> unhealthy, long now) {
-        var cluster = clusterOf(name);
-        return cluster == null ? null : tooFewWithout(cluster, name, unhealthy, now);
-    }
-
     /// The earliest deadline of all holds of a Director; null if there is none.
     @Nullable
     DrainDeadline drain(DirectorName name) {
@@ -134,25 +140,30 @@ record ClusterStates(
         return new DrainTransition(withHolds(next), new DrainResult.NotDraining(cluster.name(), hold.director));
     }
 
-    /// Applies the drains that are in the store. Those that were there at the last read and are gone now
-    /// were ended by some gateway, so they end here too.
-    ClusterStates withStoredDrains(Map<DirectorName, DrainDeadline> stored) {
+    /// Replaces all holds of operators.
+    ClusterStates withOperatorDrains(Map<DirectorName, DrainDeadline> drains) {
         var next = new HashMap<>(holds);
-        storedDrains.stream()
-                .filter(name -> !stored.containsKey(name))
-                .forEach(name -> next.remove(new Hold(name, HoldReason.OPERATOR)));
-        stored.forEach((name, deadline) -> {
+        next.keySet().removeIf(hold -> hold.reason == HoldReason.OPERATOR && !drains.containsKey(hold.director));
+        drains.forEach((name, deadline) -> {
             if (clusterOf(name) != null) {
-                next.merge(new Hold(name, HoldReason.OPERATOR), deadline, ClusterStates::earlierByWallClock);
+                next.merge(new Hold(name, HoldReason.OPERATOR), deadline, ClusterStates::keepIfSame);
             }
         });
-        return new ClusterStates(clusters, next, stored.keySet(), rosters, hadQuorum);
+        return withHolds(next);
     }
 
     /// Compares wall clock times: the monotonic time of a stored drain is computed anew at each read, and
     /// differs slightly although the drain is the same.
-    private static DrainDeadline earlierByWallClock(DrainDeadline current, DrainDeadline stored) {
-        return stored.untilEpochMillis() < current.untilEpochMillis() ? current.earlierOf(stored) : current;
+    private static DrainDeadline keepIfSame(DrainDeadline current, DrainDeadline next) {
+        return next.untilEpochMillis() == current.untilEpochMillis() ? current : next;
+    }
+
+    /// Ends the reported drains that are older than an undrain, as no gateway may be able to tell their sidecars.
+    ClusterStates withUndrains(StoredDrains stored) {
+        var next = new HashMap<>(reportedDrains);
+        next.replaceAll(
+                (name, drain) -> new ReportedDrain(drain.sinceNanos, stored.isUndrainedAfter(name, drain.sinceNanos)));
+        return new ClusterStates(clusters, holds, next, rosters, hadQuorum);
     }
 
     /// Stores a cluster's latest roster; ignores rosters of unknown clusters.
@@ -170,7 +181,21 @@ record ClusterStates(
         if (RosterBasedDirectorExclusion.hasQuorum(cluster, roster)) {
             nextHadQuorum.add(cluster.name());
         }
-        return new ClusterStates(clusters, holds, storedDrains, next, nextHadQuorum);
+        return new ClusterStates(clusters, holds, reportedDrainsAfter(cluster, roster), next, nextHadQuorum);
+    }
+
+    private Map<DirectorName, ReportedDrain> reportedDrainsAfter(
+            ClusterSettings cluster, LastReadClusterRoster roster) {
+        var next = new HashMap<>(reportedDrains);
+        for (var director : cluster.directors()) {
+            var entry = roster.entry(director.name());
+            if (entry != null && entry.state() == DirectorRosterEntry.State.DRAINING) {
+                next.putIfAbsent(director.name(), new ReportedDrain(entry.changedAtNanos(), false));
+            } else if (entry != null) {
+                next.remove(director.name());
+            }
+        }
+        return next;
     }
 
     /// Whether a Director may be picked, and if not, why.
@@ -180,6 +205,10 @@ record ClusterStates(
         }
         if (drain(director) != null) {
             return Eligibility.DRAINING;
+        }
+        var reported = reportedDrains.get(director);
+        if (reported != null && reported.ended) {
+            return Eligibility.ELIGIBLE;
         }
         return RosterBasedDirectorExclusion.isWithdrawn(cluster, director, rosters.get(cluster.name()), now)
                 ? Eligibility.WITHDRAWN_BY_SIDECAR

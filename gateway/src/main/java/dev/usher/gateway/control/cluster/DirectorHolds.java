@@ -6,57 +6,93 @@ import dev.usher.gateway.control.store.DrainRow;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.membership.time.Ticker;
+import dev.usher.membership.time.Timers;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Holds Directors out of rotation for operators: at this gateway, and through the store at all others
-/// and after a restart. The store gets the drains and undrains of a Director in their order. *Thread-safe.*
-public final class DirectorHolds {
+/// Owns the operators' drains at this gateway; nothing else changes a hold for [HoldReason#OPERATOR].
+///
+/// The drains in force are always those last read from the store, with this gateway's unsaved commands applied to them.
+/// One transaction runs at a time: it writes all queued commands in their order and reads the drains back. So an older
+/// read never replaces a newer one, and other gateways never follow a drain that ended before it was saved.
+///
+/// *Thread-safe:* one monitor, which is not held while the store works, listeners run or futures complete.
+public final class DirectorHolds implements SidecarDrainTargets {
 
     private static final System.Logger LOG = System.getLogger(DirectorHolds.class.getName());
+
+    /// Beyond this, only the last unsaved command of each Director is certain to be kept.
+    private static final int UNSAVED_MAX = 1_000;
+
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+
+    /// After an outage of the store, other gateways have so long to save their drains before sidecars are undrained.
+    private static final Duration OUTAGE_GRACE = Duration.ofSeconds(5);
 
     private final ClusterStateTracker states;
     private final @Nullable Store store;
     private final Ticker ticker;
-    private final Consumer<Runnable> retryLater;
-    private final UnsavedDrainChanges unsaved;
+    private final DrainCommandWriter writer;
+    private final List<QueuedCommand> queue = new ArrayList<>();
+    private StoredDrains stored = StoredDrains.of(List.of());
+    private boolean storeRead;
+    private boolean transactionWanted;
+    private boolean transactionRunning;
 
-    /// Directors for which [#readBack] is scheduled.
-    private final Set<DirectorName> readBackScheduled = ConcurrentHashMap.newKeySet();
-
-    /// For each Director, completes when its latest drain or undrain is in the store or in `unsaved`.
-    private final Map<DirectorName, CompletableFuture<Void>> lastChanges = new ConcurrentHashMap<>();
-
-    /// Whether the store has a change.
+    /// Whether the store has a command.
     public enum Saving {
-        /// There is no store.
+        /// There is no store, or the command was refused.
         NONE,
         DONE,
         /// Not yet, as the store is unavailable.
-        PENDING
+        PENDING,
+        /// Never, as another gateway stored a later command while this one waited for the store.
+        SUPERSEDED
     }
 
     public record Outcome(DrainResult result, Saving saving) {}
 
+    private static final class QueuedCommand {
+        final OperatorDrainCommand command;
+        final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+
+        /// Whether it was accepted without the store. Changes only between transactions.
+        volatile boolean unsaved;
+
+        QueuedCommand(OperatorDrainCommand command) {
+            this.command = command;
+        }
+
+        /// Other drains wait for the store, which may refuse them: even the shortest hold closes connections.
+        boolean isInForce() {
+            return unsaved || (command.drain() != null && command.drain().force());
+        }
+    }
+
+    /// @param verdicts one for each command of the transaction
+    private record Committed(List<DrainCommandWriter.Verdict> verdicts, StoredDrains drains) {}
+
     /// @param store null without one; then only this gateway follows, until it restarts
-    /// @param retryLater runs a task in about a second
-    public DirectorHolds(
-            ClusterStateTracker states, @Nullable Store store, Ticker ticker, Consumer<Runnable> retryLater) {
+    public DirectorHolds(ClusterStateTracker states, @Nullable Store store, Ticker ticker) {
         this.states = states;
         this.store = store;
         this.ticker = ticker;
-        this.retryLater = retryLater;
-        this.unsaved = new UnsavedDrainChanges(this::change, retryLater);
+        this.writer = new DrainCommandWriter(states, ticker);
+    }
+
+    /// Repeats failed transactions from now on.
+    public Timers.ScheduledTask start(Timers timers) {
+        return timers.every(RETRY_INTERVAL, this::runTransactionIfWanted);
     }
 
     /// Drains a Director. While the store is unavailable, the drain is saved as soon as it answers.
@@ -65,204 +101,196 @@ public final class DirectorHolds {
     /// @param unhealthy Directors that fail the gateway's health checks
     public CompletableFuture<Outcome> drain(
             ChangeAuthor author, DirectorName director, Duration timeout, boolean force, Set<DirectorName> unhealthy) {
-        var deadline = states.deadlineAfter(timeout);
-        if (force) {
-            // A forced drain holds at once, even while an earlier change waits for the store.
-            hold(director, deadline, true, unhealthy);
-        }
-        var outcome = afterEarlierChanges(director, () -> {
-            if (store == null || force || states.isHeld(director) || unsaved.hasChangeOf(director)) {
-                return holdThenSave(author, director, deadline, force, unhealthy);
-            }
-            var preview = states.previewDrain(director, timeout, false, unhealthy);
-            return preview instanceof DrainResult.Draining
-                    ? saveThenHold(author, director, deadline, unhealthy)
-                    : CompletableFuture.completedFuture(new Outcome(preview, Saving.NONE));
-        });
-        return outcome.thenApply(done -> {
-            if (store != null && done.result() instanceof DrainResult.Draining && readBackScheduled.add(director)) {
-                retryLater.accept(() -> readBack(store, director));
-            }
-            return done;
-        });
+        return store == null
+                ? withoutSaving(states.hold(director, HoldReason.OPERATOR, timeout, force, unhealthy))
+                : submit(
+                        author,
+                        director,
+                        new OperatorDrainCommand.Drain(states.deadlineAfter(timeout), force, unhealthy));
     }
 
-    /// A drain ends here when it is seen to disappear from the store. This ends one that another gateway removed
-    /// before it was seen at all.
-    private void readBack(Store source, DirectorName director) {
-        readBackScheduled.remove(director);
-        afterEarlierChanges(director, () -> {
-                    if (!isNotReadBack(director) || unsaved.hasChangeOf(director)) {
-                        return CompletableFuture.allOf();
-                    }
-                    return source.read(rows -> rows.drain(director).isPresent()).thenAccept(stored -> {
-                        if (!stored) {
-                            states.release(director, HoldReason.OPERATOR);
-                        }
-                    });
-                })
-                .whenComplete((_, _) -> {
-                    if (isNotReadBack(director) && readBackScheduled.add(director)) {
-                        retryLater.accept(() -> readBack(source, director));
-                    }
-                });
-    }
-
-    private boolean isNotReadBack(DirectorName director) {
-        return states.deadline(director, HoldReason.OPERATOR).isPresent() && !states.isDrainStored(director);
-    }
-
-    /// Ends an operator's drain: the Director can be picked again, unless its sidecar shuts down. While the
-    /// store is unavailable, its drain is removed there as soon as it answers.
+    /// Ends an operator's drain; holds for other reasons stay. It is saved like a drain.
     public CompletableFuture<Outcome> undrain(ChangeAuthor author, DirectorName director) {
-        return afterEarlierChanges(director, () -> {
-            var result = states.release(director, HoldReason.OPERATOR);
-            if (store == null || !(result instanceof DrainResult.NotDraining)) {
-                return CompletableFuture.completedFuture(new Outcome(result, Saving.NONE));
+        return store == null
+                ? withoutSaving(states.release(director, HoldReason.OPERATOR))
+                : submit(author, director, null);
+    }
+
+    /// Called whenever the clusters were replaced, as after each change of the store.
+    ///
+    /// @param copied the drains of the store copy; they count only until this class has read the store itself
+    public void onStoreCopy(List<DrainRow> copied) {
+        synchronized (this) {
+            if (!storeRead) {
+                stored = StoredDrains.of(copied);
             }
-            long now = ticker.epochMillis();
-            return save(director, now, (changes, note) -> {
-                        if (note.isEmpty() || !hasDrainAfter(changes, director, now)) {
-                            remove(changes, author, director, note);
-                        }
-                    })
-                    .thenApply(saving -> new Outcome(result, states.isDrainStored(director) ? saving : Saving.DONE));
-        });
-    }
-
-    private <T> CompletableFuture<T> afterEarlierChanges(DirectorName director, Supplier<CompletableFuture<T>> change) {
-        var done = new CompletableFuture<Void>();
-        var earlier = lastChanges.put(director, done);
-        return (earlier == null ? CompletableFuture.allOf() : earlier)
-                .thenCompose(_ -> change.get())
-                .whenComplete((_, _) -> {
-                    lastChanges.remove(director, done);
-                    done.complete(null);
-                });
-    }
-
-    /// For a drain that the store cannot refuse.
-    private CompletableFuture<Outcome> holdThenSave(
-            ChangeAuthor author,
-            DirectorName director,
-            DrainDeadline requested,
-            boolean force,
-            Set<DirectorName> unhealthy) {
-        var result = hold(director, requested, force, unhealthy);
-        var deadline = states.deadline(director, HoldReason.OPERATOR).orElse(null);
-        if (store == null || deadline == null || !(result instanceof DrainResult.Draining)) {
-            return CompletableFuture.completedFuture(new Outcome(result, Saving.NONE));
+            queue.removeIf(queued -> queued.unsaved && isUnknown(queued.command.director()));
+            transactionWanted = true;
+            updateHolds();
         }
-        var row = new DrainRow(director, author.user(), deadline.untilEpochMillis(), force, ticker.epochMillis());
-        return save(director, row.createdEpochMillis(), (changes, note) -> put(changes, author, row, note))
-                .thenApply(saving -> new Outcome(result, saving));
+        states.notifyListeners();
+        runTransactionIfWanted();
     }
 
-    /// For a drain that the store may refuse because of drains at other gateways. The hold comes last, as it closes
-    /// connections, which cannot be undone. If the store fails, this gateway checks the majority alone.
-    private CompletableFuture<Outcome> saveThenHold(
-            ChangeAuthor author, DirectorName director, DrainDeadline deadline, Set<DirectorName> unhealthy) {
-        var row = new DrainRow(director, author.user(), deadline.untilEpochMillis(), false, ticker.epochMillis());
-        return Objects.requireNonNull(store)
-                .change(changes -> putIfMajorityRemains(changes, author, row, unhealthy))
-                .handle((tooFew, problem) -> {
-                    if (problem == null) {
-                        var result = tooFew.orElseGet(() -> hold(director, deadline, true, unhealthy));
-                        return new Outcome(result, Saving.DONE);
-                    }
-                    var result = hold(director, deadline, false, unhealthy);
-                    if (!(result instanceof DrainResult.Draining)) {
-                        return new Outcome(result, Saving.NONE);
-                    }
-                    warn(director, problem);
-                    saveLater(director, row.createdEpochMillis(), (changes, note) -> put(changes, author, row, note));
-                    return new Outcome(result, Saving.PENDING);
-                });
-    }
-
-    private DrainResult hold(
-            DirectorName director, DrainDeadline deadline, boolean force, Set<DirectorName> unhealthy) {
-        return states.holdUntil(director, HoldReason.OPERATOR, deadline, force, unhealthy);
-    }
-
-    /// Writes a drain or undrain.
-    private interface RowChange {
-        /// @param note for the activity log, of a change that is written late; otherwise empty
-        void write(ChangeTransaction changes, String note);
-    }
-
-    private CompletableFuture<Saving> save(DirectorName director, long epochMillis, RowChange rowChange) {
-        if (unsaved.hasChangeOf(director)) {
-            saveLater(director, epochMillis, rowChange);
-            return CompletableFuture.completedFuture(Saving.PENDING);
+    @Override
+    public synchronized @Nullable Target target(DirectorName director) {
+        if (store == null
+                || !storeRead
+                || queue.stream().anyMatch(queued -> queued.command.director().equals(director))) {
+            return null;
         }
-        return change(changes -> rowChange.write(changes, "")).handle((_, problem) -> {
+        var availability = store.availability();
+        boolean drained = stored.deadlines().containsKey(director);
+        return availability.reachable()
+                        && (drained || ticker.nanos() - availability.sinceNanos() >= OUTAGE_GRACE.toNanos())
+                ? new Target(drained, stored.commandTimes().getOrDefault(director, 0L))
+                : null;
+    }
+
+    @Override
+    public CompletableFuture<Boolean> readDrained(DirectorName director) {
+        return Objects.requireNonNull(store).read(rows -> rows.drain(director).isPresent());
+    }
+
+    private static CompletableFuture<Outcome> withoutSaving(DrainResult result) {
+        return CompletableFuture.completedFuture(new Outcome(result, Saving.NONE));
+    }
+
+    private boolean isUnknown(DirectorName director) {
+        return states.previewUndrain(director) instanceof DrainResult.UnknownDirector;
+    }
+
+    private CompletableFuture<Outcome> submit(
+            ChangeAuthor author, DirectorName director, OperatorDrainCommand.@Nullable Drain drain) {
+        if (isUnknown(director)) {
+            return withoutSaving(new DrainResult.UnknownDirector(director));
+        }
+        QueuedCommand queued;
+        synchronized (this) {
+            queued = new QueuedCommand(
+                    new OperatorDrainCommand(author, director, drain, ticker.nanos(), ticker.epochMillis()));
+            queue.add(queued);
+            transactionWanted = true;
+            updateHolds();
+        }
+        states.notifyListeners();
+        runTransactionIfWanted();
+        return queued.outcome;
+    }
+
+    void runTransactionIfWanted() {
+        List<QueuedCommand> batch;
+        synchronized (this) {
+            if (store == null || transactionRunning || !transactionWanted) {
+                return;
+            }
+            transactionRunning = true;
+            transactionWanted = false;
+            batch = List.copyOf(queue);
+        }
+        var transaction = batch.isEmpty()
+                ? store.read(rows -> new Committed(List.of(), StoredDrains.read(rows, ticker)))
+                : store.change(changes -> write(changes, batch));
+        transaction.whenComplete((committed, problem) -> {
+            var outcomes = problem == null ? onCommitted(batch, committed) : onFailed(problem);
+            try {
+                states.notifyListeners();
+            } finally {
+                outcomes.forEach((queued, outcome) -> queued.outcome.complete(outcome));
+            }
             if (problem == null) {
-                return Saving.DONE;
-            }
-            warn(director, problem);
-            saveLater(director, epochMillis, rowChange);
-            return Saving.PENDING;
-        });
-    }
-
-    private void saveLater(DirectorName director, long epochMillis, RowChange rowChange) {
-        var note = "at " + Instant.ofEpochMilli(epochMillis) + ", while the store was unreachable";
-        unsaved.add(director, changes -> {
-            if (!(states.previewUndrain(director) instanceof DrainResult.UnknownDirector)) {
-                rowChange.write(changes, note);
+                runTransactionIfWanted();
             }
         });
     }
 
-    private static void warn(DirectorName director, Throwable problem) {
-        LOG.log(Level.WARNING, "the drain or undrain of {0} is not saved yet: {1}", director, problem.getMessage());
-    }
-
-    private CompletableFuture<Boolean> change(Consumer<ChangeTransaction> write) {
-        return Objects.requireNonNull(store).change(changes -> {
-            write.accept(changes);
-            return true;
-        });
-    }
-
-    /// @return why it is rejected: with the drains of other gateways too few Directors would remain
-    private Optional<DrainResult> putIfMajorityRemains(
-            ChangeTransaction changes, ChangeAuthor author, DrainRow row, Set<DirectorName> unhealthy) {
-        Optional<DrainResult> tooFew = changes.drain(row.director()).isPresent()
-                ? Optional.empty()
-                : states.tooFewWithout(row.director(), changes.drains(), unhealthy);
-        if (tooFew.isEmpty()) {
-            put(changes, author, row, "");
+    private Committed write(ChangeTransaction changes, List<QueuedCommand> batch) {
+        var verdicts = new ArrayList<DrainCommandWriter.Verdict>();
+        for (var queued : batch) {
+            verdicts.add(writer.write(changes, queued.command, queued.unsaved));
         }
-        return tooFew;
+        return new Committed(verdicts, StoredDrains.read(changes, ticker));
     }
 
-    /// Stores a drain, unless the store has one of that Director with the same or an earlier deadline.
-    private static void put(ChangeTransaction changes, ChangeAuthor author, DrainRow row, String note) {
-        var before = changes.drain(row.director()).orElse(null);
-        if (before == null || before.deadlineEpochMillis() > row.deadlineEpochMillis()) {
-            changes.put(row);
-            changes.logActivity(author.activityEntry(
-                    "Director",
-                    row.director().value(),
-                    "DrainedDirector",
-                    "deadline for requests in flight: " + Instant.ofEpochMilli(row.deadlineEpochMillis())
-                            + (row.forced() ? "; forced" : "") + (note.isEmpty() ? "" : "; " + note)));
+    private synchronized Map<QueuedCommand, Outcome> onCommitted(List<QueuedCommand> batch, Committed committed) {
+        transactionRunning = false;
+        storeRead = true;
+        stored = committed.drains;
+        queue.removeAll(batch);
+        updateHolds();
+        var outcomes = new LinkedHashMap<QueuedCommand, Outcome>();
+        for (int i = 0; i < batch.size(); i++) {
+            outcomes.put(batch.get(i), outcome(batch.get(i).command, committed.verdicts.get(i)));
+        }
+        return outcomes;
+    }
+
+    private Outcome outcome(OperatorDrainCommand command, DrainCommandWriter.Verdict verdict) {
+        if (verdict.refusal() != null) {
+            return new Outcome(verdict.refusal(), Saving.NONE);
+        }
+        if (verdict.superseded()) {
+            LOG.log(
+                    Level.WARNING,
+                    "the {0} of {1} by {2} at {3} is dropped: the store has a later command",
+                    command.drain() == null ? "undrain" : "drain",
+                    command.director(),
+                    command.author().user(),
+                    Instant.ofEpochMilli(command.givenEpochMillis()));
+        }
+        return new Outcome(
+                states.preview(command, /* accepted= */ true), verdict.superseded() ? Saving.SUPERSEDED : Saving.DONE);
+    }
+
+    /// Decides on all waiting commands without the store, so that none waits for a second timeout.
+    private synchronized Map<QueuedCommand, Outcome> onFailed(Throwable problem) {
+        transactionRunning = false;
+        transactionWanted = true;
+        var outcomes = new LinkedHashMap<QueuedCommand, Outcome>();
+        for (var queued : queue.stream().filter(each -> !each.unsaved).toList()) {
+            var result = states.preview(queued.command, /* accepted= */ false);
+            queued.unsaved = result instanceof DrainResult.Draining || result instanceof DrainResult.NotDraining;
+            if (queued.unsaved) {
+                LOG.log(
+                        Level.WARNING,
+                        "the drain or undrain of {0} is not saved yet: {1}",
+                        queued.command.director(),
+                        problem.getMessage());
+                dropOneBeyondLimit();
+            } else {
+                queue.remove(queued);
+            }
+            updateHolds();
+            outcomes.put(queued, new Outcome(result, queued.unsaved ? Saving.PENDING : Saving.NONE));
+        }
+        return outcomes;
+    }
+
+    /// Drops the oldest unsaved command that is followed by another one for the same Director.
+    private void dropOneBeyondLimit() {
+        var directors = queue.stream()
+                .takeWhile(queued -> queued.unsaved)
+                .map(queued -> queued.command.director())
+                .toList();
+        if (directors.size() <= UNSAVED_MAX) {
+            return;
+        }
+        for (int i = 0; i < directors.size(); i++) {
+            if (directors.lastIndexOf(directors.get(i)) > i) {
+                queue.remove(i);
+                LOG.log(
+                        Level.WARNING,
+                        "too many drains and undrains wait for the store: an earlier one of {0} will be missing from"
+                                + " the activity log",
+                        directors.get(i));
+                return;
+            }
         }
     }
 
-    /// An undrain that reaches the store late must leave such a drain alone.
-    private static boolean hasDrainAfter(ChangeTransaction changes, DirectorName director, long epochMillis) {
-        return changes.drain(director)
-                .filter(row -> row.createdEpochMillis() > epochMillis)
-                .isPresent();
-    }
-
-    private static void remove(ChangeTransaction changes, ChangeAuthor author, DirectorName director, String note) {
-        if (changes.drain(director).isPresent()) {
-            changes.removeDrain(director);
-            changes.logActivity(author.activityEntry("Director", director.value(), "UndrainedDirector", note));
-        }
+    private void updateHolds() {
+        var deadlines = new HashMap<>(stored.deadlines());
+        queue.stream().filter(QueuedCommand::isInForce).forEach(queued -> queued.command.applyTo(deadlines));
+        states.replaceOperatorDrains(deadlines, stored);
     }
 }

@@ -51,9 +51,9 @@ record CredentialExpiry(
         var revoked = new HashSet<TokenDigest>();
         for (var row : stored) {
             var expires = row.expiresEpochMillis();
-            if (row.revokedEpochMillis() != null) {
+            if (row.revokesDeclaredToken()) {
                 revoked.add(row.digest());
-            } else if (expires == null || expires > now) {
+            } else if (row.revokedEpochMillis() == null && (expires == null || expires > now)) {
                 first.merge(
                         row.cluster(),
                         new ValidToken(row.name(), expires == null ? Long.MAX_VALUE : expires),

@@ -51,7 +51,9 @@ record DirectorConditionRules(
         if (reported == DirectorRosterEntry.State.UPDATING) {
             return new Condition(State.UPDATING, Severity.ACTIVE, "Its sidecar changes its version.", null);
         }
-        if (eligibility == Eligibility.DRAINING || reported == DirectorRosterEntry.State.DRAINING) {
+        if (eligibility == Eligibility.DRAINING
+                || (eligibility == Eligibility.WITHDRAWN_BY_SIDECAR
+                        && reported == DirectorRosterEntry.State.DRAINING)) {
             return status != null && status.inFlight() > 0
                     ? new Condition(
                             State.DRAINING, Severity.ACTIVE, "Finishes its requests and gets no new ones.", null)

@@ -91,7 +91,7 @@ public final class SnapshotBuilder {
                 restriction.enabled() ? IpAllowList.of(restriction.sources()) : null,
                 tokens.enabled(),
                 TokenDigestIndex.of(
-                        tokens.list().stream().map(SnapshotBuilder::token).toList()),
+                        tokens.list().stream().map(SnapshotBuilder::token).toList(), tokens.revoked()),
                 policies.balancing(),
                 policies.rebalance(),
                 policies.health(),

@@ -103,6 +103,6 @@ final class SnapshotStateMerger {
     }
 
     private static TokenDigestIndex reuse(@Nullable TokenDigestIndex before, TokenDigestIndex declared) {
-        return before != null && (before == declared || before.tokens().equals(declared.tokens())) ? before : declared;
+        return before != null && (before == declared || before.hasSameTokensAs(declared)) ? before : declared;
     }
 }

@@ -43,5 +43,12 @@ public interface ChangeTransaction extends ReadTransaction {
 
     void removeDrain(DirectorName director);
 
+    /// Records when the Director's last drain or undrain was given, and has all gateways notice it. To be called after
+    /// the command's other writes. It needs no entry in the activity log, as the command may have changed nothing.
+    ///
+    /// @param epochMillis by the database's clock
+    /// @param process identifies the gateway process that took the command
+    void recordDrainCommand(DirectorName director, long epochMillis, String process);
+
     void put(CertificateAuthorityAndEnrolmentRows.EnrolmentRow enrolment);
 }

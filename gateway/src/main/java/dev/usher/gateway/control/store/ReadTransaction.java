@@ -37,9 +37,8 @@ public interface ReadTransaction {
     /// All tokens that are not revoked, unsorted.
     List<TokenRow> tokens();
 
-    /// Revoked tokens of the configuration file, unsorted. Their ids are the first digits of their digests; the store
-    /// may also have a cluster with the name of theirs.
-    List<TokenRow> revokedDeclaredTokens();
+    /// The revoked tokens of stored clusters and of the configuration file, unsorted.
+    List<TokenRow> revokedTokens();
 
     /// All tokens of one cluster, including revoked ones, newest first.
     List<TokenRow> tokens(ClusterName cluster);
@@ -60,6 +59,15 @@ public interface ReadTransaction {
     List<DrainRow> drains();
 
     Optional<DrainRow> drain(DirectorName director);
+
+    /// When each Director's last drain or undrain was given; see [ChangeTransaction#recordDrainCommand].
+    Map<DirectorName, Long> drainCommandTimes();
+
+    /// Whether a gateway process other than `process` has stored a drain or undrain that was given after that time.
+    boolean hasDrainCommandAfter(DirectorName director, long epochMillis, String process);
+
+    /// The time by the database's clock, which is the same for all gateways.
+    long databaseEpochMillis();
 
     RolloutRowReader rollouts();
 

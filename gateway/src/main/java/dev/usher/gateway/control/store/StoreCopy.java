@@ -13,7 +13,7 @@ import java.util.Map;
 /// @param directors sorted by name
 /// @param clusters sorted by name
 /// @param overrides changes of clusters that the configuration file declares
-/// @param tokens sorted by id: all that are not revoked, and revoked ones of declared clusters
+/// @param tokens sorted by id, with the revoked ones
 /// @param devices sorted by name
 /// @param drains sorted by Director
 /// @param assignments sorted by Director

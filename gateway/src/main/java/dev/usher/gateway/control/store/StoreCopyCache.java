@@ -91,7 +91,7 @@ public final class StoreCopyCache {
 
     private static List<TokenRow> readTokens(ReadTransaction records) {
         var tokens = new ArrayList<>(records.tokens());
-        tokens.addAll(records.revokedDeclaredTokens());
+        tokens.addAll(records.revokedTokens());
         tokens.sort(Comparator.comparing(TokenRow::id));
         return tokens;
     }

@@ -32,4 +32,10 @@ public record TokenRow(
         listeners = Set.copyOf(listeners);
         sources = List.copyOf(sources);
     }
+
+    /// Whether this row revokes a token of the configuration file, whose id is the first digits of its digest. The
+    /// cluster's name does not tell, as the store may have a cluster with the same name.
+    public boolean revokesDeclaredToken() {
+        return revokedEpochMillis != null && digest.toString().startsWith("sha256:" + id);
+    }
 }

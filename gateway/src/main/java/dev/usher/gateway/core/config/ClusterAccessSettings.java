@@ -1,8 +1,11 @@
 package dev.usher.gateway.core.config;
 
+import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.net.IpRange;
 import dev.usher.membership.configreader.ConfigSection;
 import java.util.List;
+import java.util.Map;
 
 /// Which source addresses and access tokens may use a cluster.
 public record ClusterAccessSettings(Restriction restriction, Tokens tokens) {
@@ -33,10 +36,16 @@ public record ClusterAccessSettings(Restriction restriction, Tokens tokens) {
     /// The cluster's access tokens.
     ///
     /// @param enabled whether requests need one
-    public record Tokens(boolean enabled, List<AccessTokenSettings> list) {
+    /// @param revoked the names of tokens that the store has revoked; they are not in `list`
+    public record Tokens(boolean enabled, List<AccessTokenSettings> list, Map<TokenDigest, TokenName> revoked) {
 
         public Tokens {
             list = List.copyOf(list);
+            revoked = Map.copyOf(revoked);
+        }
+
+        public Tokens(boolean enabled, List<AccessTokenSettings> list) {
+            this(enabled, list, Map.of());
         }
 
         static Tokens read(ConfigSection section, ConfigUniquenessChecker registry) {
@@ -55,8 +64,8 @@ public record ClusterAccessSettings(Restriction restriction, Tokens tokens) {
             new ClusterAccessSettings(new Restriction(false, List.of()), new Tokens(false, List.of()));
 
     /// The same restriction with other tokens.
-    public ClusterAccessSettings withTokens(List<AccessTokenSettings> list) {
-        return new ClusterAccessSettings(restriction, new Tokens(tokens.enabled, list));
+    public ClusterAccessSettings withTokens(List<AccessTokenSettings> list, Map<TokenDigest, TokenName> revoked) {
+        return new ClusterAccessSettings(restriction, new Tokens(tokens.enabled, list, revoked));
     }
 
     static ClusterAccessSettings read(ConfigSection section, ConfigUniquenessChecker registry) {

@@ -1,6 +1,10 @@
 package dev.usher.gateway.core.snapshot;
 
+import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.gateway.core.model.TokenName;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Finds a cluster's access token by its digest: a hash table with open addressing, whose hash is the
@@ -15,12 +19,20 @@ public final class TokenDigestIndex {
     private static final int LONGS_PER_DIGEST = 4;
 
     private final List<Token> tokens;
+    private final Map<TokenDigest, TokenName> revoked;
+    private final @Nullable TokenDigestIndex revokedIndex;
     private final @Nullable Token[] slots;
     private final long[] digests;
 
-    private TokenDigestIndex(List<Token> tokens) {
+    private TokenDigestIndex(List<Token> tokens, Map<TokenDigest, TokenName> revoked) {
         int size = Math.max(2, Integer.highestOneBit(Math.max(1, tokens.size())) << 2);
         this.tokens = tokens;
+        this.revoked = revoked;
+        this.revokedIndex = revoked.isEmpty()
+                ? null
+                : of(revoked.entrySet().stream()
+                        .map(token -> new Token(token.getValue(), token.getKey(), 0, Set.of(), null))
+                        .toList());
         this.slots = new @Nullable Token[size];
         this.digests = new long[size * LONGS_PER_DIGEST];
         tokens.forEach(this::put);
@@ -28,7 +40,12 @@ public final class TokenDigestIndex {
 
     /// @throws IllegalArgumentException when two of `tokens` have the same digest
     public static TokenDigestIndex of(List<Token> tokens) {
-        return new TokenDigestIndex(List.copyOf(tokens));
+        return of(tokens, Map.of());
+    }
+
+    /// The same with revoked tokens, which [#find] and [#tokens] never return.
+    public static TokenDigestIndex of(List<Token> tokens, Map<TokenDigest, TokenName> revoked) {
+        return new TokenDigestIndex(List.copyOf(tokens), Map.copyOf(revoked));
     }
 
     private void put(Token token) {
@@ -50,6 +67,15 @@ public final class TokenDigestIndex {
     /// slot's digest as a whole, never up to the first difference; allocates nothing.
     public @Nullable Token find(long first, long second, long third, long fourth) {
         return slots[slot(first, second, third, fourth)];
+    }
+
+    /// The revoked tokens. All of them count as expired, so none can ever be accepted.
+    public TokenDigestIndex revoked() {
+        return revokedIndex == null ? EMPTY : revokedIndex;
+    }
+
+    public boolean hasSameTokensAs(TokenDigestIndex other) {
+        return tokens.equals(other.tokens) && revoked.equals(other.revoked);
     }
 
     /// The slot that holds this digest, or the free one where it belongs.

@@ -54,7 +54,8 @@ public final class TokenAuthenticationStage {
         return result(routed, current, checkToken(routed, current, token != null, nowMillis));
     }
 
-    /// The cluster's token for a credential; null if it is absent, unknown or not required. Allocates nothing.
+    /// The cluster's token for a credential, even a revoked one; null if it is absent, unknown or not required.
+    /// Allocates nothing.
     public @Nullable Token findToken(RoutedExchange routed, byte[] bytes, int offset, int length) {
         return tokenRequired(routed) && length > 0 && length <= CREDENTIAL_BYTES_MAX
                 ? hashAndFind(routed, bytes, offset, length)
@@ -73,7 +74,7 @@ public final class TokenAuthenticationStage {
             return hasCredential ? RejectionCause.TOKEN_UNKNOWN : RejectionCause.TOKEN_MISSING;
         }
         if (nowMillis >= token.expiresAtMillis()) {
-            return RejectionCause.TOKEN_EXPIRED;
+            return isRevoked(routed, token.digest()) ? RejectionCause.TOKEN_REVOKED : RejectionCause.TOKEN_EXPIRED;
         }
         return inScope(token, routed) ? null : RejectionCause.TOKEN_SCOPE;
     }
@@ -100,7 +101,21 @@ public final class TokenAuthenticationStage {
     }
 
     private static @Nullable Token findByDigest(RoutedExchange routed, TokenDigest digest) {
-        return routed.cluster().tokens().find(digest.first(), digest.second(), digest.third(), digest.fourth());
+        return find(routed, digest.first(), digest.second(), digest.third(), digest.fourth());
+    }
+
+    private static @Nullable Token find(RoutedExchange routed, long first, long second, long third, long fourth) {
+        var tokens = routed.cluster().tokens();
+        var token = tokens.find(first, second, third, fourth);
+        return token != null ? token : tokens.revoked().find(first, second, third, fourth);
+    }
+
+    private static boolean isRevoked(RoutedExchange routed, TokenDigest digest) {
+        return routed.cluster()
+                        .tokens()
+                        .revoked()
+                        .find(digest.first(), digest.second(), digest.third(), digest.fourth())
+                != null;
     }
 
     private @Nullable Token hashAndFind(RoutedExchange routed, byte[] bytes, int offset, int length) {
@@ -110,13 +125,12 @@ public final class TokenAuthenticationStage {
         } catch (DigestException impossible) {
             throw new IllegalStateException(impossible);
         }
-        return routed.cluster()
-                .tokens()
-                .find(
-                        (long) LONG_VIEW.get(digest, 0),
-                        (long) LONG_VIEW.get(digest, 8),
-                        (long) LONG_VIEW.get(digest, 16),
-                        (long) LONG_VIEW.get(digest, 24));
+        return find(
+                routed,
+                (long) LONG_VIEW.get(digest, 0),
+                (long) LONG_VIEW.get(digest, 8),
+                (long) LONG_VIEW.get(digest, 16),
+                (long) LONG_VIEW.get(digest, 24));
     }
 
     private static boolean inScope(Token token, RoutedExchange routed) {

@@ -274,7 +274,7 @@ final class EventLoopState {
         var before = clusters;
         var next = new HashMap<ClusterName, ClusterConnectionPools>();
         for (var cluster : current.clusters().values()) {
-            var previous = before.get(cluster.name());
+            var previous = unlessRecreated(before.get(cluster.name()));
             next.put(
                     cluster.name(),
                     new ClusterConnectionPools(
@@ -294,6 +294,17 @@ final class EventLoopState {
             httpState.liveExchanges().forEach(HttpExchange::reauthorise);
             relayGroups.forEach(RelayGroup::reauthorise);
         });
+    }
+
+    /// This event loop may have missed the snapshot without the cluster. The registry has not: it has dropped the
+    /// states of all the cluster's Directors.
+    private @Nullable ClusterConnectionPools unlessRecreated(@Nullable ClusterConnectionPools previous) {
+        for (int i = 0; previous != null && i < previous.balancingState().directorCount(); i++) {
+            if (shared.directorStates().contains(previous.balancingState().directorState(i))) {
+                return previous;
+            }
+        }
+        return null;
     }
 
     private ClusterBalancingState balancingState(Cluster cluster, @Nullable ClusterConnectionPools previous) {

@@ -176,7 +176,7 @@ final class HttpRequestPipeline implements HttpRelayCallbacks {
             case StageResult.Passed(AuthenticatedExchange(var routed, var newToken)) ->
                 new StageResult.Passed<>(new AuthenticatedExchange(routed, newToken == null ? token : newToken));
             case StageResult.Rejected(var cause, var routed)
-            when cause == RejectionCause.TOKEN_UNKNOWN
+            when (cause == RejectionCause.TOKEN_UNKNOWN || cause == RejectionCause.TOKEN_REVOKED)
                     && token != null
                     && routed != null
                     && routed.cluster().name().equals(before.cluster().name()) -> {

@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Takes a hypothetical exchange through the stages of a real one, without counting or connecting anything. Its
@@ -137,17 +138,20 @@ final class HypotheticalRun {
         var tokens = route.cluster().tokens();
         var digest = sent.digest();
         var found = digest == null
-                ? tokens.tokens().stream()
+                ? Stream.concat(tokens.tokens().stream(), tokens.revoked().tokens().stream())
                         .filter(token -> token.name().equals(sent.name()))
                         .max(Comparator.comparingLong(Token::expiresAtMillis))
                         .orElse(null)
                 : tokens.find(digest.first(), digest.second(), digest.third(), digest.fourth());
-        return found == null ? new Token(sent.name(), UNKNOWN_DIGEST, 0, Set.of(), null) : found;
+        return found == null
+                ? new Token(sent.name(), digest == null ? UNKNOWN_DIGEST : digest, 0, Set.of(), null)
+                : found;
     }
 
     private static @Nullable String tokenProblem(RejectionCause cause, Token token) {
         return switch (cause) {
-            case TOKEN_UNKNOWN -> "the cluster has no token " + token.name() + ", or it was revoked";
+            case TOKEN_UNKNOWN -> "the cluster has no token " + token.name();
+            case TOKEN_REVOKED -> "token " + token.name() + " was revoked";
             case TOKEN_EXPIRED ->
                 "token " + token.name() + " expired on " + Instant.ofEpochMilli(token.expiresAtMillis());
             case TOKEN_SCOPE -> "token " + token.name() + " is not valid at this listener or from this source";

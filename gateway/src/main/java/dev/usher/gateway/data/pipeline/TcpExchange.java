@@ -160,7 +160,7 @@ final class TcpExchange implements TcpRelayCallbacks {
     }
 
     private boolean isRevoked(RejectionCause cause, @Nullable RoutedExchange routed) {
-        return cause == RejectionCause.TOKEN_UNKNOWN
+        return (cause == RejectionCause.TOKEN_UNKNOWN || cause == RejectionCause.TOKEN_REVOKED)
                 && routed != null
                 && routed.cluster()
                         .name()

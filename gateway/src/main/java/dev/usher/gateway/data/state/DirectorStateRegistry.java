@@ -20,6 +20,11 @@ public final class DirectorStateRegistry {
                 key -> new DirectorRuntimeState(key.cluster, key.director));
     }
 
+    /// Whether the Director of `state` has been in every snapshot since that state was created.
+    public boolean contains(DirectorRuntimeState state) {
+        return state.equals(states.get(new Key(state.cluster(), state.name())));
+    }
+
     /// Removes Directors that are no longer in `snapshot`.
     public void retain(ConfigurationSnapshot snapshot) {
         var present = new HashSet<Key>();

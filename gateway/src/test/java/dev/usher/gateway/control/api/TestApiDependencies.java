@@ -4,6 +4,7 @@ import dev.usher.gateway.control.api.events.EventBroadcaster;
 import dev.usher.gateway.control.api.events.EventStreamDependencies;
 import dev.usher.gateway.control.authentication.AuthenticationDependencies;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
+import dev.usher.gateway.control.cluster.DirectorHolds;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.core.explain.ExchangeExplainer;
 import dev.usher.gateway.core.explain.ExplainQuery;
@@ -29,6 +30,7 @@ public final class TestApiDependencies {
         return new AdminApiDependencies(
                 base.gatewayInfo(),
                 base.clusterStates(),
+                base.holds(),
                 base.snapshots(),
                 base.directorStatusProvider(),
                 base.authentication(),
@@ -67,6 +69,7 @@ public final class TestApiDependencies {
         return new AdminApiDependencies(
                 gatewayInfo,
                 clusterStates,
+                new DirectorHolds(clusterStates, storeDependencies == null ? null : storeDependencies.store(), ticker),
                 snapshots,
                 directorStatusProvider,
                 authentication,

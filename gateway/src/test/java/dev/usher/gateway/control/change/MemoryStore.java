@@ -24,6 +24,7 @@ import dev.usher.gateway.control.store.TokenSilence;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.membership.time.Ticker;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -41,6 +42,7 @@ public final class MemoryStore implements Store {
 
     private Rows rows = new Rows();
     private CompletableFuture<?> changesAllowed = CompletableFuture.completedFuture(true);
+    private long reachableSinceNanos;
     private boolean available = true;
 
     @Override
@@ -70,6 +72,15 @@ public final class MemoryStore implements Store {
     /// Changes wait until `allowed` completes, and then run in any order.
     public synchronized void delayChangesUntil(CompletableFuture<?> allowed) {
         changesAllowed = allowed;
+    }
+
+    /// Sets the database's clock.
+    public synchronized void setClock(Ticker clock) {
+        rows.clock = clock;
+    }
+
+    public synchronized void setReachableSince(long nanos) {
+        reachableSinceNanos = nanos;
     }
 
     /// While it is not available, changes fail.
@@ -107,8 +118,8 @@ public final class MemoryStore implements Store {
     }
 
     @Override
-    public Availability availability() {
-        return new Availability(true, 0, 0, "");
+    public synchronized Availability availability() {
+        return new Availability(true, reachableSinceNanos, 0, "");
     }
 
     @Override
@@ -126,6 +137,9 @@ public final class MemoryStore implements Store {
         private final Map<String, CertificateAuthorityAndEnrolmentRows.EnrolmentRow> enrolments = new TreeMap<>();
         private final Map<DirectorName, DrainRow> drains = new TreeMap<>();
         private final Map<DirectorName, SidecarAssignmentRow> assignments = new TreeMap<>();
+        private final Map<DirectorName, Long> commandTimes = new TreeMap<>();
+        private final Map<DirectorName, String> commandProcesses = new TreeMap<>();
+        private Ticker clock = Ticker.system();
         private long assignmentRevision;
         private List<RunningGateway> runningGateways = List.of();
         private final List<String> gatewayAddresses = new ArrayList<>();
@@ -143,6 +157,9 @@ public final class MemoryStore implements Store {
             devices.putAll(other.devices);
             enrolments.putAll(other.enrolments);
             drains.putAll(other.drains);
+            commandTimes.putAll(other.commandTimes);
+            commandProcesses.putAll(other.commandProcesses);
+            clock = other.clock;
             assignments.putAll(other.assignments);
             runningGateways = other.runningGateways;
             assignmentRevision = other.assignmentRevision;
@@ -235,6 +252,28 @@ public final class MemoryStore implements Store {
         }
 
         @Override
+        public void recordDrainCommand(DirectorName director, long epochMillis, String process) {
+            commandTimes.put(director, epochMillis);
+            commandProcesses.put(director, process);
+        }
+
+        @Override
+        public Map<DirectorName, Long> drainCommandTimes() {
+            return Map.copyOf(commandTimes);
+        }
+
+        @Override
+        public boolean hasDrainCommandAfter(DirectorName director, long epochMillis, String process) {
+            return commandTimes.getOrDefault(director, 0L) > epochMillis
+                    && !process.equals(commandProcesses.get(director));
+        }
+
+        @Override
+        public long databaseEpochMillis() {
+            return clock.epochMillis();
+        }
+
+        @Override
         public Map<ClusterName, TokenSilence> tokenSilence(long now, long silentBefore, int listedMax) {
             throw new UnsupportedOperationException();
         }
@@ -312,10 +351,9 @@ public final class MemoryStore implements Store {
         }
 
         @Override
-        public List<TokenRow> revokedDeclaredTokens() {
+        public List<TokenRow> revokedTokens() {
             return tokens.values().stream()
-                    .filter(token -> token.revokedEpochMillis() != null
-                            && token.digest().toString().startsWith("sha256:" + token.id()))
+                    .filter(token -> token.revokedEpochMillis() != null)
                     .toList();
         }
 

@@ -75,7 +75,7 @@ class DirectivesIT {
                 var sidecar = sidecarBehind(proxy)) {
             sidecar.awaitConnected("127.0.0.1:" + proxy.port());
             sidecar.outcomeFor = _ -> null;
-            var result = control.server().sendDrain(DIRECTOR);
+            var result = control.server().sendDirective(DIRECTOR, drain(), Duration.ofSeconds(30));
             ConnectionFaults.await("the directive", () -> sidecar.directives.size() == 1);
 
             sidecar.outcomeFor = _ -> Outcome.DONE;
@@ -93,6 +93,7 @@ class DirectivesIT {
     /// It was undrained while its sidecar was away, which keeps its drain on disk.
     @Test
     void aSidecarWhoseDrainHasEndedIsUndrainedWhenItConnects() {
+        control.drainTargets.store(false);
         try (var sidecar = RecordingSidecar.of(
                 "director-1", folder, control.newEnrolmentKey("director-1"), DirectivesIT::draining, control)) {
             ConnectionFaults.await("the directive", () -> sidecar.directives.size() == 1);
@@ -103,7 +104,7 @@ class DirectivesIT {
 
     @Test
     void aSidecarWhoseDrainIsStoredStaysDrained() {
-        control.storedDrains.add(DIRECTOR);
+        control.drainTargets.store(true);
         try (var sidecar = RecordingSidecar.of(
                 "director-1", folder, control.newEnrolmentKey("director-1"), DirectivesIT::draining, control)) {
             sidecar.awaitConnected(control);

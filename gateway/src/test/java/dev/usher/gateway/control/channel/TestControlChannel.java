@@ -46,7 +46,7 @@ final class TestControlChannel implements AutoCloseable {
     private static final SecretEncryptor ENCRYPTOR = SecretEncryptor.of(SecretEncryptor.newKey());
 
     private final TestCertificates.IssuedCertificate certificate;
-    final Set<DirectorName> storedDrains = ConcurrentHashMap.newKeySet();
+    final FakeDrainTargets drainTargets = new FakeDrainTargets();
     private final Map<DirectorName, DirectorTrafficForSidecar> traffic = new ConcurrentHashMap<>();
     private final GatewayConfiguration configuration;
     private final SqlStore store;
@@ -165,7 +165,7 @@ final class TestControlChannel implements AutoCloseable {
                 authority,
                 clusterStates,
                 ServedClusters.declared(configuration.clusters(), Set.of()),
-                storedDrains::contains,
+                drainTargets,
                 () -> Map.copyOf(traffic),
                 Vertx::vertx,
                 Ticker.system());

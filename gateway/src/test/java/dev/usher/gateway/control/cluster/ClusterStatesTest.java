@@ -109,30 +109,27 @@ class ClusterStatesTest {
 
     @Test
     void followsTheDrainsInTheStore() {
-        state = state.withStoredDrains(Map.of(director(1), deadline(60)));
+        state = state.withOperatorDrains(Map.of(director(1), deadline(60)));
         assertThat(eligibility(1)).isEqualTo(Eligibility.DRAINING);
 
-        drain(2, 60, true, Set.of());
-        state = state.withStoredDrains(Map.of());
+        state = state.withOperatorDrains(Map.of(director(2), deadline(60)));
         assertThat(eligibility(1)).isEqualTo(Eligibility.ELIGIBLE);
         assertThat(eligibility(2)).isEqualTo(Eligibility.DRAINING);
 
-        state = state.withStoredDrains(Map.of(director(2), deadline(60)));
-        undrain(2);
-        state = state.withStoredDrains(Map.of());
+        state = state.withOperatorDrains(Map.of());
         assertThat(eligibility(2)).isEqualTo(Eligibility.ELIGIBLE);
     }
 
     @Test
-    void ofAStoredAndALocalDrainTheEarlierDeadlineCounts() {
+    void aDrainThatIsReadAgainKeepsItsDeadlineUnlessThatHasChanged() {
         drain(1, 60);
         var local = Objects.requireNonNull(state.holds().get(operator(1)));
 
-        state = state.withStoredDrains(
+        state = state.withOperatorDrains(
                 Map.of(director(1), new DrainDeadline(local.untilNanos() - 5, local.untilEpochMillis())));
         assertThat(state.holds()).containsEntry(operator(1), local);
 
-        state = state.withStoredDrains(Map.of(director(1), deadline(30)));
+        state = state.withOperatorDrains(Map.of(director(1), deadline(30)));
         assertThat(state.holds()).containsEntry(operator(1), deadline(30));
     }
 
@@ -153,10 +150,10 @@ class ClusterStatesTest {
 
     @Test
     void removingAStoredDrainDoesNotEndTheSidecarsDrain() {
-        state = state.withStoredDrains(Map.of(director(1), deadline(60)));
+        state = state.withOperatorDrains(Map.of(director(1), deadline(60)));
         state = state.hold(shutdown(1), deadline(90), false, Set.of(), NOW).state();
 
-        state = state.withStoredDrains(Map.of());
+        state = state.withOperatorDrains(Map.of());
 
         assertThat(state.drain(director(1))).isEqualTo(deadline(90));
     }
@@ -173,7 +170,7 @@ class ClusterStatesTest {
 
     @Test
     void aStoredDrainOfAnUnknownDirectorIsIgnored() {
-        state = state.withStoredDrains(Map.of(director(9), deadline(60)));
+        state = state.withOperatorDrains(Map.of(director(9), deadline(60)));
 
         assertThat(state.holds()).isEmpty();
     }

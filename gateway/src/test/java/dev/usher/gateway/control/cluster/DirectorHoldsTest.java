@@ -13,9 +13,7 @@ import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.membership.time.FakeTicker;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +27,7 @@ class DirectorHoldsTest {
     private final MemoryStore store = new MemoryStore();
     private final FakeTicker time = new FakeTicker();
     private final ClusterStateTracker states = new ClusterStateTracker(List.of(ClusterFixtures.cluster(3)), time);
-    private final Deque<Runnable> retries = new ArrayDeque<>();
+    private final List<DirectorHolds> gateways = new ArrayList<>();
     private final DirectorHolds holds = holds(states);
 
     @Test
@@ -79,7 +77,7 @@ class DirectorHoldsTest {
     @Test
     void anUndrainWhileTheStoreIsAwayIsSavedWhenItAnswers() {
         drain(holds, 1, TIMEOUT, false);
-        states.applyStoredDrains(storedDrains());
+        holds.onStoreCopy(storedDrains());
         store.setAvailable(false);
 
         assertThat(holds.undrain(AUTHOR, director(1)).join().saving()).isEqualTo(Saving.PENDING);
@@ -89,7 +87,7 @@ class DirectorHoldsTest {
         runRetries();
 
         assertThat(storedDrains()).isEmpty();
-        assertThat(retries).isEmpty();
+        assertThat(holds.target(director(1))).as("nothing waits for the store").isNotNull();
     }
 
     @Test
@@ -103,9 +101,9 @@ class DirectorHoldsTest {
         runRetries();
 
         assertThat(storedDrains()).extracting(DrainRow::director).containsExactly(director(1));
-        states.applyStoredDrains(storedDrains());
+        holds.onStoreCopy(storedDrains());
         runRetries();
-        assertThat(retries).isEmpty();
+        assertThat(holds.target(director(1))).as("nothing waits for the store").isNotNull();
     }
 
     @Test
@@ -174,11 +172,11 @@ class DirectorHoldsTest {
         assertThat(states.isHeld(director(1))).isTrue();
 
         otherGateway().undrain(AUTHOR, director(1)).join();
-        states.applyStoredDrains(storedDrains());
+        holds.onStoreCopy(storedDrains());
         runRetries();
 
         assertThat(states.isHeld(director(1))).isFalse();
-        assertThat(retries).isEmpty();
+        assertThat(holds.target(director(1))).as("nothing waits for the store").isNotNull();
     }
 
     @Test
@@ -312,9 +310,7 @@ class DirectorHoldsTest {
     }
 
     private void runRetries() {
-        for (int due = retries.size(); due > 0; due--) {
-            retries.remove().run();
-        }
+        gateways.forEach(DirectorHolds::runTransactionIfWanted);
     }
 
     private DirectorHolds otherGateway() {
@@ -322,7 +318,10 @@ class DirectorHoldsTest {
     }
 
     private DirectorHolds holds(ClusterStateTracker tracker) {
-        return new DirectorHolds(tracker, store, time, retries::add);
+        store.setClock(time);
+        store.setReachableSince(time.nanos() - TIMEOUT.toNanos());
+        gateways.add(new DirectorHolds(tracker, store, time));
+        return gateways.getLast();
     }
 
     private static Outcome drain(DirectorHolds gateway, int number, Duration timeout, boolean force) {

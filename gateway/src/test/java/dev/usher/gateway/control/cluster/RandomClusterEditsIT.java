@@ -115,7 +115,9 @@ class RandomClusterEditsIT {
                     records.devices(),
                     records.tokens(),
                     records.overrides(),
-                    records.revokedDeclaredTokens(),
+                    records.revokedTokens().stream()
+                            .filter(TokenRow::revokesDeclaredToken)
+                            .toList(),
                     log.isEmpty() ? 0 : log.getFirst().id());
         }
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
 import dev.usher.gateway.testkit.ConnectionFaults;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -60,6 +62,21 @@ class TokenTrafficIT {
             }
             assertThat(gateway.logEntry(0).cause()).isEqualTo(RejectionCause.TOKEN_REVOKED);
             other.reset();
+        }
+    }
+
+    @Test
+    void aNewRequestWithARevokedTokenIsLoggedAsSuch() throws Exception {
+        try (var gateway = gateway();
+                var client = RawClient.connect(gateway.port())) {
+            gateway.changeAccess(null, TokenDigestIndex.of(List.of(), Map.of(ONE, new TokenName("one"))));
+
+            client.send("GET / HTTP/1.1\r\nHost: usher\r\nAuthorization: Bearer token-one\r\n\r\n");
+
+            assertThat(client.reply().status()).isEqualTo(401);
+            assertThat(gateway.logEntry(0).cause()).isEqualTo(RejectionCause.TOKEN_REVOKED);
+            assertThat(resultOf(gateway.dataPlane().tokenUsage().takeCutExchanges(Set.of(ONE))))
+                    .isEmpty();
         }
     }
 

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.status.TrafficLedger;
 import dev.usher.gateway.core.status.TrafficStep;
 import dev.usher.gateway.data.state.DirectorHealth;
@@ -22,6 +23,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
@@ -59,6 +61,29 @@ class TrafficLedgerIT {
 
             assertThat(sending.get()).isTrue();
             assertThat(counts(sum.plus(take(gateway)))).isEqualTo(Map.of("requests", 200L, "handed over", 200L));
+            assertThat(take(gateway)).isEqualTo(TrafficLedger.EMPTY);
+        }
+    }
+
+    @Test
+    void aRecreatedClusterStartsWithoutCountsOnAnEventLoopThatMissedItsDeletion() throws IOException {
+        try (var gateway = TestGatewayOptions.with(StubDirector.answering("one"))
+                        .withHealthChecks()
+                        .start();
+                var client = RawClient.connect(gateway.port())) {
+            client.get("/");
+            gateway.awaitIdle();
+
+            gateway.runOnEventLoop(() -> {
+                var deleted = new ArrayList<ConfigurationSnapshot>();
+                gateway.publish(before -> {
+                    deleted.add(before);
+                    return new ConfigurationSnapshot(0, before.listeners(), Map.of());
+                });
+                gateway.publish(_ -> deleted.getFirst());
+            });
+            gateway.awaitReauthorised();
+
             assertThat(take(gateway)).isEqualTo(TrafficLedger.EMPTY);
         }
     }

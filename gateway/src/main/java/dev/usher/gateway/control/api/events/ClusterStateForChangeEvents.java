@@ -111,7 +111,7 @@ record ClusterStateForChangeEvents(
         var spec = view.settings();
         return new VisibleCluster(
                 condition == null ? null : condition.withoutTime(),
-                spec.withAccess(spec.access().withTokens(List.of())),
+                spec.withAccess(spec.access().withTokens(List.of(), Map.of())),
                 view.presentDirectors(),
                 roster != null && roster.connected(),
                 view.targetRevision(),

@@ -31,6 +31,12 @@ final class SqlChangeTransaction extends SqlReadTransaction implements ChangeTra
             insert into activity (id, user_name, user_ip, object_type, object, action, description, search, created)
             values (?, ?, ?, ?, ?, ?, ?, ?, ?)""";
 
+    private static final String PUT_DRAIN_COMMAND = """
+            insert into drain_command (director, given, process, activity)
+            values (?, ?, ?, (select value from counter where kind = 'activity'))
+            on conflict (director) do update
+            set given = excluded.given, process = excluded.process, activity = excluded.activity""";
+
     private final SqlStatementRunner sql;
     private final ChangeCounterUpdater counters;
     private final Ticker ticker;
@@ -104,6 +110,7 @@ final class SqlChangeTransaction extends SqlReadTransaction implements ChangeTra
     public void removeDirector(DirectorName name) {
         sql.update("delete from enrolment where director = ?", name);
         sql.update("delete from drain where director = ?", name);
+        sql.update("delete from drain_command where director = ?", name);
         sql.update("delete from assignment where director = ?", name);
         if (sql.update("delete from director where name = ?", name) > 0) {
             counters.markDirectorsChanged();
@@ -184,6 +191,14 @@ final class SqlChangeTransaction extends SqlReadTransaction implements ChangeTra
         if (sql.update("delete from drain where director = ?", director) > 0) {
             counters.markDirectorsChanged();
         }
+    }
+
+    @Override
+    public void recordDrainCommand(DirectorName director, long epochMillis, String process) {
+        sql.update(PUT_DRAIN_COMMAND, director, epochMillis, process);
+        // A gateway of release c3bdc7bb compares this column with the time of an undrain that it saves late.
+        sql.update("update drain set created = ? where director = ?", epochMillis, director);
+        counters.incrementAndGet("directors");
     }
 
     @Override

@@ -133,8 +133,8 @@ class SqlReadTransaction implements ReadTransaction {
     }
 
     @Override
-    public final List<TokenRow> revokedDeclaredTokens() {
-        return rows(RowFormat.TOKEN, "select * from token where revoked is not null and id = substr(digest, 8, 32)");
+    public final List<TokenRow> revokedTokens() {
+        return rows(RowFormat.TOKEN, "select * from token where revoked is not null");
     }
 
     @Override
@@ -190,6 +190,35 @@ class SqlReadTransaction implements ReadTransaction {
     @Override
     public final Optional<DrainRow> drain(DirectorName director) {
         return find(RowFormat.DRAIN, "director", director);
+    }
+
+    @Override
+    public final Map<DirectorName, Long> drainCommandTimes() {
+        return sql
+                .list("select * from drain_command", row -> Map.entry(row.text("director"), row.number("given")))
+                .stream()
+                .filter(row -> NameSyntax.isValid(row.getKey()))
+                .collect(Collectors.toMap(row -> new DirectorName(row.getKey()), Map.Entry::getValue));
+    }
+
+    /// Released gateways do not write `drain_command`. Their commands are the entries of the activity log that are
+    /// newer than its row.
+    @Override
+    public final boolean hasDrainCommandAfter(DirectorName director, long epochMillis, String process) {
+        var recorded = "select given from drain_command where director = ? and given > ? and process <> ?";
+        var logged = """
+                select id from activity where object = ? and created > ?
+                and action || '' in ('DrainedDirector', 'UndrainedDirector')
+                and id > coalesce((select activity from drain_command where director = ?), 0) limit 1""";
+        return sql.findFirst(recorded, _ -> true, director, epochMillis, process)
+                        .isPresent()
+                || sql.findFirst(logged, _ -> true, director, epochMillis, director)
+                        .isPresent();
+    }
+
+    @Override
+    public final long databaseEpochMillis() {
+        return rollouts().nowMillis();
     }
 
     @Override

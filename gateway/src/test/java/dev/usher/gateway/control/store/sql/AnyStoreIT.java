@@ -9,6 +9,7 @@ import static dev.usher.gateway.control.store.sql.SampleRows.token;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usher.gateway.control.store.ActivityLogEntry;
 import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows;
 import dev.usher.gateway.control.store.ChangeTransaction;
 import dev.usher.gateway.control.store.DeviceRow;
@@ -19,6 +20,7 @@ import dev.usher.gateway.control.store.SidecarAssignmentRow;
 import dev.usher.gateway.control.store.StoreChangeCounters;
 import dev.usher.gateway.control.store.StoreConstraintViolationException;
 import dev.usher.gateway.control.store.StoreUnavailableException;
+import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.control.store.TokenSilence;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
@@ -254,7 +256,32 @@ abstract class AnyStoreIT extends AnyStoreActivityLogIT {
             changes.put(declared);
         });
 
-        assertThat(rows(ReadTransaction::revokedDeclaredTokens)).containsExactly(declared);
+        assertThat(rows(ReadTransaction::revokedTokens))
+                .hasSize(2)
+                .filteredOn(TokenRow::revokesDeclaredToken)
+                .containsExactly(declared);
+    }
+
+    @Test
+    void drainCommandsOfOtherProcessesAndOfReleasedGatewaysAreFoundByTheirTime() throws Exception {
+        var name = new DirectorName("a");
+        var entry = new ActivityLogEntry("a@b", "", "Director", "a", "DrainedDirector", "");
+        change(changes -> {
+            changes.put(new DrainRow(name, "a@b", 1, false, 1));
+            changes.logActivity(entry);
+            changes.recordDrainCommand(name, 100, "one");
+
+            assertThat(changes.drain(name).orElseThrow().createdEpochMillis()).isEqualTo(100);
+            assertThat(changes.hasDrainCommandAfter(name, 99, "other")).isTrue();
+            assertThat(changes.hasDrainCommandAfter(name, 99, "one")).isFalse();
+            assertThat(changes.hasDrainCommandAfter(name, 100, "other")).isFalse();
+
+            changes.logActivity(entry);
+            assertThat(changes.hasDrainCommandAfter(name, 100, "one")).isTrue();
+
+            changes.removeDirector(name);
+            assertThat(changes.drainCommandTimes()).isEmpty();
+        });
     }
 
     @Test

@@ -51,12 +51,13 @@ class QueryPlansIT {
             "select * from member order by cluster, position",
             "select * from cluster_override",
             "select * from drain",
+            "select * from drain_command",
             "select * from enrolment",
             "select * from assignment",
             "select distinct revision from assignment order by revision",
             "update assignment set revision = ? where revision = ?",
             "select * from token where revoked is null",
-            "select * from token where revoked is not null and id = substr(digest, 8, 32)");
+            "select * from token where revoked is not null");
 
     @TempDir
     private Path folder = Path.of("");
@@ -149,6 +150,7 @@ class QueryPlansIT {
         changes.put(director("a"));
         changes.put(cluster("west", "a"));
         changes.put(new DrainRow(new DirectorName("a"), "a@b", 1, false, 1));
+        changes.recordDrainCommand(new DirectorName("a"), 1, "p");
         changes.put(new ClusterOverrideRow(new ClusterName("east"), false, 1));
         changes.put(token("t", "west", "ci", 1));
         changes.put(new DeviceRow("fw", "firewall", null, null, null, 1, 1));
@@ -185,10 +187,12 @@ class QueryPlansIT {
         records.overrides();
         records.drains();
         records.drain(director);
+        records.drainCommandTimes();
+        records.hasDrainCommandAfter(director, 5, "p");
         records.override(cluster);
         records.clusterOf(director);
         records.tokens();
-        records.revokedDeclaredTokens();
+        records.revokedTokens();
         records.tokens(cluster);
         records.token("t");
         records.devices();

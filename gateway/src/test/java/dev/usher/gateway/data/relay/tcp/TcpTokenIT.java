@@ -8,6 +8,7 @@ import static dev.usher.gateway.testkit.Sockets.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
 import dev.usher.gateway.testkit.SocketDirector;
 import dev.usher.gateway.testkit.TestGateway;
@@ -15,6 +16,8 @@ import dev.usher.gateway.testkit.TestGatewayOptions;
 import dev.usher.membership.time.Ticker;
 import java.io.IOException;
 import java.net.SocketException;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -119,16 +122,18 @@ class TcpTokenIT {
         }
     }
 
-    @Test
-    void revokingEndsTheConnectionAndCountsIt() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void revokingEndsTheConnectionAndCountsIt(boolean inStore) throws IOException {
         try (var gateway = gateway("token: first_line").start();
                 var device = connect(gateway.port())) {
             write(device, "Bearer sesame\nx");
             expect(director.accept(), "x");
             var usage = gateway.dataPlane().tokenUsage();
             var digests = usage.inFlightExchanges().join().keySet();
+            var revoked = Map.of(digests.iterator().next(), new TokenName("old"));
 
-            gateway.changeAccess(null, TokenDigestIndex.EMPTY);
+            gateway.changeAccess(null, TokenDigestIndex.of(List.of(), inStore ? revoked : Map.of()));
 
             expectReset(device);
             assertThat(gateway.logEntry(0).cause()).isEqualTo(RejectionCause.TOKEN_REVOKED);

@@ -1,0 +1,32 @@
+package dev.usher.gateway.control.cluster;
+
+import dev.usher.gateway.control.change.ChangeAuthor;
+import dev.usher.gateway.core.model.DirectorName;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// One drain or undrain that an operator gave at this gateway. *Immutable.*
+///
+/// @param drain null for an undrain
+/// @param givenNanos by the monotonic clock
+/// @param givenEpochMillis the same moment by this gateway's wall clock; for people
+record OperatorDrainCommand(
+        ChangeAuthor author,
+        DirectorName director,
+        @Nullable Drain drain,
+        long givenNanos,
+        long givenEpochMillis) {
+
+    /// @param unhealthy Directors that fail the gateway's health checks
+    record Drain(DrainDeadline deadline, boolean force, Set<DirectorName> unhealthy) {}
+
+    /// Changes the deadlines of the drained Directors, which are in milliseconds since the epoch.
+    void applyTo(Map<DirectorName, Long> deadlines) {
+        if (drain == null) {
+            deadlines.remove(director);
+        } else {
+            deadlines.merge(director, drain.deadline.untilEpochMillis(), Math::min);
+        }
+    }
+}
