@@ -25,6 +25,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,6 +60,7 @@ class GrpcInteropIT {
     }
 
     @Test
+    @Tag("soak")
     void casesPassWithoutTls() throws Exception {
         startServers(false);
         try (var _ = new PackagedGateway(folder, yaml("", ""))) {

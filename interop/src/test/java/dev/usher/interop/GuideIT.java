@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,19 +44,21 @@ class GuideIT {
     private Path databaseFolder = Path.of("");
 
     @Test
-    void everyBlockOfTheGuideWorks() throws IOException {
-        var guide = withFreePorts(fromStep(1, "getting-started.md") + fromStep(7, "production.md"));
-        assertThat(BLOCK.matcher(guide).replaceAll(""))
-                .as("blocks that would not run")
-                .doesNotContain("```", "~~~", "\n    ");
+    void everyBlockOfGettingStartedWorks() throws IOException {
+        try (var shell = new GuideShell(folder, ChildJvm.projectFile("."))) {
+            runSteps(shell, fromStep(1, "getting-started.md"));
+            assertThat(shell.run("cat gateway*.log")).containsOnlyOnce("First user:");
+        }
+    }
 
+    @Test
+    @Tag("soak")
+    void everyBlockOfTheGuideWorks() throws IOException {
         try (var postgresql = new GuideShell(databaseFolder, databaseFolder);
                 var shell = new GuideShell(folder, ChildJvm.projectFile("."))) {
             startPostgresql(postgresql);
             try {
-                for (var step : guide.split("(?m)^## ", -1)) {
-                    runStep(shell, step);
-                }
+                runSteps(shell, fromStep(1, "getting-started.md") + fromStep(7, "production.md"));
                 Eventually.holds(
                         "the guide stops all that it started",
                         TIMEOUT,
@@ -67,6 +70,15 @@ class GuideIT {
             } finally {
                 postgresql.run("$owner $bin/pg_ctl -D data stop -m immediate");
             }
+        }
+    }
+
+    private void runSteps(GuideShell shell, String guide) throws IOException {
+        assertThat(BLOCK.matcher(guide).replaceAll(""))
+                .as("blocks that would not run")
+                .doesNotContain("```", "~~~", "\n    ");
+        for (var step : withFreePorts(guide).split("(?m)^## ", -1)) {
+            runStep(shell, step);
         }
     }
 

@@ -40,6 +40,7 @@ class RebalanceCommandIT {
     }
 
     @Test
+    @Tag("soak")
     void itReachesTheOtherGatewaysOfTheStore() throws Exception {
         try (var server = TestPostgresql.start()) {
             var store = "store: {url: \"%s\", secret_key: \"%s\"}"

@@ -49,6 +49,7 @@ class StoreOutageIT {
     }
 
     @Test
+    @Tag("soak")
     void theStoreCopyIsServedWhileAnotherProcessLocksTheSqliteFile() throws IOException {
         var file = folder.resolve("usher.db");
         Files.writeString(folder.resolve("usher.db.key"), StoreEditor.SECRET_KEY);

@@ -137,6 +137,7 @@ class StoredDrainIT {
     }
 
     @Test
+    @Tag("soak")
     void otherGatewaysFollowADrainRequestedDuringAStoreOutage() throws Exception {
         try (var server = TestPostgresql.start()) {
             var database = server.createDatabase();

@@ -130,6 +130,7 @@ class TakeoverIT {
     }
 
     @Test
+    @Tag("soak")
     void theOldProcessGoesOnWhenANewOneFails() throws Exception {
         try (var gateway = new ReplaceableGateway(folder);
                 var occupied = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.time.Instant;
 import java.util.List;
 import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Creates clusters in the console.
@@ -135,6 +136,7 @@ class ClusterWizardIT extends BrowserTestCase {
     }
 
     @Test
+    @Tag("soak")
     void aReloadKeepsEverythingButThePrivateKey() throws IOException {
         var credentials = TestMeshAuthority.selfSigned(
                 "CN=own", TestMeshAuthority.keyPair("EC"), Instant.EPOCH, Instant.parse("2090-01-01T00:00:00Z"));

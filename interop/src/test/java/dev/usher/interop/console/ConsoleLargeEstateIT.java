@@ -97,6 +97,7 @@ class ConsoleLargeEstateIT extends BrowserTestCase {
     }
 
     @Test
+    @Tag("soak")
     void tenTabsAllGetEvents() {
         var context = withPausedClock(login(large, ConsoleUser.ADMIN));
         var tabs = IntStream.range(0, 10)

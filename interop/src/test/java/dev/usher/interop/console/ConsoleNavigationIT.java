@@ -20,6 +20,7 @@ import java.net.URLEncoder;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Login, logout, addresses without a page, the first steps, and what all pages have in common.
@@ -106,6 +107,7 @@ class ConsoleNavigationIT extends BrowserTestCase {
     }
 
     @Test
+    @Tag("soak")
     void aLostStreamShowsTheAgeOfTheDataUntilItIsBack() {
         var page = open(withPausedClock(login(gateway(), ConsoleUser.ADMIN)), "/directors");
         var freshness = page.getByRole(AriaRole.BANNER).getByRole(AriaRole.STATUS);

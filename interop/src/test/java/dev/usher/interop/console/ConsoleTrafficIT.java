@@ -14,12 +14,14 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Health and traffic of running Directors, in lists and details.
 class ConsoleTrafficIT extends BrowserTestCase {
 
     @Test
+    @Tag("soak")
     void aDegradedClusterComesFirstButNoRowJumps() {
         fleet().cluster("calm");
         var directors = fleet().cluster("shaky");

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -99,6 +100,7 @@ class DirectorAndDeviceFormsIT extends BrowserTestCase {
     }
 
     @Test
+    @Tag("soak")
     void directorsOfAClusterGetItsChangesAndCanOnlyBeDrained() {
         fleet().cluster("busy");
         var form = new FormPage(open("/clusters/busy"));

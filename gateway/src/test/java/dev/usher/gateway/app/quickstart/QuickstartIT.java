@@ -70,6 +70,7 @@ class QuickstartIT {
     }
 
     @Test
+    @Tag("soak")
     void otherDirectorsAnswerWhileOneIsDown(@TempDir Path workingDirectory) throws Exception {
         try (var quickstart =
                 RunningQuickstart.start(launcher, workingDirectory.resolve("data dir"), workingDirectory)) {

@@ -91,6 +91,7 @@ class ControlChannelProcessIT {
     }
 
     @Test
+    @Tag("soak")
     void aNewCertificateIsServedAndStreamsStayOpen() throws IOException {
         var ports = new LocalPorts();
         int controlPort = ports.findFree();

@@ -90,6 +90,7 @@ class TwoGatewaysIT {
     }
 
     @Test
+    @Tag("soak")
     void oneOfTwoConcurrentCreationsOfANameSucceeds() {
         var log = new ArrayList<String>();
         for (int round = 0; round < ROUNDS; round++) {
