@@ -116,7 +116,7 @@ public class PickBenchmark {
         int pick(long key) {
             var choice = rotation.startChoice(0);
             rotation.applyCircuitBreaker(choice);
-            rotation.applyPreferences(choice);
+            picker.applyPreferencesAndRefusals(choice);
             return picker.pick(choice, key);
         }
     }

@@ -70,6 +70,11 @@ public sealed interface HostLookup permits HostLookup.Literal, RefreshedHostLook
     /// `address` has accepted a connection for which `first` was tried first.
     default void onConnected(InetAddress address, int port, InetAddress first) {}
 
+    /// A TCP port at which the host has accepted a connection; -1 if none is known.
+    default int acceptingPort() {
+        return -1;
+    }
+
     /// An IP address, which needs no look-up.
     record Literal(List<InetAddress> addresses) implements HostLookup {}
 }

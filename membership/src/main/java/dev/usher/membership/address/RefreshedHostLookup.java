@@ -54,6 +54,7 @@ final class RefreshedHostLookup implements HostLookup {
     private final Map<Integer, CompletableFuture<Boolean>> early = new HashMap<>();
 
     private final BitSet portsThatAccepted = new BitSet();
+    private int acceptingPort = -1;
 
     /// @param executor runs the look-ups, which block
     RefreshedHostLookup(String name, AddressSource source, Timers timers, Executor executor) {
@@ -110,12 +111,18 @@ final class RefreshedHostLookup implements HostLookup {
     @Override
     public synchronized void onConnected(InetAddress address, int port, InetAddress first) {
         portsThatAccepted.set(port);
+        acceptingPort = port;
         if (address.equals(failed)) {
             failed = null;
         }
         if (!address.equals(first) && first.equals(address()) && addresses.contains(address)) {
             use(address, addresses);
         }
+    }
+
+    @Override
+    public synchronized int acceptingPort() {
+        return acceptingPort;
     }
 
     /// Asks again first, as the JDK caches what it gets.

@@ -24,6 +24,8 @@ public final class DirectorPicker {
     /// A Director's refusal rate may be so much above the lowest by chance.
     private static final int REFUSAL_TOLERANCE = EndpointHealth.ALL_REFUSED * 15 / 100;
 
+    private static final int NEARLY_ALL_REFUSED = EndpointHealth.ALL_REFUSED * 75 / 100;
+
     /// A Director that refuses everything stays in a tenth of the choices, which shows when it has recovered.
     private static final int PASS_OVER_MAX = EndpointHealth.ALL_REFUSED * 90 / 100;
 
@@ -51,9 +53,9 @@ public final class DirectorPicker {
     ///
     /// @param key from [HashKeys#ofChannel]; 0 excludes nobody
     public void keepChannel(DirectorChoice choice, long key) {
-        if (key != 0 && choice.remaining() != 0) {
-            service.applyWeightsAndZones(choice);
-            choice.excludeAllBut(1L << channels.first(key, choice.remaining()), ExclusionReason.OTHER_CHANNEL);
+        long owners = key == 0 ? 0 : service.channelOwners();
+        if (owners != 0) {
+            choice.excludeAllBut(1L << channels.first(key, owners), ExclusionReason.OTHER_CHANNEL);
         }
     }
 
@@ -62,9 +64,7 @@ public final class DirectorPicker {
     /// @param key from [HashKeys]; only `consistent_hash` uses it
     /// @return its index, or -1 when none remains
     public int pick(DirectorChoice choice, long key) {
-        if (settings.policy() != BalancingPolicy.CONSISTENT_HASH) {
-            passOverRefusing(choice);
-        }
+
         return pickByPolicy(choice, key, EndpointHealth::load);
     }
 
@@ -74,8 +74,23 @@ public final class DirectorPicker {
         return pickByPolicy(choice, key, EndpointHealth::inFlight);
     }
 
-    /// Excludes Directors at random, the more often the more they refuse compared with the best one.
-    private void passOverRefusing(DirectorChoice choice) {
+    /// Does for a request what [ServiceRotation#applyPreferences] does, and passes over Directors that refuse. Only one
+    /// that refuses nearly everything loses requests to standbys, to other zones, or against their hash.
+    public void applyPreferencesAndRefusals(DirectorChoice choice) {
+        boolean hashes = settings.policy() == BalancingPolicy.CONSISTENT_HASH;
+        service.applySlowness(choice);
+        if (!hashes || settings.hashLoadLimitPercent() != 0) {
+            passOverRefusing(choice, NEARLY_ALL_REFUSED, EndpointHealth.ALL_REFUSED);
+        }
+        service.applyWeightsAndZones(choice);
+        if (!hashes) {
+            passOverRefusing(choice, REFUSAL_TOLERANCE, NEARLY_ALL_REFUSED);
+        }
+    }
+
+    /// Excludes Directors at random, the more often the more their refusal rate exceeds the lowest, if it does so by
+    /// more than `excessMin` and at most `excessMax`.
+    private void passOverRefusing(DirectorChoice choice, int excessMin, int excessMax) {
         int lowest = EndpointHealth.ALL_REFUSED;
         int highest = 0;
         for (long bits = choice.remaining(); bits != 0; bits &= bits - 1) {
@@ -84,10 +99,11 @@ public final class DirectorPicker {
             highest = Math.max(highest, rate);
         }
         for (long bits = highest == 0 ? 0 : choice.remaining(); bits != 0; bits &= bits - 1) {
-            int excess = endpoint(Long.numberOfTrailingZeros(bits)).refusalRate() - lowest - REFUSAL_TOLERANCE;
-            if (excess > 0
+            int excess = endpoint(Long.numberOfTrailingZeros(bits)).refusalRate() - lowest;
+            if (excess > excessMin
+                    && excess <= excessMax
                     && random.nextInt(EndpointHealth.ALL_REFUSED)
-                            < Math.min(PASS_OVER_MAX, PASS_OVER_FACTOR * excess)) {
+                            < Math.min(PASS_OVER_MAX, PASS_OVER_FACTOR * (excess - REFUSAL_TOLERANCE))) {
                 choice.prefer(~Long.lowestOneBit(bits), ExclusionReason.REFUSING);
             }
         }

@@ -2,14 +2,18 @@ package dev.usher.gateway.data.health;
 
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.membership.address.HostLookup;
+import dev.usher.membership.probe.Probe;
 import dev.usher.membership.probe.ProbeListener;
 import dev.usher.membership.probe.ProbeResult;
 import dev.usher.membership.probe.ProbeResult.Cause;
+import dev.usher.membership.probe.ProbeTarget;
+import dev.usher.membership.time.Ticker;
 import dev.usher.membership.time.Timers;
 import io.netty.channel.ChannelException;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.unix.Socket;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.PortUnreachableException;
 import java.nio.ByteBuffer;
@@ -74,7 +78,33 @@ final class DirectorUdpPortCheck implements HealthCheckScheduler.RepeatedCheck {
             return new ProbeResult(Cause.ANSWERED, "the UDP port refuses no datagram", 0);
         } catch (IOException | ChannelException | InterruptedException failure) {
             var _ = host.onFailure(target, address.port());
+            tryOtherAddresses(target);
             return new ProbeResult(Cause.REFUSED, failure.toString(), 0);
+        }
+    }
+
+    /// Health checks may have moved a host name to an address at which only TCP is served. Another address must accept
+    /// TCP too, since one that is gone refuses no datagram either.
+    private void tryOtherAddresses(InetAddress refusing) {
+        int tcpPort = host.acceptingPort();
+        for (var other : host.addresses()) {
+            if (tcpPort > 0 && !other.equals(refusing) && servesBoth(other, tcpPort)) {
+                host.onConnected(other, tcpPort, refusing);
+                return;
+            }
+        }
+    }
+
+    private boolean servesBoth(InetAddress other, int tcpPort) {
+        var tcp = new ProbeTarget.Tcp(other.getHostAddress(), tcpPort, null);
+        if (!new Probe(tcp, INTERVAL, Ticker.system()).run().ok()) {
+            return false;
+        }
+        try {
+            sendAndWait(new InetSocketAddress(other, address.port()));
+            return stopped.getCount() > 0;
+        } catch (IOException | ChannelException | InterruptedException _) {
+            return false;
         }
     }
 

@@ -74,7 +74,7 @@ final class UpstreamConnector implements UpstreamConnectionPool.ConnectCallback 
         var request = exchange.requestHead();
         service.picker().keepChannel(choice, HashKeys.ofChannel(exchange.authenticated(), request));
         rotation.applyCircuitBreaker(choice);
-        rotation.applyPreferences(choice);
+        service.picker().applyPreferencesAndRefusals(choice);
         if (tried.all() == 0) {
             choice.excludeAllBut(
                     reconnectTargets.narrow(choice.remaining(), rotation.cluster(), exchange),

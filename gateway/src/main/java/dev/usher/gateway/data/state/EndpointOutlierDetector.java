@@ -49,7 +49,7 @@ public final class EndpointOutlierDetector {
     }
 
     /// Those of `directors` that may get a request, as bit sets of indexes. Endpoints ejected for failed
-    /// requests are among them only if there is no other.
+    /// requests are among them only if no other answers.
     public long selectable(long directors) {
         long reachable = 0;
         long healthy = 0;
@@ -63,7 +63,9 @@ public final class EndpointOutlierDetector {
             reachable |= bit;
             healthy |= ejection == null ? bit : 0;
         }
-        return healthy == 0 ? reachable : healthy;
+        return healthy == reachable || healthy == cluster.withHealth(healthy, DirectorHealth.SILENT)
+                ? reachable
+                : healthy;
     }
 
     /// Records a request that the endpoint failed: connection reset, response invalid or too late, or

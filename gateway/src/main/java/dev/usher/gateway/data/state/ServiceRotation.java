@@ -82,7 +82,7 @@ public final class ServiceRotation {
 
     /// Excludes slow Directors, those with weight 0 and those of other zones, as long as enough others remain.
     public void applyPreferences(DirectorChoice choice) {
-        choice.prefer(fastEnough(choice.remaining()), ExclusionReason.SLOW);
+        applySlowness(choice);
         applyWeightsAndZones(choice);
     }
 
@@ -90,6 +90,11 @@ public final class ServiceRotation {
     public void applyPreferencesForMessages(DirectorChoice choice) {
         choice.excludeAllBut(fastEnough(choice.remaining()), ExclusionReason.SLOW);
         applyWeightsAndZones(choice);
+    }
+
+    /// Excludes slow and silent Directors, as long as enough others remain.
+    public void applySlowness(DirectorChoice choice) {
+        choice.prefer(fastEnough(choice.remaining()), ExclusionReason.SLOW);
     }
 
     /// Those of `directors` that are well, and below the panic threshold the slow ones too. Silent ones do not count,
@@ -112,7 +117,21 @@ public final class ServiceRotation {
 
     /// The Directors that should have long-lived connections: as by a choice, but whatever they have in flight.
     public long inRotation() {
-        long healthy = fastEnough(endpoints.selectable(cluster.candidates()));
+        return byWeightsAndZones(fastEnough(endpoints.selectable(cluster.candidates())));
+    }
+
+    /// The Directors that keep their channels: also slow ones, and whatever they have failed meanwhile.
+    public long channelOwners() {
+        long candidates = cluster.candidates();
+        long slow = candidates & ~cluster.withHealth(candidates, DirectorHealth.UP);
+        long owners = endpoints.selectable(candidates);
+        for (long bits = slow; bits != 0; bits &= bits - 1) {
+            owners |= endpoints.selectable(Long.lowestOneBit(bits));
+        }
+        return byWeightsAndZones(owners);
+    }
+
+    private long byWeightsAndZones(long healthy) {
         long weighted = (healthy & withWeight) == 0 ? healthy : healthy & withWeight;
         return isLocalZoneAvailable(weighted) ? weighted & local : weighted;
     }

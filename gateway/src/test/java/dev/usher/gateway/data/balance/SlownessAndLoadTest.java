@@ -88,7 +88,9 @@ class SlownessAndLoadTest {
         var picks = new int[3];
 
         for (int i = 0; i < 1_200; i++) {
-            int index = picker.pick(service.startChoice(0), 0);
+            var choice = service.startChoice(0);
+            picker.applyPreferencesAndRefusals(choice);
+            int index = picker.pick(choice, 0);
             picks[index]++;
             service.endpoints().endpoint(index).recordResponse(index == 0 && random.nextInt(100) < refusedPercent);
         }
@@ -110,11 +112,30 @@ class SlownessAndLoadTest {
         }
     }
 
+    @Test
+    void aChannelWaitsForASilentDirectorWhoseConnectTimedOut() {
+        var service = service("policy: least_requests", "SILENT SLOW SLOW");
+        int owner = directorOf(1, service);
+
+        service.endpoints().endpoint(owner).ejectFailing("timed out", 0);
+
+        assertThat(directorOf(1, service)).isEqualTo(-1);
+    }
+
+    @Test
+    void anEjectedDirectorThatAnswersIsBetterThanASilentOne() {
+        var service = service("policy: least_requests", "SILENT UP");
+
+        service.endpoints().endpoint(1).ejectFailing("timed out", 0);
+
+        assertThat(service.inRotation()).isEqualTo(0b10);
+    }
+
     private static int directorOf(long channel, ServiceRotation service) {
         var picker = new DirectorPicker(service, new Random(1));
         var choice = service.startChoice(0);
         picker.keepChannel(choice, channel);
-        service.applyPreferences(choice);
+        picker.applyPreferencesAndRefusals(choice);
         return picker.pick(choice, 0);
     }
 

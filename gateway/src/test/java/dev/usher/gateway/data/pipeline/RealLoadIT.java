@@ -53,6 +53,23 @@ class RealLoadIT {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"least_requests", "consistent_hash"})
+    void standbysRelieveADirectorThatRefusesEverything(String policy) throws IOException {
+        var refusing = StubDirector.scripted("a", connection -> {
+            while (connection.request() != null) {
+                connection.send("HTTP/1.1 500 X\r\nContent-Length: 1\r\n\r\na");
+            }
+        });
+        try (var gateway = besideTwoOthers(refusing)
+                        .balancing("policy: " + policy)
+                        .weights(100, 0, 0)
+                        .start();
+                var client = RawClient.connect(gateway.port())) {
+            assertThat(answersOfA(client, 200)).isLessThan(80);
+        }
+    }
+
     @Test
     void anIdleStreamKeepsNoRequestsFromItsDirector() throws IOException {
         var streaming = StubDirector.scripted("a", connection -> {

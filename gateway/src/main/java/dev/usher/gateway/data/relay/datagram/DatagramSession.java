@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// An authorised source: adds its address to its datagrams, counts them, and relays replies. *Confined to one event
 /// loop.*
 final class DatagramSession {
+
+    private static final int OPTIONS_IDLE_FACTOR = 3;
     private static final byte[] NO_PREFIX = {};
 
     final SessionKey key;
@@ -153,10 +155,11 @@ final class DatagramSession {
         optionsSuperseded = superseded;
     }
 
-    /// A session with options is in use for as long as its exporter sends in any domain.
+    /// A session with options lasts longer while its exporter sends in any domain; but not for ever, as the exporter
+    /// may have restarted without them.
     long idleNanos() {
         return exporter != null && templates != null && templates.cache.hasOptionsTemplates() && !optionsSuperseded
-                ? exporter.idleNanos()
+                ? Math.max(exporter.idleNanos(), (context.nowNanos - lastNanos) / OPTIONS_IDLE_FACTOR)
                 : context.nowNanos - lastNanos;
     }
 

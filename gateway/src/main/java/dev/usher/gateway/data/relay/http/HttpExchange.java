@@ -375,7 +375,7 @@ public final class HttpExchange {
         if (slot != null && webSocket != null) {
             slot.recordProgress(webSocket.bytesFromClient(), webSocket.bytesFromDirector(), false);
         } else if (slot != null && director != null) {
-            boolean waits = request.complete() && !responseStarted || pendingBytes() > 0;
+            boolean waits = request.complete() && !responseStarted || director.pendingBytes() > 0;
             slot.recordProgress(client.receivedBytes(), director.receivedBytes(), waits);
         }
     }

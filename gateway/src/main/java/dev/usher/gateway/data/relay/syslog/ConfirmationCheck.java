@@ -72,7 +72,7 @@ final class ConfirmationCheck implements DirectorConnection.Owner {
     public void onFailed(RejectionCause cause, String reason) {
         // Neither silence nor the gateway's own lack of files shows that the Director is being stopped.
         if (afterHalfClose
-                ? cause == RejectionCause.DIRECTOR_RESET
+                ? cause == RejectionCause.DIRECTOR_RESET || cause == RejectionCause.DIRECTOR_TLS_FAILED
                 : cause.directorFailed() && cause != RejectionCause.DIRECTOR_TIMEOUT) {
             onFailed.run();
         }

@@ -191,7 +191,10 @@ final class DirectorConnection implements TcpPeer.Listener {
 
     @Override
     public void onInputEnd() {
-        if (state == State.CONFIRMING && peer.isFinished()) {
+        if (state == State.CONNECTING) {
+            // The TLS handshake would wait for its timeout.
+            peer.channel().close();
+        } else if (state == State.CONFIRMING && peer.isFinished()) {
             checkDelivery(1);
         } else if (hasWritten && state != State.CLOSED && peer.canProbe()) {
             endedFirst = true;
@@ -210,7 +213,9 @@ final class DirectorConnection implements TcpPeer.Listener {
         switch (peer.delivery()) {
             case ACKNOWLEDGED -> {
                 close();
-                slot.endpoint().recordSuccess();
+                if (!endedFirst) {
+                    slot.endpoint().recordSuccess();
+                }
                 owner.onConfirmed();
             }
             case REJECTED ->

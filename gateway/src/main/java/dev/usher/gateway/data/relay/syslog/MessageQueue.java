@@ -129,14 +129,15 @@ final class MessageQueue {
         }
     }
 
-    /// Records a confirmation that may be false. What was sent again for that reason before is not doubted again.
+    /// Records a confirmation that may be false. What was sent again for that reason before is not doubted again,
+    /// unless `again` is set.
     ///
     /// @return whether any messages are doubted
-    boolean doubt() {
+    boolean doubt(boolean again) {
         forgetConfirmed();
         while (unconfirmed.size > 0) {
             var batch = unconfirmed.removeFirst();
-            (batch.resentForDoubt ? confirmed : doubted).addLast(batch);
+            (batch.resentForDoubt && !again ? confirmed : doubted).addLast(batch);
         }
         return doubted.size > 0;
     }

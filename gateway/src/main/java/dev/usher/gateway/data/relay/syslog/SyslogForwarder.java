@@ -249,7 +249,10 @@ final class SyslogForwarder implements DirectorConnection.Owner {
     private void leave(EndpointHealth left) {
         endpoint = null;
         expireConfirmed(callbacks.nowNanos());
-        if (connection == null && (left.ejection() != null || !left.director().passesHealthChecks())) {
+        var ejection = left.ejection();
+        if (connection == null
+                && (ejection != null && ejection.unreachable()
+                        || !left.director().passesHealthChecks())) {
             queue.resendWritten();
         } else if (connection == null) {
             queue.forgetConfirmed();
@@ -344,7 +347,7 @@ final class SyslogForwarder implements DirectorConnection.Owner {
         }
         if (!doubtful) {
             queue.confirm();
-        } else if (queue.doubt()) {
+        } else if (queue.doubt(confirming.endedFirst())) {
             check = new ConfirmationCheck(confirming, callbacks, observer.clock(), this::onFalseConfirmation);
             check.start();
         }
@@ -359,6 +362,11 @@ final class SyslogForwarder implements DirectorConnection.Owner {
     }
 
     private void onFalseConfirmation() {
+        if (check != null && check.allowsStop()) {
+            // A proxy without its Director may still pass health checks.
+            failedDirectors.add(check.director());
+            endpoint = endpoint != null && endpoint.director().equals(check.director()) ? null : endpoint;
+        }
         queue.resendDoubted();
         endCheck();
         advance();

@@ -142,7 +142,7 @@ class FlowExporterIT extends UdpFixture {
 
     @Test
     @Tag("soak")
-    void optionsAreKeptForAsLongAsAnyDomainSends() {
+    void optionsAreKeptLongerWhileAnyDomainSends() {
         try (var gateway = both("flow: auto, timeouts: {idle: 2s}").start()) {
             device.send(gateway, netflow(2, 1, 6, OPTIONS));
             device.send(gateway, netflow(1, 1, 7, TEMPLATE));
@@ -156,6 +156,10 @@ class FlowExporterIT extends UdpFixture {
             device.send(gateway, netflow(1, 1, 256, DATA));
 
             assertThat(b.await(0).bytes()).isEqualTo(netflow(2, 1, 6, OPTIONS));
+            await("the options end too", () -> {
+                device.send(gateway, netflow(1, 1, 256, DATA));
+                return gateway.logEntries().size() == 2;
+            });
         }
     }
 

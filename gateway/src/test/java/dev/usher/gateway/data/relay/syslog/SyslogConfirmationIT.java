@@ -8,7 +8,6 @@ import static dev.usher.gateway.testkit.Sockets.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.SocketDirector;
@@ -84,9 +83,7 @@ class SyslogConfirmationIT {
             expect(proxied, "a\n");
 
             proxied.shutdownOutput();
-            var check = first.accept();
-            gateway.setHealth("director-1", DirectorHealth.DOWN);
-            check.shutdownOutput();
+            first.accept().shutdownOutput();
             device.shutdownOutput();
 
             assertThat(second.readNextConnection()).isEqualTo("a\n");
@@ -108,7 +105,7 @@ class SyslogConfirmationIT {
     }
 
     @Test
-    void aPauseOfTheGatewayNeitherTimesADirectorOutNorSplitsALine() throws IOException {
+    void aPauseOfTheGatewayTimesNoDirectorOut() throws IOException {
         try (var gateway = gateway(", messages: {confirm_interval: 100ms, confirm_timeout: 2s}");
                 var device = connect(gateway.port())) {
             write(device, "a\nhalf of ");

@@ -15,6 +15,8 @@ import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.DirectorTls;
 import dev.usher.gateway.data.relay.device.ProxyHeaderWriter;
+import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.SocketDirector;
 import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.gateway.testkit.TestGatewayOptions;
@@ -211,6 +213,31 @@ class TcpTlsIT {
                 device.shutdownOutput();
             }
             assertThat(gateway.logEntry(0).retries()).isEqualTo(endsTls ? 1 : 0);
+        }
+    }
+
+    @Test
+    void aProxyThatEndsTheNextHandshakeHasLostItsDirectorAndNotConfirmed() throws IOException {
+        var sockets = authority
+                .serverContext(authority.issue(folder, "director", NAME))
+                .getSocketFactory();
+        var verified = new DirectorTls(new ServiceSettings.Tls("", NAME), authority.trustManager());
+        var options = gateway("framing: lf, timeouts: {connect: 30s}").service(ServiceSettings.Protocol.AUTO, verified);
+        try (var gateway = options.start();
+                var device = connect(gateway.port())) {
+            write(device, "a\n");
+            var plain = director.accept();
+            expect(sockets.createSocket(plain, null, false), "a\n");
+
+            plain.shutdownOutput();
+            director.accept().shutdownOutput();
+
+            ConnectionFaults.await(
+                    "the Director is ejected", () -> !gateway.ejected().isEmpty());
+            gateway.dataPlane().cutAll().join();
+            assertThat(gateway.messages(Outcome.POSSIBLY_LOST))
+                    .as("kept until it was given up")
+                    .isOne();
         }
     }
 
