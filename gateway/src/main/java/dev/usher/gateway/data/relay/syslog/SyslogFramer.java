@@ -44,6 +44,9 @@ public final class SyslogFramer {
     private int digits;
     private boolean inMessage;
 
+    /// Whether a line is being read among counted messages.
+    private boolean inLine;
+
     /// Receives all bytes but those of the framing.
     public interface Sink {
         /// Gets a message that is not empty, without its length or line end. `in` is valid only during the call.
@@ -131,7 +134,7 @@ public final class SyslogFramer {
             if (digits > 0 && !message.hasBegun()) {
                 sink.onDiscarded(digits + (inMessage ? 1 : 0), 1);
             }
-            message.end(!orderly || countsOctets());
+            message.end(!orderly || countsOctets() && !inLine);
         } finally {
             // Something is left only if memory ran out.
             message.clear();
@@ -195,12 +198,26 @@ public final class SyslogFramer {
         while (in.isReadable()) {
             if (inMessage) {
                 readCounted(in);
+            } else if (inLine || auto && digits == 0 && in.getByte(in.readerIndex()) == '<') {
+                readLineAmongFrames(in);
             } else if (!readLength(in.readByte())) {
                 invalid = true;
                 sink.onDiscarded(digits + 1L + in.readableBytes(), 1);
                 in.skipBytes(in.readableBytes());
                 digits = 0;
             }
+        }
+    }
+
+    /// A priority in the place of a length begins a line, as it does for rsyslog.
+    private void readLineAmongFrames(ByteBuf in) {
+        int end = findLineEnd(in.nioBuffer().slice().order(ByteOrder.LITTLE_ENDIAN), 0);
+        inLine = end == in.readableBytes();
+        if (inLine) {
+            message.add(in, end);
+        } else {
+            message.complete(in, end);
+            in.skipBytes(1);
         }
     }
 

@@ -34,6 +34,7 @@ class SyslogFramerTest {
             AUTO          | 3 a^b^1 c^               | a^b,c
             LF            | abc^defgh~               | abc^defgh
             AUTO          | 42                       | 42
+            AUTO          | 4 <1>a<2>b~<3>c~1 d<4>e  | <1>a,<2>b,<3>c,d,<4>e
             LF            | a¬~¬~b¬c¬¬~0123456789¬~  | a,b¬c,0123456789
             AUTO          | 0123456789¬a¬~b¬~        | 0123456789…,b
             OCTET_COUNTED | 2 a¬                     | a¬
