@@ -3,7 +3,9 @@ package dev.usher.membership.address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,21 @@ public sealed interface HostLookup permits HostLookup.Literal, RefreshedHostLook
     static List<InetAddress> answerForJdk(String name) {
         return HostLookups.find(name) instanceof RefreshedHostLookup lookup ? lookup.answerForJdk() : List.of();
     }
+
+    /// The address in use of each host name of this process, for one that replaces it.
+    static Map<String, String> addressesInUse(int namesMax) {
+        var addresses = new HashMap<String, String>();
+        for (var lookup : HostLookups.all()) {
+            var address = lookup.address();
+            if (address != null && addresses.size() < namesMax) {
+                addresses.put(lookup.toString(), address.getHostAddress());
+            }
+        }
+        return addresses;
+    }
+
+    /// Uses one of the [#addressesInUse] of another process until the first answer.
+    default void inherit(String address) {}
 
     /// The last good answer, beginning with the address in use; empty if there never was one.
     List<InetAddress> addresses();

@@ -3,8 +3,10 @@ package dev.usher.membership.address;
 import dev.usher.membership.time.Timers;
 import java.lang.ref.WeakReference;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,13 @@ final class HostLookups {
             BY_NAME.put(name.toLowerCase(Locale.ROOT), new WeakReference<>(lookup));
         }
         return lookup;
+    }
+
+    static synchronized List<HostLookup> all() {
+        return BY_NAME.values().stream()
+                .map(WeakReference::get)
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     static synchronized @Nullable HostLookup find(String name) {

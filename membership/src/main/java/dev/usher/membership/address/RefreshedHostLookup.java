@@ -78,6 +78,17 @@ final class RefreshedHostLookup implements HostLookup {
         return addresses;
     }
 
+    @Override
+    public void inherit(String address) {
+        var literal = HostSyntax.parseLiteral(address);
+        if (literal != null) {
+            synchronized (this) {
+                addresses = addresses.isEmpty() ? List.of(literal) : addresses;
+            }
+            firstLookup.complete(true);
+        }
+    }
+
     private synchronized void markRead() {
         read = true;
         if (next == null) {

@@ -131,7 +131,8 @@ public final class PeriodicProbe implements AutoCloseable {
                     suppressed));
             return null;
         } catch (RuntimeException | Error bug) {
-            LOG.log(Level.ERROR, "Health check threw an exception; checks continue.", bug);
+            // After the close, the timers may have ended.
+            LOG.log(closed ? Level.DEBUG : Level.ERROR, "Health check threw an exception; checks continue.", bug);
             return null;
         }
     }

@@ -47,6 +47,19 @@ class HostLookupTest {
     }
 
     @Test
+    void anInheritedAddressServesUntilTheFirstAnswer() {
+        var running = new TestHostName("127.0.1.1");
+        var withoutDns = new TestHostName();
+        running.lookup().firstLookup().join();
+
+        withoutDns.lookup().inherit(HostLookup.addressesInUse(1_000).getOrDefault(running.toString(), ""));
+        running.lookup().inherit("127.0.1.2");
+
+        assertThat(withoutDns.lookup().addresses()).containsExactly(A);
+        assertThat(running.lookup().addresses()).containsExactly(A);
+    }
+
+    @Test
     void failsForAHostWithoutAddress() {
         zone = List.of();
 

@@ -1,5 +1,6 @@
 package dev.usher.gateway.app.takeover;
 
+import dev.usher.membership.address.HostLookup;
 import dev.usher.membership.systemd.SystemdNotifier;
 import io.netty.channel.unix.DomainSocketAddress;
 import io.netty.channel.unix.Socket;
@@ -56,6 +57,10 @@ public final class Predecessor {
                     .put("systemd", systemd.isEnabled());
             var offer = connection.call(request, CommandSocketClient.ANSWER_TIMEOUT);
             var descriptors = receive(connection, receiver, offer.getInteger("sockets"));
+            // DNS may be away just now.
+            offer.getJsonObject("addresses", new JsonObject())
+                    .forEach(host ->
+                            HostLookup.of(host.getKey()).inherit(host.getValue().toString()));
             return new Predecessor(socket, connection, offer.getLong("pid"), descriptors);
         } catch (IOException problem) {
             connection.close();

@@ -1,6 +1,7 @@
 package dev.usher.gateway.app.takeover;
 
 import dev.usher.gateway.data.ingress.ServerSockets;
+import dev.usher.membership.address.HostLookup;
 import dev.usher.membership.systemd.SystemdNotifier;
 import io.netty.channel.unix.DomainSocketAddress;
 import io.netty.channel.unix.Socket;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The running gateway's side of a takeover; [Predecessor] is the new process's side.
@@ -26,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 public final class SocketHandover {
 
     private static final Logger LOG = System.getLogger(SocketHandover.class.getName());
+
+    /// So many names of the greatest length fit into one line of a [CommandConnection].
+    private static final int HOST_NAMES_MAX = 3_000;
 
     /// How long the new process may take to start.
     public static final Duration START_TIMEOUT = Duration.ofMinutes(2);
@@ -116,7 +121,10 @@ public final class SocketHandover {
         var sender = Socket.newSocketDomainDgram();
         try {
             sender.connect(new DomainSocketAddress(receiver));
-            connection.send(JsonObject.of("pid", ProcessHandle.current().pid(), "sockets", descriptors.size()));
+            connection.send(JsonObject.of("pid", ProcessHandle.current().pid(), "sockets", descriptors.size())
+                    .put(
+                            "addresses",
+                            new JsonObject(Map.<String, Object>copyOf(HostLookup.addressesInUse(HOST_NAMES_MAX)))));
             for (int descriptor : descriptors) {
                 expect("socket", connection.receive(CommandSocketClient.ANSWER_TIMEOUT));
                 send(sender, descriptor);
