@@ -221,6 +221,10 @@ final class ControlStreamHandler {
     }
 
     void onStatus(SidecarControlStream stream) {
+        if (stream.isEnded()) {
+            // A write can end a stream while it is being accepted. Nothing would remove its report again.
+            return;
+        }
         var status = stream.status();
         dependencies
                 .clusterStates()
