@@ -1,5 +1,6 @@
 package dev.usher.membership.mesh;
 
+import dev.usher.membership.time.FreePorts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.membership.time.Eventually;
@@ -245,6 +246,7 @@ class MeshRejectionIT extends MeshTestCase {
 
     private void assertClientRejected(UntrustedTlsPeer peer, MeshRejectionReason reason, MeshCredentials ownKeys)
             throws IOException {
+        FreePorts.awaitTcpClosed(peers.getFirst().port());
         try (var mesh = sidecar("director-1", ownKeys);
                 var members = new EchoServer(mesh.hazelcastAddress(), MEMBER_PORT, "m");
                 var clients = new EchoServer(mesh.hazelcastAddress(), CLIENT_PORT, "c")) {
@@ -259,6 +261,7 @@ class MeshRejectionIT extends MeshTestCase {
     }
 
     private void assertServerRejected(UntrustedTlsPeer peer, MeshRejectionReason reason) throws IOException {
+        FreePorts.awaitTcpClosed(peers.getFirst().port());
         try (var listener = new ServerSocket(peers.getFirst().port(), 1, UntrustedTlsPeer.LOOPBACK)) {
             var outcome = peer.listen(listener);
             assertEgressRejects(reason);
@@ -267,6 +270,7 @@ class MeshRejectionIT extends MeshTestCase {
     }
 
     private void assertServerRejected(String answer, MeshRejectionReason reason) throws IOException {
+        FreePorts.awaitTcpClosed(peers.getFirst().port());
         try (var listener = new ServerSocket(peers.getFirst().port(), 1, UntrustedTlsPeer.LOOPBACK)) {
             Thread.ofVirtual().start(() -> {
                 while (!listener.isClosed()) {
