@@ -65,6 +65,8 @@
     <tests.jvm />
     <!-- The optimising compiler (C2) would take half of the CPU time of the tests' JVMs. -Psoak has it. -->
     <tests.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</tests.compiler>
+    <!-- Every buffer is tracked. A report says where it was made; to see its last uses too, raise targetRecords in tests.jvm. -->
+    <tests.leaks>-Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=0</tests.leaks>
     <tests.integration.parallelism>3</tests.integration.parallelism>
   </properties>
 
@@ -352,7 +354,7 @@
             </includes>
             <groups>${tests.included}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
-            <argLine>@${maven.multiModuleProjectDirectory}/gateway/bin/jvm.options -Dio.netty.leakDetection.level=paranoid ${tests.compiler} ${tests.jvm}</argLine>
+            <argLine>@${maven.multiModuleProjectDirectory}/gateway/bin/jvm.options ${tests.leaks} ${tests.compiler} ${tests.jvm}</argLine>
             <forkCount>2</forkCount>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
@@ -367,7 +369,7 @@
             </includes>
             <groups>${tests.included}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
-            <argLine>@${maven.multiModuleProjectDirectory}/gateway/bin/jvm.options -Dio.netty.leakDetection.level=paranoid ${tests.compiler} ${tests.jvm}</argLine>
+            <argLine>@${maven.multiModuleProjectDirectory}/gateway/bin/jvm.options ${tests.leaks} ${tests.compiler} ${tests.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <properties>
               <!-- Several classes at a time, as most tests mostly wait. Those that load the machine, assert times or inspect the

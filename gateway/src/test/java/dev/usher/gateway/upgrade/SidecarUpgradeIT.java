@@ -1,5 +1,6 @@
 package dev.usher.gateway.upgrade;
 
+import org.junit.jupiter.api.Order;
 import static dev.usher.gateway.upgrade.MixedSidecarEstate.CURRENT;
 import static dev.usher.gateway.upgrade.MixedSidecarEstate.DIRECTORS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// Gateways and sidecars of the released programs together with those of the code under test.
 @Tag("full")
+@Order(1)
 class SidecarUpgradeIT {
 
     private static final String OTHER_HEALTH_CHECK = "health: {check: http, service: http, timeout: 6s}";

@@ -1,5 +1,6 @@
 package dev.usher.gateway.estate.rollout;
 
+import org.junit.jupiter.api.function.Executable;
 import static dev.usher.gateway.estate.rollout.RolloutEstate.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -53,20 +54,34 @@ class SyslogLossIT {
     }
 
     @Test
-    void noMessageIsMissingAndNoDeviceIsDisconnected() throws IOException {
+    void noMessageIsMissingAndNoDeviceIsDisconnected() throws Throwable {
+        assertNoLossDuring(() -> {
+            killAndRestart(estate.machines(CLUSTER).getFirst());
+            freezeAndKill(estate.machines(CLUSTER).getLast());
+            drainAndReturn(estate.machines(CLUSTER).get(1));
+            reload();
+        });
+    }
+
+    @Test
+    @Tag("soak")
+    void noMessageIsMissingWhenEveryDirectorIsKilledAndUpdated() throws Throwable {
+        assertNoLossDuring(() -> {
+            for (var each : estate.machines(CLUSTER)) {
+                killAndRestart(each);
+            }
+            freezeAndContinue(estate.machines(CLUSTER).getFirst());
+            rollOut();
+        });
+    }
+
+    private void assertNoLossDuring(Executable faults) throws Throwable {
         long start = Ticker.system().nanos();
         devices.forEach(SyslogDevice::start);
         awaitProgress("the start");
         var connections = devices.stream().map(SyslogDevice::connections).toList();
 
-        for (var machine : estate.machines(CLUSTER)) {
-            killAndRestart(machine);
-        }
-        freezeAndContinue(estate.machines(CLUSTER).getFirst());
-        freezeAndKill(estate.machines(CLUSTER).getLast());
-        drainAndReturn(estate.machines(CLUSTER).get(1));
-        reload();
-        rollOut();
+        faults.execute();
         devices.forEach(SyslogDevice::pause);
 
         System.out.println("Sent for " + Duration.ofNanos(Ticker.system().nanos() - start));

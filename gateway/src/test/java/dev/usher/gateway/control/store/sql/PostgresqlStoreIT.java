@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.store.sql;
 
+import org.junit.jupiter.api.Order;
 import static dev.usher.gateway.control.store.sql.SampleRows.created;
 import static dev.usher.gateway.control.store.sql.SampleRows.director;
 import static dev.usher.gateway.control.store.sql.SampleRows.withRevision;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("full")
+@Order(1)
 class PostgresqlStoreIT extends AnyStoreIT {
 
     private static final Logger LOG = System.getLogger(PostgresqlStoreIT.class.getName());
