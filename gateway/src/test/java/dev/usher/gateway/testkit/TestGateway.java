@@ -67,7 +67,7 @@ public final class TestGateway implements AutoCloseable {
     private static final ListenerName LISTENER = new ListenerName("agents");
 
     private final TestGatewayOptions options;
-    private final Ticker ticker = Ticker.system();
+    private final Ticker ticker;
     private final DirectorStateRegistry directorStates = new DirectorStateRegistry();
     private final SnapshotHolder snapshots = new SnapshotHolder();
     private final InMemoryAccessLog accessLog = new InMemoryAccessLog();
@@ -84,6 +84,7 @@ public final class TestGateway implements AutoCloseable {
 
     TestGateway(TestGatewayOptions options) {
         this.options = options;
+        this.ticker = options.ticker;
         this.eventLoops = new MultiThreadIoEventLoopGroup(options.eventLoops, EpollIoHandler.newFactory());
         var events = new DirectorEventBus();
         events.subscribe(directorEvents::add);

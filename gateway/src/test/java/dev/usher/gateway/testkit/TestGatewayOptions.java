@@ -30,6 +30,7 @@ import dev.usher.gateway.core.snapshot.TokenDigestIndex;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
 import dev.usher.gateway.data.tracing.RequestTracer;
+import dev.usher.membership.time.Ticker;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -61,6 +62,8 @@ public final class TestGatewayOptions {
 
     @Nullable
     RequestTracer tracer;
+
+    Ticker ticker = Ticker.system();
 
     @Nullable
     ReloadableCertificates certificates;
@@ -254,6 +257,11 @@ public final class TestGatewayOptions {
     public TestGatewayOptions loadShedding(LoadSheddingSettings settings, AtomicBoolean full) {
         loadShedding = settings;
         heapFull = full;
+        return this;
+    }
+
+    public TestGatewayOptions ticker(Ticker clock) {
+        ticker = clock;
         return this;
     }
 
