@@ -108,11 +108,17 @@ final class UdpListenerSettingsReader implements ListenerSettings.ProtocolReader
         return flows;
     }
 
+    /// The [SourceAddressMode]s that exist for UDP.
+    private enum UdpSourceAddress {
+        NONE,
+        PROXY_V2,
+        SYSLOG_HEADER,
+        TRANSPARENT
+    }
+
     private SourceAddressMode sourceAddress() {
-        var mode = section.choice("source_address", SourceAddressMode.NONE);
-        if (mode == SourceAddressMode.PROXY_V1) {
-            section.addMistake("source_address", "proxy_v1 (expected: proxy_v2, as version 1 exists only for TCP)");
-        }
+        var mode = SourceAddressMode.valueOf(
+                section.choice("source_address", UdpSourceAddress.NONE).name());
         if (mode == SourceAddressMode.SYSLOG_HEADER && flow != FlowProtocol.NONE) {
             section.addMistake(
                     "source_address",

@@ -22,7 +22,7 @@ class UdpListenerSettingsReaderTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             flow: ipfix, session: none                 | session: none (expected: source with flow
-            source_address: proxy_v1                   | source_address: proxy_v1 (expected: proxy_v2
+            source_address: proxy_v1                   | source_address: proxy_v1 (expected: none, proxy_v2
             flow: ipfix, source_address: syslog_header | source_address: syslog_header (expected: none, proxy_v2 or
             session: none, source_address: transparent | session: none (expected: source or request_reply with
             flow: sflow, templates: {size: 1MiB}       | templates: has no effect
