@@ -10,6 +10,11 @@ import io.netty.buffer.ByteBuf;
 final class FramingDetector {
     static final int LENGTH_DIGITS_MAX = 9;
 
+    /// Results of [#lengthBeforePriority].
+    static final int NONE = -1;
+
+    static final int INCOMPLETE = -2;
+
     /// Lines of numbers can look like a few frames by chance, but not like this many.
     private static final int CERTAIN_FRAMES = 8;
 
@@ -23,20 +28,52 @@ final class FramingDetector {
     static Framing detect(ByteBuf in, boolean overdue) {
         int start = in.readerIndex();
         int end = Math.min(in.writerIndex(), start + EXAMINED_BYTES_MAX);
+        if (SyslogSyntax.at(in, start, end) == '0') {
+            return detectAfterZero(in, start, end);
+        }
         int message = skipLength(in, start, end);
         if (message < 0) {
             return Framing.LF;
         }
-        if (message == end
-                || in.getByte(message) == '<'
-                        && end - message < "<191>".length()
-                        && SyslogSyntax.skipDigits(in, message + 1, end) == end) {
+        if (endsWithinPriority(in, message, end)) {
             return Framing.AUTO;
         }
         if (SyslogSyntax.skipPriority(in, message, Math.min(end, message + length(in, start))) >= 0) {
             return Framing.OCTET_COUNTED;
         }
         return followLengths(in, end, overdue);
+    }
+
+    /// A length with leading zeros, or after an empty frame, counts only before a priority.
+    private static Framing detectAfterZero(ByteBuf in, int start, int end) {
+        int length = lengthBeforePriority(in, start, end);
+        if (length == NONE && SyslogSyntax.matches(in, start, end, "0 ")) {
+            length = lengthBeforePriority(in, start + 2, end);
+        }
+        return switch (length) {
+            case NONE -> Framing.LF;
+            case INCOMPLETE -> Framing.AUTO;
+            default -> Framing.OCTET_COUNTED;
+        };
+    }
+
+    /// The number at `start` if a space and a priority follow it; else [#NONE], or [#INCOMPLETE] if they still may.
+    static int lengthBeforePriority(ByteBuf in, int start, int end) {
+        int space = SyslogSyntax.skipDigits(in, start, Math.min(end, start + LENGTH_DIGITS_MAX));
+        if (space < end && (space == start || in.getByte(space) != ' ')) {
+            return NONE;
+        }
+        if (space == end || endsWithinPriority(in, space + 1, end)) {
+            return INCOMPLETE;
+        }
+        return SyslogSyntax.skipPriority(in, space + 1, end) < 0 ? NONE : length(in, start);
+    }
+
+    private static boolean endsWithinPriority(ByteBuf in, int start, int end) {
+        return start == end
+                || in.getByte(start) == '<'
+                        && end - start < "<191>".length()
+                        && SyslogSyntax.skipDigits(in, start + 1, end) == end;
     }
 
     private static Framing followLengths(ByteBuf in, int end, boolean overdue) {

@@ -21,6 +21,7 @@ public final class SyslogFramer {
     private final ByteBufAllocator allocator;
     private final Sink sink;
     private final MessageAssembler message;
+    private final CountedReader counted;
     private final boolean auto;
 
     /// With `auto` a NUL ends a line too, as some senders write nothing else.
@@ -37,15 +38,6 @@ public final class SyslogFramer {
     private boolean sawLineEnd;
     private boolean overdueExamined;
     private boolean invalid;
-
-    /// The length that is being read; then how many bytes of the message are still to come.
-    private int length;
-
-    private int digits;
-    private boolean inMessage;
-
-    /// Whether a line is being read among counted messages.
-    private boolean inLine;
 
     /// Receives all bytes but those of the framing.
     public interface Sink {
@@ -67,6 +59,7 @@ public final class SyslogFramer {
         this.allocator = allocator;
         this.sink = sink;
         this.message = new MessageAssembler(messageBytesMax, allocator, sink);
+        this.counted = new CountedReader(message, sink, auto);
     }
 
     /// Whether each message follows its length; known from the first message on.
@@ -86,7 +79,7 @@ public final class SyslogFramer {
 
     /// Reads all of `in`.
     ///
-    /// @return false if a length was expected and something else came; no later message can be found then
+    /// @return false if `octet_counted` expected a length and something else came; nothing more may be read then
     public boolean read(ByteBuf in) {
         overdueExamined = false;
         if (undecided == null) {
@@ -131,10 +124,8 @@ public final class SyslogFramer {
             flush(false);
             framing = framing == Framing.AUTO ? Framing.LF : framing;
             frameUndecided(true);
-            if (digits > 0 && !message.hasBegun()) {
-                sink.onDiscarded(digits + (inMessage ? 1 : 0), 1);
-            }
-            message.end(!orderly || countsOctets() && !inLine);
+            counted.end();
+            message.end(!orderly || countsOctets() && !counted.isInText());
         } finally {
             // Something is left only if memory ran out.
             message.clear();
@@ -187,49 +178,10 @@ public final class SyslogFramer {
             sawLineEnd = true;
         }
         if (countsOctets()) {
-            readFrames(in);
+            invalid |= !counted.read(in, all);
         } else if (framing == Framing.LF && unterminated == null) {
             readLines(in);
         }
-    }
-
-    private void readFrames(ByteBuf in) {
-        message.keepCarriageReturns();
-        while (in.isReadable()) {
-            if (inMessage) {
-                readCounted(in);
-            } else if (inLine || auto && digits == 0 && in.getByte(in.readerIndex()) == '<') {
-                readLineAmongFrames(in);
-            } else if (!readLength(in.readByte())) {
-                invalid = true;
-                sink.onDiscarded(digits + 1L + in.readableBytes(), 1);
-                in.skipBytes(in.readableBytes());
-                digits = 0;
-            }
-        }
-    }
-
-    /// A priority in the place of a length begins a line, as it does for rsyslog.
-    private void readLineAmongFrames(ByteBuf in) {
-        int end = findLineEnd(in.nioBuffer().slice().order(ByteOrder.LITTLE_ENDIAN), 0);
-        inLine = end == in.readableBytes();
-        if (inLine) {
-            message.add(in, end);
-        } else {
-            message.complete(in, end);
-            in.skipBytes(1);
-        }
-    }
-
-    /// Reads one byte of a length. Line ends between messages are skipped, as some senders add them.
-    private boolean readLength(byte next) {
-        if (next >= (digits == 0 ? '1' : '0') && next <= '9' && digits < FramingDetector.LENGTH_DIGITS_MAX) {
-            length = length * 10 + next - '0';
-            digits++;
-            return true;
-        }
-        inMessage = next == ' ' && digits > 0;
-        return inMessage || digits == 0 && SyslogSyntax.isLineEnd(next);
     }
 
     private void readLines(ByteBuf in) {
@@ -289,17 +241,5 @@ public final class SyslogFramer {
     private static long firstMatch(long word, char wanted) {
         long difference = word ^ (wanted * ONE_IN_EACH_BYTE);
         return (difference - ONE_IN_EACH_BYTE) & ~difference & (ONE_IN_EACH_BYTE << 7);
-    }
-
-    private void readCounted(ByteBuf in) {
-        if (in.readableBytes() < length) {
-            length -= in.readableBytes();
-            message.add(in, in.readableBytes());
-        } else {
-            message.complete(in, length);
-            length = 0;
-            digits = 0;
-            inMessage = false;
-        }
     }
 }

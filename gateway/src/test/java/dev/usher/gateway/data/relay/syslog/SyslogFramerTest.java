@@ -34,6 +34,19 @@ class SyslogFramerTest {
             AUTO          | 3 a^b^1 c^               | a^b,c
             LF            | abc^defgh~               | abc^defgh
             AUTO          | 42                       | 42
+            AUTO          | 4 <1>a0 4 <2>b           | <1>a,<2>b
+            AUTO          | 0 4 <1>a4 <2>b           | <1>a,<2>b
+            AUTO          | 0 <1>a~4 <2>b            | <1>a,<2>b
+            AUTO          | 004 <1>a04 <2>b          | <1>a,<2>b
+            AUTO          | 0 errors~1 b~            | 0 errors,1 b
+            AUTO          | 4 <1>abc4 <2>b           | <1>a,bc,<2>b
+            AUTO          | 4 <1>ab710 <2>0123456    | <1>a,b7,<2>0123456
+            AUTO          | 4 <1>a07:1~4 <2>b        | <1>a,07:1,<2>b
+            AUTO          | 4 <1>a 4 <2>b            | <1>a,<2>b
+            AUTO          | 7 <1>a4 <2>b4 <3>c       | <1>a4 <,2>b,<3>c
+            AUTO          | 9999999 <1>a4 <2>b       | <1>a,<2>b
+            AUTO          | 4 <1>a1234567890~1 b     | <1>a,1234567890,b
+            AUTO          | 4 <1>ab 12 <             | <1>a,b 12 <
             AUTO          | 4 <1>a<2>b~<3>c~1 d<4>e  | <1>a,<2>b,<3>c,d,<4>e
             LF            | a¬~¬~b¬c¬¬~0123456789¬~  | a,b¬c,0123456789
             AUTO          | 0123456789¬a¬~b¬~        | 0123456789…,b
@@ -65,6 +78,15 @@ class SyslogFramerTest {
                     .as("in pieces of %d", size)
                     .isEqualTo(expected.replace('¬', '\r').replace('~', '\n').replace('^', '\0'));
         }
+    }
+
+    @Test
+    void aHugeLengthThatIsRightEndsItsMessage() {
+        var framer = framer(Framing.AUTO);
+
+        read(framer, "300003 <1>" + "a\n1".repeat(100_000) + "4 <2>b");
+
+        assertThat(messages).containsExactly("<1>a\n1a\n1a…", "<2>b");
     }
 
     @Test

@@ -185,8 +185,24 @@ class SyslogRelayIT {
     }
 
     @Test
-    void aBrokenLengthEndsTheConnectionAfterTheMessagesBeforeIt() throws IOException {
+    void aWrongLengthCostsNeitherTheConnectionNorAnyText() throws IOException {
         try (var gateway = gateway("").start();
+                var device = connect(gateway.port())) {
+            write(device, "4 <1>a0 4 <2>bcd4 <3>e");
+            device.shutdownOutput();
+
+            assertThat(director.readNextConnection()).isEqualTo("4 <1>a4 <2>b2 cd4 <3>e");
+            assertThat(gateway.logEntry(0).cause()).isNull();
+            assertThat(gateway.metrics()).contains(DISCARDED_BYTES + 2);
+        }
+    }
+
+    @Test
+    void withOctetCountedABrokenLengthEndsTheConnectionAfterTheMessagesBeforeIt() throws IOException {
+        try (var gateway = TestGatewayOptions.with()
+                        .directors(director)
+                        .listener("protocol: tcp, framing: octet_counted")
+                        .start();
                 var device = connect(gateway.port())) {
             write(device, "4 <1>a1 bcde");
 

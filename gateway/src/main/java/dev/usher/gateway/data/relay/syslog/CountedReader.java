@@ -1,0 +1,168 @@
+package dev.usher.gateway.data.relay.syslog;
+
+import dev.usher.gateway.data.relay.device.SyslogSyntax;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+
+/// Reads messages that follow their lengths.
+///
+/// If it is tolerant, text in the place of a length is a message too, as it is for rsyslog: a line, or what a wrong
+/// length has left over. That ends at a line end, or where a length and a priority follow. *Confined to one event
+/// loop.*
+final class CountedReader {
+    /// rsyslog does not believe a greater length either.
+    private static final int PLAUSIBLE_LENGTH_MAX = 200_000;
+
+    /// Text may end with digits, which then run into the next length. So the length is taken to be at most this many
+    /// times the longest before it, or to have two digits.
+    private static final int LENGTH_GROWTH_MAX = 4;
+
+    private static final int TWO_DIGITS_MAX = 99;
+
+    private final MessageAssembler message;
+    private final SyslogFramer.Sink sink;
+    private final boolean tolerant;
+    private State state = State.LENGTH;
+
+    /// The length that is being read; then how many bytes of the message are still to come.
+    private int length;
+
+    private int digits;
+    private int longest;
+
+    private enum State {
+        LENGTH,
+        MESSAGE,
+        /// A message whose length is not plausible. It ends early where a length and a priority follow.
+        OVERSIZED,
+        /// A message without a length.
+        TEXT
+    }
+
+    CountedReader(MessageAssembler message, SyslogFramer.Sink sink, boolean tolerant) {
+        this.message = message;
+        this.sink = sink;
+        this.tolerant = tolerant;
+    }
+
+    /// Whether the current message has no length.
+    boolean isInText() {
+        return state == State.TEXT;
+    }
+
+    /// Reads `in`, except for a few last bytes of text that may be a length.
+    ///
+    /// @param all whether those are read too
+    /// @return false if it is not tolerant and a length is malformed; the rest of `in` is discarded then
+    boolean read(ByteBuf in, boolean all) {
+        message.keepCarriageReturns();
+        while (in.isReadable()) {
+            if (state == State.MESSAGE) {
+                readMessage(in);
+            } else if (state != State.LENGTH) {
+                if (!readToNextLength(in, all)) {
+                    break;
+                }
+            } else if (readLength(in.getByte(in.readerIndex()))) {
+                in.skipBytes(1);
+            } else if (tolerant) {
+                beginText();
+            } else {
+                sink.onDiscarded((long) digits + in.readableBytes(), 1);
+                in.skipBytes(in.readableBytes());
+                expectLength();
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// Counts a length that no message has followed, as the connection has ended.
+    void end() {
+        if (digits > 0 && !message.hasBegun()) {
+            sink.onDiscarded(digits + (state == State.LENGTH ? 0 : 1), 1);
+        }
+    }
+
+    /// Returns whether `next` belongs to the framing. So do line ends between messages, as some senders add them.
+    private boolean readLength(byte next) {
+        if (next >= (digits > 0 || tolerant ? '0' : '1') && next <= '9' && digits < FramingDetector.LENGTH_DIGITS_MAX) {
+            length = length * 10 + next - '0';
+            digits++;
+        } else if (next == ' ' && tolerant && length > PLAUSIBLE_LENGTH_MAX && length > message.room()) {
+            state = State.OVERSIZED;
+        } else if (next == ' ' && length > 0) {
+            state = State.MESSAGE;
+            longest = Math.max(longest, length);
+        } else if (next == ' ' && tolerant) {
+            sink.onDiscarded(digits + 1L, 0);
+            expectLength();
+        } else {
+            return digits == 0 && SyslogSyntax.isLineEnd(next);
+        }
+        return true;
+    }
+
+    /// The digits that were read are no length after all, but the beginning of the text.
+    private void beginText() {
+        var text = new byte[digits];
+        for (; digits > 0; length /= 10) {
+            text[--digits] = (byte) ('0' + length % 10);
+        }
+        state = State.TEXT;
+        message.add(Unpooled.wrappedBuffer(text), text.length);
+    }
+
+    private void readMessage(ByteBuf in) {
+        if (in.readableBytes() < length) {
+            add(in, in.readableBytes());
+        } else {
+            complete(in, length);
+        }
+    }
+
+    /// Returns whether the message has ended.
+    private boolean readToNextLength(ByteBuf in, boolean all) {
+        int start = in.readerIndex();
+        boolean endsHere = state == State.OVERSIZED && length <= in.readableBytes();
+        int end = endsHere ? start + length : in.writerIndex();
+        long lengthMax =
+                longest == 0 ? PLAUSIBLE_LENGTH_MAX : Math.max(TWO_DIGITS_MAX, (long) LENGTH_GROWTH_MAX * longest);
+        for (int i = start; i < end; i++) {
+            byte next = in.getByte(i);
+            int found = next >= '1' && next <= '9'
+                    ? FramingDetector.lengthBeforePriority(in, i, end)
+                    : FramingDetector.NONE;
+            if (found > 0 && found <= lengthMax || isInText() && (next == '\n' || next == 0)) {
+                complete(in, i - start);
+                return true;
+            }
+            if (found == FramingDetector.INCOMPLETE && !all && !endsHere) {
+                add(in, i - start);
+                return false;
+            }
+        }
+        if (endsHere) {
+            complete(in, end - start);
+        } else {
+            add(in, end - start);
+        }
+        return endsHere;
+    }
+
+    private void add(ByteBuf in, int count) {
+        length -= isInText() ? 0 : count;
+        message.add(in, count);
+    }
+
+    private void complete(ByteBuf in, int count) {
+        message.complete(in, count);
+        expectLength();
+    }
+
+    private void expectLength() {
+        state = State.LENGTH;
+        length = 0;
+        digits = 0;
+    }
+}
