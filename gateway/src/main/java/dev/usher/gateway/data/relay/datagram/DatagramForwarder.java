@@ -236,6 +236,9 @@ final class DatagramForwarder {
 
     /// Leaves a Director that is not among `selectable`, tries again to send, and drops what has waited too long.
     void check(List<EndpointHealth> selectable) {
+        if (socket != null) {
+            socket.tick();
+        }
         if (socket != null && !selectable.contains(socket.endpoint())) {
             leave();
         }

@@ -128,10 +128,12 @@ public final class DatagramRelay {
     public void check() {
         context.handle(() -> {
             if (everAuthorised) {
+                context.updateUnreadWindow();
                 checkSessions();
             }
             context.retiring.stream().filter(DirectorSocket::isSettled).forEach(each -> each.close(false));
             context.retiring.removeIf(each -> !each.isOpen());
+            context.unread.runPeriodicTasks(context.nowNanos);
             if (finishing && inFlight() == 0) {
                 shared.close(RejectionCause.SHUTTING_DOWN);
                 listener.close();

@@ -1,16 +1,19 @@
 package dev.usher.gateway.data.relay.datagram;
 
+import dev.usher.gateway.core.config.HealthSettings;
 import dev.usher.gateway.core.config.ListenerSettings;
 import dev.usher.gateway.core.config.UdpListenerSettings;
 import dev.usher.gateway.core.config.UdpListenerSettings.SessionMode;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.relay.device.MessageAccounting;
+import dev.usher.gateway.data.relay.device.UnreadLedger;
 import dev.usher.gateway.data.state.DatagramCounters;
 import dev.usher.gateway.data.state.MessageCounters;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.membership.time.Ticker;
 import io.netty.channel.EventLoop;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -21,6 +24,10 @@ import org.jspecify.annotations.Nullable;
 
 /// What the sessions and queues of one listening socket share. *Confined to one event loop,* except the constructor.
 public final class DatagramRelayContext {
+    private static final Duration UNREAD_MIN = Duration.ofSeconds(3);
+    /// A Director that hangs passes a `tcp` check, so nothing shows when it stopped reading.
+    private static final Duration UNREAD_MIN_WITH_TCP_CHECK = Duration.ofMinutes(1);
+
     final ListenerSettings listener;
     final UdpListenerSettings settings;
     final EventLoop eventLoop;
@@ -35,6 +42,8 @@ public final class DatagramRelayContext {
     final List<DatagramForwarder> unflushed = new ArrayList<>();
     /// Sockets that nothing is sent by any more, and whose Directors may still be busy with what they got.
     final Set<DirectorSocket> retiring = new LinkedHashSet<>();
+    /// The last datagrams of sockets that are closed.
+    final UnreadLedger unread = new UnreadLedger(DirectorSocket::hasFailed, (_, _) -> {});
     /// Has only addresses that have a session, and none without `flow`.
     final Map<IpAddress, FlowExporter> exporters = new HashMap<>();
 
@@ -42,6 +51,8 @@ public final class DatagramRelayContext {
     long nowNanos;
     /// Of all queues together.
     long queuedBytes;
+    /// For how long a Director that has stopped reading may still be shown as healthy.
+    Duration unreadWindow = UNREAD_MIN;
 
     public DatagramRelayContext(
             ListenerSettings listener,
@@ -57,6 +68,17 @@ public final class DatagramRelayContext {
         this.callbacks = callbacks;
         this.messages = messages;
         this.counters = counters;
+    }
+
+    void updateUnreadWindow() {
+        var health = callbacks.directors().healthSettings();
+        var byChecks = health.interval().plus(health.timeout()).multipliedBy(health.unhealthyAfter() + 1L);
+        var least = health.check() == HealthSettings.CheckKind.TCP ? UNREAD_MIN_WITH_TCP_CHECK : UNREAD_MIN;
+        unreadWindow = byChecks.compareTo(least) > 0 ? byChecks : least;
+    }
+
+    MessageAccounting accounting() {
+        return new MessageAccounting(messages, callbacks.directors());
     }
 
     boolean relaysReplies() {
@@ -75,7 +97,7 @@ public final class DatagramRelayContext {
 
     void count(Outcome outcome, long datagrams) {
         if (datagrams > 0) {
-            new MessageAccounting(messages, callbacks.directors()).count(outcome, datagrams);
+            accounting().count(outcome, datagrams);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.relay.datagram;
 
+import dev.usher.gateway.data.relay.device.RecentMessages;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.InFlightSlot;
@@ -19,10 +20,6 @@ final class DirectorSocket {
 
     /// How long a drain gives a Director to read the last datagrams.
     private static final long READ_NANOS = Duration.ofMillis(200).toNanos();
-    /// How long before its port refused a datagram a Director may have stopped reading.
-    private static final Duration UNREAD_IF_REFUSED = Duration.ofSeconds(1);
-    /// The same before its health checks failed.
-    private static final Duration UNREAD_IF_DOWN = Duration.ofSeconds(3);
 
     private static final EpollIoOps READ_AND_WRITE = EpollIoOps.EPOLLIN.with(EpollIoOps.EPOLLOUT);
 
@@ -32,7 +29,7 @@ final class DirectorSocket {
     private final InFlightSlot slot;
     private final HostLookup host;
     private final InetAddress address;
-    private final RecentDatagrams recent;
+    private final RecentMessages recent;
     private final long openedNanos;
     private boolean segmented;
     private boolean blocked;
@@ -52,7 +49,7 @@ final class DirectorSocket {
         this.owner = owner;
         this.host = host;
         this.address = Objects.requireNonNull(host.address());
-        this.recent = new RecentDatagrams(context.nowNanos);
+        this.recent = new RecentMessages(context.nowNanos);
         this.openedNanos = context.nowNanos;
         this.socket = UdpSocket.connectTo(
                 new InetSocketAddress(address, endpoint.address().port()), device);
@@ -112,8 +109,13 @@ final class DirectorSocket {
         if (context.relaysReplies()) {
             awaitedReplies = (awaitsReply() ? awaitedReplies : 0) + datagrams;
         }
-        recent.add(datagrams, context.nowNanos);
+        recent.add(datagrams);
         lastWriteNanos = context.nowNanos;
+    }
+
+    /// Forgets the datagrams that the Director must have read by now.
+    void tick() {
+        recent.tick(endpoint().director().healthCheckStatus().health(), context.unreadWindow, context.nowNanos);
     }
 
     boolean awaitsReply() {
@@ -129,8 +131,7 @@ final class DirectorSocket {
 
     /// Closes the socket once it is settled; until then replies are relayed.
     void retire() {
-        var ejection = endpoint().ejection();
-        if (isDirectorDownOrSilent() || ejection != null && ejection.udp()) {
+        if (hasFailed(endpoint()) || hasOutdatedAddress() && host.hasFailed(address)) {
             close(true);
         } else if (isSettled()) {
             close(false);
@@ -147,18 +148,19 @@ final class DirectorSocket {
             socket.close();
             slot.release(failed);
             if (failed) {
-                owner.onDirectorFailed(
-                        this,
-                        recent.within(isDirectorDownOrSilent() ? UNREAD_IF_DOWN : UNREAD_IF_REFUSED, context.nowNanos));
+                context.unread.onFailed(endpoint());
+                owner.onDirectorFailed(this, recent.count());
+            } else {
+                context.unread.add(endpoint(), context.accounting(), recent.count(), context.unreadWindow);
             }
         }
     }
 
-    private boolean isDirectorDownOrSilent() {
-        var health = endpoint().director().healthCheckStatus().health();
-        return health == DirectorHealth.DOWN
-                || health == DirectorHealth.SILENT
-                || hasOutdatedAddress() && host.hasFailed(address);
+    /// Whether `endpoint` may lose the datagrams that it has not read. Those for a silent Director may never arrive.
+    static boolean hasFailed(EndpointHealth endpoint) {
+        var ejection = endpoint.ejection();
+        var health = endpoint.director().healthCheckStatus().health();
+        return health == DirectorHealth.DOWN || health == DirectorHealth.SILENT || ejection != null && ejection.udp();
     }
 
     private void onReady() {

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.relay.device;
 
+import dev.usher.gateway.core.config.HealthSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
@@ -40,6 +41,8 @@ public interface DirectorSelector {
 
     /// Whether a Director still waits for the result of its first health check.
     boolean hasUnchecked();
+
+    HealthSettings healthSettings();
 
     /// Why nothing can be picked.
     RejectionCause noDirectorCause();

@@ -5,7 +5,7 @@ import dev.usher.gateway.data.relay.tcp.TcpRelayCallbacks;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import java.time.Duration;
 
-/// Checks a confirmation that came late, or from a Director that ended its output first.
+/// Checks a confirmation that came late, or a Director that ended its output first.
 ///
 /// Some servers, syslog-ng and those in Java among them, end their output before they close. When one has stalled and
 /// is then stopped, that looks like a confirmation although it has not read the messages. So an empty connection to it
@@ -26,6 +26,7 @@ final class ConfirmationCheck implements DirectorConnection.Owner {
     private final boolean afterHalfClose;
     private final long startNanos;
     private final Runnable onFailed;
+    private boolean refused;
 
     /// @param onFailed called if the confirmation was false; the check has ended then
     ConfirmationCheck(
@@ -48,9 +49,9 @@ final class ConfirmationCheck implements DirectorConnection.Owner {
         return nowNanos - startNanos >= (afterHalfClose ? AFTER_HALF_CLOSE_NANOS : DURATION_NANOS);
     }
 
-    /// Whether the confirmation holds although the Director fails its health checks.
-    boolean allowsStop() {
-        return afterHalfClose;
+    /// Whether the Director no longer accepts connections.
+    boolean wasRefused() {
+        return refused;
     }
 
     void stop() {
@@ -70,6 +71,7 @@ final class ConfirmationCheck implements DirectorConnection.Owner {
 
     @Override
     public void onFailed(RejectionCause cause, String reason) {
+        refused = cause == RejectionCause.DIRECTOR_CONNECT_FAILED;
         // Neither silence nor the gateway's own lack of files shows that the Director is being stopped.
         if (afterHalfClose
                 ? cause == RejectionCause.DIRECTOR_RESET || cause == RejectionCause.DIRECTOR_TLS_FAILED

@@ -11,6 +11,7 @@ import dev.usher.membership.time.Timers;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.epoll.EpollChannelOption;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /// One connection of a [SyslogForwarder] to a Director, and the confirmation that ends it.
 ///
@@ -19,8 +20,9 @@ import java.time.Duration;
 /// everything, unless it had another reason just then ([ConfirmationCheck]).
 ///
 /// A Director that ends its output first has either closed its socket, or asks its senders to leave and reads on, as
-/// Vector does. Only the first answers further data with a reset, so a probe tells them apart. *Confined to one event
-/// loop.*
+/// Vector does. Only the first answers further data with a reset, so a probe tells them apart. If it dies with unread
+/// messages, its kernel sends a reset only while the gateway has not ended its own output, so that waits until the
+/// [ConfirmationCheck] has passed. *Confined to one event loop.*
 final class DirectorConnection implements TcpPeer.Listener {
     /// The kernel takes little more than it can send, so that a slow Director's progress can be seen.
     private static final long UNSENT_BYTES_MAX = 256 << 10;
@@ -37,6 +39,8 @@ final class DirectorConnection implements TcpPeer.Listener {
     private State state = State.CONNECTING;
     private boolean hasWritten;
     private boolean endedFirst;
+    private boolean askedToConfirm;
+    private @Nullable ConfirmationCheck check;
     private long toleratedBytes = 64 << 10;
     private long firstWriteNanos;
     private long lastProgressNanos;
@@ -48,6 +52,8 @@ final class DirectorConnection implements TcpPeer.Listener {
         QUIET,
         /// The Director has ended its output first, and may still reset the connection.
         PROBING,
+        /// The probe is sent, and the gateway's output stays open while the check runs.
+        CHECKING,
         CONFIRMING,
         CLOSED
     }
@@ -117,6 +123,15 @@ final class DirectorConnection implements TcpPeer.Listener {
         return endedFirst;
     }
 
+    /// Whether the Director has refused another connection after it ended its output first.
+    boolean isDirectorStopping() {
+        return check != null && check.wasRefused();
+    }
+
+    boolean wasAskedToConfirm() {
+        return askedToConfirm;
+    }
+
     /// The time since the first write; 0 before it.
     long ageNanos(long nowNanos) {
         return hasWritten ? nowNanos - firstWriteNanos : 0;
@@ -147,10 +162,15 @@ final class DirectorConnection implements TcpPeer.Listener {
         lastProgressNanos = clock.at(nowNanos);
         after(delay, () -> {
             if (state == State.QUIET) {
-                state = State.CONFIRMING;
-                peer.endOutput(() -> {});
+                endOutput();
             }
         });
+    }
+
+    private void endOutput() {
+        state = State.CONFIRMING;
+        askedToConfirm = true;
+        peer.endOutput(() -> {});
     }
 
     private void after(Duration delay, Runnable task) {
@@ -160,6 +180,7 @@ final class DirectorConnection implements TcpPeer.Listener {
     /// Closes it in order, without a call to the owner.
     void close() {
         state = State.CLOSED;
+        stopCheck();
         peer.close();
         slot.release(false);
     }
@@ -167,8 +188,15 @@ final class DirectorConnection implements TcpPeer.Listener {
     /// Resets it, without a call to the owner.
     void abort(boolean directorFailed) {
         state = State.CLOSED;
+        stopCheck();
         peer.reset();
         slot.release(directorFailed);
+    }
+
+    private void stopCheck() {
+        if (check != null) {
+            check.stop();
+        }
     }
 
     /// Syslog has no responses. An echo is tolerated, but not a flood.
@@ -210,29 +238,46 @@ final class DirectorConnection implements TcpPeer.Listener {
     /// The Director's FIN may have crossed the last messages, or only our own FIN. No event tells which, so the
     /// socket is asked again, until it knows or the owner gives up.
     private void checkDelivery(long retryMillis) {
-        switch (peer.delivery()) {
-            case ACKNOWLEDGED -> {
-                close();
-                if (!endedFirst) {
-                    slot.endpoint().recordSuccess();
-                }
-                owner.onConfirmed();
+        var delivery = peer.delivery();
+        if (delivery == TcpPeer.Delivery.REJECTED) {
+            onClosedByDirector(
+                    endedFirst ? "it closed the connection" : "it closed the connection before it had read everything");
+        } else if (delivery == TcpPeer.Delivery.ACKNOWLEDGED && (!endedFirst || hasPassedCheck())) {
+            close();
+            if (!endedFirst) {
+                slot.endpoint().recordSuccess();
             }
-            case REJECTED ->
-                onClosedByDirector(
-                        endedFirst
-                                ? "it closed the connection"
-                                : "it closed the connection before it had read everything");
-            case PENDING -> {
-                if (state == State.PROBING && retryMillis == DELIVERY_CHECK_MILLIS_MAX && peer.probe()) {
-                    state = State.CONFIRMING;
-                    peer.endOutput(() -> {});
-                    checkDeliveryAfter(1);
-                } else {
-                    checkDeliveryAfter(retryMillis);
-                }
+            owner.onConfirmed();
+        } else {
+            boolean sent = endedFirst && retryMillis == DELIVERY_CHECK_MILLIS_MAX && examineHalfClose();
+            checkDeliveryAfter(sent ? 1 : retryMillis);
+        }
+    }
+
+    /// Takes the next step after the Director has ended its output first, and returns whether that sent anything.
+    private boolean examineHalfClose() {
+        if (check == null) {
+            check = new ConfirmationCheck(
+                    this, callbacks, clock, () -> onClosedByDirector("it ended this connection and the next"));
+            check.start();
+        }
+        if (state == State.PROBING && peer.probe()) {
+            state = State.CHECKING;
+            return true;
+        }
+        if (hasPassedCheck()) {
+            stopCheck();
+            if (state == State.CHECKING) {
+                lastProgressNanos = clock.at(callbacks.nowNanos());
+                endOutput();
+                return true;
             }
         }
+        return false;
+    }
+
+    private boolean hasPassedCheck() {
+        return check != null && check.hasPassed(callbacks.nowNanos());
     }
 
     private void checkDeliveryAfter(long millis) {

@@ -21,6 +21,11 @@ final class MessageQueue {
     /// How much of what a Director has confirmed stays for a moment, in case it dies before it has stored that.
     private static final int CONFIRMED_BYTES_MAX = 512 << 10;
 
+    /// After so many broken connections a batch is suspect, and after so many it is given up.
+    private static final int BREAKS_OF_SUSPECT = 2;
+
+    private static final int BREAKS_MAX = 4;
+
     private final ByteBufAllocator allocator;
     private final MessageAccounting accounting;
     private final LongConsumer addBufferedBytes;
@@ -30,6 +35,15 @@ final class MessageQueue {
 
     /// In place of `confirmed`, while a [ConfirmationCheck] runs.
     private final Batches doubted = new Batches();
+
+    /// What has happened to a batch before.
+    enum History {
+        NEW,
+        /// It was written to a Director.
+        RESENT,
+        /// It may be what breaks connections, so it is written only in a [MessageTrial].
+        SUSPECT
+    }
 
     private static final class Batch {
         private final ByteBuf bytes;
@@ -103,9 +117,13 @@ final class MessageQueue {
         return unconfirmed.size;
     }
 
-    /// Whether the next batch was written to a Director before.
-    boolean nextIsResent() {
-        return waiting.size > 0 && waiting.list.getFirst().written;
+    /// That of the next batch; `NEW` if none waits.
+    History nextHistory() {
+        var next = waiting.list.peekFirst();
+        if (next == null || !next.written) {
+            return History.NEW;
+        }
+        return next.brokenConnections < BREAKS_OF_SUSPECT ? History.RESENT : History.SUSPECT;
     }
 
     /// The next waiting batch, to be written; it is unconfirmed from now on.
@@ -129,15 +147,14 @@ final class MessageQueue {
         }
     }
 
-    /// Records a confirmation that may be false. What was sent again for that reason before is not doubted again,
-    /// unless `again` is set.
+    /// Records a confirmation that may be false. What was sent again for that reason before is not doubted again.
     ///
     /// @return whether any messages are doubted
-    boolean doubt(boolean again) {
+    boolean doubt() {
         forgetConfirmed();
         while (unconfirmed.size > 0) {
             var batch = unconfirmed.removeFirst();
-            (batch.resentForDoubt && !again ? confirmed : doubted).addLast(batch);
+            (batch.resentForDoubt ? confirmed : doubted).addLast(batch);
         }
         return doubted.size > 0;
     }
@@ -163,15 +180,15 @@ final class MessageQueue {
     }
 
     /// Records that the Director closed the connection with the unconfirmed messages, and gives up those for which that
-    /// has happened `limit` times.
+    /// has happened too often.
     ///
     /// @return how many were given up
-    long recordBrokenConnection(int limit) {
+    long recordBrokenConnection() {
         long lost = 0;
         for (int i = unconfirmed.list.size(); i > 0; i--) {
             var batch = unconfirmed.removeFirst();
             batch.brokenConnections++;
-            if (batch.brokenConnections < limit) {
+            if (batch.brokenConnections < BREAKS_MAX) {
                 unconfirmed.addLast(batch);
             } else {
                 lost += release(batch);

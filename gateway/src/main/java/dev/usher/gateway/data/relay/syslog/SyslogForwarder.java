@@ -3,6 +3,8 @@ package dev.usher.gateway.data.relay.syslog;
 import dev.usher.gateway.core.config.SyslogSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.relay.device.MessageAccounting;
+import dev.usher.gateway.data.relay.device.UnreadLedger;
+import dev.usher.gateway.data.relay.syslog.MessageQueue.History;
 import dev.usher.gateway.data.relay.tcp.TcpRelayCallbacks;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
@@ -35,9 +37,6 @@ final class SyslogForwarder implements DirectorConnection.Owner {
     /// accepts and closes, which would look as if the messages had broken it.
     private static final long PROBATION_NANOS = Duration.ofMillis(250).toNanos();
 
-    /// A Director that closes the connection this soon after it got messages again was probably broken by them.
-    private static final long BROKEN_BY_MESSAGES_NANOS = Duration.ofMillis(500).toNanos();
-
     /// Between the last message and the request for a confirmation. A Director that closes the connection because of a
     /// message, or at its connection limit, has done so by then, and does not seem to confirm.
     private static final Duration QUIET_TIME = Duration.ofMillis(10);
@@ -56,13 +55,20 @@ final class SyslogForwarder implements DirectorConnection.Owner {
     private final Set<DirectorRuntimeState> failedDirectors = new HashSet<>();
     private final UnconfirmedCount withoutResend;
     private final ConfirmationSchedule schedule;
+    private final MessageTrial trial;
 
     /// Where messages go while it can be selected.
     private @Nullable EndpointHealth endpoint;
 
     private @Nullable DirectorConnection connection;
     private @Nullable ConfirmationCheck check;
-    private boolean resending;
+
+    /// That of all messages on the connection.
+    private History history = History.NEW;
+
+    /// Whether the connection is the empty one before a [MessageTrial].
+    private boolean staysEmpty;
+
     private boolean onProbation;
     private boolean finishing;
     private boolean advancing;
@@ -103,6 +109,7 @@ final class SyslogForwarder implements DirectorConnection.Owner {
         this.nextAttemptNanos = callbacks.nowNanos();
         this.lastDeliveryNanos = nextAttemptNanos;
         this.withoutResend = new UnconfirmedCount(settings.windowBytes());
+        this.trial = new MessageTrial(nextAttemptNanos);
         this.schedule =
                 new ConfirmationSchedule(settings.confirmInterval(), callbacks.nextScheduleNumber(), nextAttemptNanos);
     }
@@ -174,9 +181,7 @@ final class SyslogForwarder implements DirectorConnection.Owner {
     /// Leaves `director` at once; returns whether there was a connection to it.
     boolean cut(DirectorRuntimeState director, RejectionCause cause) {
         if (check != null && check.director().equals(director) && cause.directorFailed()) {
-            if (!check.allowsStop()) {
-                onFalseConfirmation();
-            }
+            onFalseConfirmation();
         } else if (check != null && check.director().equals(director)) {
             endCheck();
         }
@@ -236,11 +241,11 @@ final class SyslogForwarder implements DirectorConnection.Owner {
             connect(nowNanos);
         } else if (current.isOpen()) {
             boolean leaving = !current.endpoint().equals(endpoint) || current.hasOutdatedAddress();
-            if (!leaving) {
+            if (!leaving && !staysEmpty) {
                 write(current, nowNanos);
             }
-            if (current.isOpen() && (leaving || isConfirmationDue(current, nowNanos))) {
-                boolean busy = !resending && queue.unconfirmedBytes() >= windowBytes();
+            if (current.isOpen() && (leaving || staysEmpty || isConfirmationDue(current, nowNanos))) {
+                boolean busy = history == History.NEW && queue.unconfirmedBytes() >= windowBytes();
                 current.requestConfirmation(busy ? Duration.ZERO : QUIET_TIME, nowNanos);
             }
         }
@@ -249,10 +254,7 @@ final class SyslogForwarder implements DirectorConnection.Owner {
     private void leave(EndpointHealth left) {
         endpoint = null;
         expireConfirmed(callbacks.nowNanos());
-        var ejection = left.ejection();
-        if (connection == null
-                && (ejection != null && ejection.unreachable()
-                        || !left.director().passesHealthChecks())) {
+        if (connection == null && UnreadLedger.isDead(left)) {
             queue.resendWritten();
         } else if (connection == null) {
             queue.forgetConfirmed();
@@ -261,6 +263,9 @@ final class SyslogForwarder implements DirectorConnection.Owner {
 
     private void connect(long nowNanos) {
         if (queue.waitingBytes() == 0 || nowNanos - nextAttemptNanos < 0) {
+            return;
+        }
+        if (queue.nextHistory() == History.SUSPECT && trial.pauses(nowNanos)) {
             return;
         }
         var target = endpoint == null ? callbacks.directors().pick(failedDirectors) : endpoint;
@@ -272,7 +277,8 @@ final class SyslogForwarder implements DirectorConnection.Owner {
         }
         var opening = new DirectorConnection(target, callbacks, observer.clock(), this);
         connection = opening;
-        resending = queue.nextIsResent();
+        history = queue.nextHistory();
+        staysEmpty = !trial.takeAnswer(target) && history == History.SUSPECT;
         opening.open();
     }
 
@@ -283,7 +289,7 @@ final class SyslogForwarder implements DirectorConnection.Owner {
             return;
         }
         onProbation = false;
-        while (current.isWritable() && hasNextFor(resending) && queue.unconfirmedBytes() < windowBytes()) {
+        while (current.isWritable() && hasNext() && queue.unconfirmedBytes() < windowBytes()) {
             var messages = queue.takeNext();
             if (!settings.resend()) {
                 withoutResend.add(queue.forgetUnconfirmed(), messages.readableBytes());
@@ -293,18 +299,18 @@ final class SyslogForwarder implements DirectorConnection.Owner {
         }
     }
 
-    private boolean hasNextFor(boolean resent) {
-        return queue.waitingBytes() > 0 && queue.nextIsResent() == resent;
+    private boolean hasNext() {
+        return queue.waitingBytes() > 0 && queue.nextHistory() == history;
     }
 
     private long windowBytes() {
-        return resending || callbacks.isMemoryShort()
+        return history != History.NEW || callbacks.isMemoryShort()
                 ? Math.min(SMALL_WINDOW_BYTES, settings.windowBytes())
                 : settings.windowBytes();
     }
 
     private boolean isConfirmationDue(DirectorConnection current, long nowNanos) {
-        if ((finishing || resending || queue.nextIsResent()) && !hasNextFor(resending)) {
+        if ((finishing || history != History.NEW || queue.nextHistory() != History.NEW) && !hasNext()) {
             return true;
         }
         return settings.resend()
@@ -319,6 +325,10 @@ final class SyslogForwarder implements DirectorConnection.Owner {
     @Override
     public void onConfirmed() {
         var confirming = Objects.requireNonNull(connection);
+        if (staysEmpty) {
+            startTrial(confirming.endpoint());
+            return;
+        }
         connection = null;
         confirmedNanos = callbacks.nowNanos();
         lastDeliveryNanos = confirmedNanos;
@@ -327,17 +337,36 @@ final class SyslogForwarder implements DirectorConnection.Owner {
         }
         failuresInARow = 0;
         failedDirectors.clear();
-        withoutResend.take();
+        long notKept = withoutResend.take();
         onProbation = false;
-        // A Director that has asked its senders to leave may stop now, which says nothing against its confirmation.
-        boolean askedToLeave = confirming.endedFirst();
-        recordConfirmation(
-                confirming, askedToLeave || confirming.idleNanos(confirmedNanos) >= ConfirmationCheck.LATE_NANOS);
+        if (confirming.endedFirst()) {
+            recordReceipt(confirming, notKept + queue.forgetUnconfirmed());
+        } else {
+            recordConfirmation(confirming, confirming.idleNanos(confirmedNanos) >= ConfirmationCheck.LATE_NANOS);
+        }
         observer.onConfirmed();
-        if (askedToLeave || !confirming.endpoint().equals(endpoint)) {
+        if (confirming.endedFirst() || !confirming.endpoint().equals(endpoint)) {
             queue.forgetConfirmed();
         }
         advance();
+    }
+
+    private void startTrial(EndpointHealth running) {
+        connection = null;
+        onProbation = true;
+        trial.onAnswered(running);
+        advance();
+    }
+
+    /// A Director that ended its output first cannot say when it has read the rest, so its death looks like an orderly
+    /// stop. The messages are not sent again, but counted if it goes away.
+    private void recordReceipt(DirectorConnection received, long messages) {
+        if (received.isDirectorStopping()) {
+            accounting.count(Outcome.POSSIBLY_LOST, messages);
+            callbacks.onMessagesLost(messages, "their Director is stopping, and cannot confirm them; drain it first");
+        } else {
+            callbacks.unreadMessages().add(received.endpoint(), accounting, messages, settings.confirmTimeout());
+        }
     }
 
     private void recordConfirmation(DirectorConnection confirming, boolean doubtful) {
@@ -347,7 +376,7 @@ final class SyslogForwarder implements DirectorConnection.Owner {
         }
         if (!doubtful) {
             queue.confirm();
-        } else if (queue.doubt(confirming.endedFirst())) {
+        } else if (queue.doubt()) {
             check = new ConfirmationCheck(confirming, callbacks, observer.clock(), this::onFalseConfirmation);
             check.start();
         }
@@ -362,26 +391,24 @@ final class SyslogForwarder implements DirectorConnection.Owner {
     }
 
     private void onFalseConfirmation() {
-        if (check != null && check.allowsStop()) {
-            // A proxy without its Director may still pass health checks.
-            failedDirectors.add(check.director());
-            endpoint = endpoint != null && endpoint.director().equals(check.director()) ? null : endpoint;
-        }
+
         queue.resendDoubted();
         endCheck();
         advance();
     }
 
-    /// Messages with which one Director closed its connection are given up if another does the same as soon as it gets
-    /// them, and in any case the third time.
     @Override
     public void onFailed(RejectionCause cause, String reason) {
         var failed = Objects.requireNonNull(connection);
+        if (staysEmpty && failed.wasAskedToConfirm() && cause == RejectionCause.DIRECTOR_RESET) {
+            // Some servers always close with a reset. One that has died refuses the next connection.
+            startTrial(failed.endpoint());
+            return;
+        }
         if (cause == RejectionCause.DIRECTOR_RESET) {
-            boolean atOnce = failed.ageNanos(callbacks.nowNanos()) < BROKEN_BY_MESSAGES_NANOS
-                    && !failedDirectors.contains(failed.endpoint().director());
+            callbacks.unreadMessages().onFailed(failed.endpoint());
             callbacks.onMessagesLost(
-                    queue.recordBrokenConnection(atOnce ? 2 : 3),
+                    queue.recordBrokenConnection(),
                     "one Director after the other closed its connection when it got them; check that they "
                             + "expect this framing, size and source_address");
         }

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.relay.tcp;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.relay.device.DirectorSelector;
+import dev.usher.gateway.data.relay.device.UnreadLedger;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
@@ -16,6 +17,9 @@ public interface TcpRelayCallbacks {
 
     /// Counts up within the event loop, so that relays can spread their periodic work.
     long nextScheduleNumber();
+
+    /// That of the event loop, as it has to outlast the connections of Devices.
+    UnreadLedger unreadMessages();
 
     /// That of the event loop; null if bytes cannot be spliced here.
     @Nullable

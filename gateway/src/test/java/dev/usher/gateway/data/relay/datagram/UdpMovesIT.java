@@ -7,6 +7,7 @@ import dev.usher.gateway.core.config.RebalanceSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import dev.usher.gateway.testkit.ScaledTicker;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -65,6 +66,39 @@ class UdpMovesIT extends UdpFixture {
 
             assertThat(b.await(0).text()).isEqualTo("after");
             assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isBetween(1L, 2L);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void datagramsOfAClosedSocketAreCountedWhenItsDirectorDiesUnlessThatLeftHealthy(boolean healthy) {
+        try (var gateway = one("session: none").start()) {
+            gateway.setHealth("a", healthy ? DirectorHealth.UP : DirectorHealth.SLOW);
+            device.send(gateway, "unread");
+            a.await(0);
+            drain(gateway, "a");
+            await("its socket is closed", () -> gateway.directorState("a").inFlight() == 0);
+            gateway.awaitReauthorised();
+
+            gateway.markDown("a", RejectionCause.DIRECTOR_RESET);
+
+            assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isEqualTo(healthy ? 0 : 1);
+        }
+    }
+
+    @Test
+    void theDatagramsOfTwoDirectorsThatDieInTurnAreAllCounted() {
+        var time = new ScaledTicker(0);
+        try (var gateway = both("session: none").ticker(time).start()) {
+            IntStream.range(0, 10).forEach(_ -> device.send(gateway, "unread"));
+            await("all are sent", () -> gateway.messages(Outcome.RELAYED) == 10);
+            time.skip(Duration.ofSeconds(2));
+
+            gateway.markDown("a", RejectionCause.DIRECTOR_RESET);
+            await("the sockets are replaced", () -> gateway.directorState("b").inFlight() == 0);
+            gateway.markDown("b", RejectionCause.DIRECTOR_RESET);
+
+            assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isEqualTo(10);
         }
     }
 

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.testkit.ConnectionFaults;
+import dev.usher.gateway.testkit.ScaledTicker;
 import dev.usher.gateway.testkit.SocketDirector;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SyslogConfirmationIT {
     private final SocketDirector first = new SocketDirector("director-1");
     private final SocketDirector second = new SocketDirector("director-2");
+    private final ScaledTicker time = new ScaledTicker(1);
 
     @AfterEach
     void closeDirectors() {
@@ -35,6 +37,7 @@ class SyslogConfirmationIT {
     @ParameterizedTest
     @ValueSource(strings = {"<13>a\n", "5 <13>a"})
     void aDirectorThatEndsItsOutputAndReadsOnHasConfirmed(String message) throws IOException {
+        time.setSpeed(4);
         try (var gateway = gateway("");
                 var device = connect(gateway.port())) {
             write(device, message);
@@ -48,11 +51,13 @@ class SyslogConfirmationIT {
 
             assertThat(first.readNextConnection()).isEqualTo(message.replace('a', 'b'));
             assertNothingFailed(gateway);
+            assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isZero();
         }
     }
 
     @Test
     void aDirectorThatStopsInOrderFailsItsChecksAndStillReadsItsBacklog() throws IOException {
+        time.setSpeed(4);
         var backlog = ("x".repeat(999) + "\n").repeat(200);
         try (var gateway = gateway("");
                 var device = connect(gateway.port())) {
@@ -71,6 +76,9 @@ class SyslogConfirmationIT {
 
             assertThat(second.readNextConnection()).isEqualTo("next\n");
             assertNothingFailed(gateway);
+            assertThat(gateway.messages(Outcome.POSSIBLY_LOST))
+                    .as("a death would look the same")
+                    .isEqualTo(200);
         }
     }
 
@@ -82,11 +90,54 @@ class SyslogConfirmationIT {
             var proxied = first.accept();
             expect(proxied, "a\n");
 
+            time.setSpeed(0);
             proxied.shutdownOutput();
             first.accept().shutdownOutput();
+            resumeAfterFailure(gateway);
             device.shutdownOutput();
 
             assertThat(second.readNextConnection()).isEqualTo("a\n");
+        }
+    }
+
+    @Test
+    void aDirectorThatEndsItsOutputAndSoonDiesWithUnreadMessagesHasNotConfirmed() throws IOException {
+        try (var gateway = gateway("");
+                var device = connect(gateway.port())) {
+            write(device, "a\nb\n");
+            var connection = first.accept();
+            expect(connection, "a\n");
+            time.setSpeed(0);
+            first.stopListening();
+            connection.shutdownOutput();
+            await("the check is refused", () -> !gateway.ejected().isEmpty());
+
+            first.kill();
+            resumeAfterFailure(gateway);
+
+            assertThat(second.readNextConnection()).isEqualTo("a\nb\n");
+            assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isZero();
+        }
+    }
+
+    @Test
+    void whatADirectorCouldNotConfirmIsCountedIfItDiesLater() throws IOException {
+        time.setSpeed(4);
+        try (var gateway = gateway("");
+                var device = connect(gateway.port())) {
+            write(device, "a\nb\n");
+            var connection = first.accept();
+            expect(connection, "a\n");
+            connection.shutdownOutput();
+            assertThat(first.accept().getInputStream().read())
+                    .as("the end of the check")
+                    .isNegative();
+            device.shutdownOutput();
+            assertNothingFailed(gateway);
+
+            gateway.markDown("director-1", RejectionCause.DIRECTOR_RESET);
+
+            await("both are counted", () -> gateway.messages(Outcome.POSSIBLY_LOST) == 2);
         }
     }
 
@@ -142,6 +193,13 @@ class SyslogConfirmationIT {
         }
     }
 
+    private void resumeAfterFailure(TestGateway gateway) {
+        await(
+                "the connection has failed",
+                () -> gateway.directorState("director-1").failures() > 0);
+        time.setSpeed(4);
+    }
+
     /// Returns after `millis`, when the event loop has handled all that happened before.
     private static void letEventLoopRun(TestGateway gateway, int millis) {
         gateway.awaitReauthorised();
@@ -158,6 +216,7 @@ class SyslogConfirmationIT {
     private TestGateway gateway(String settings) {
         return TestGatewayOptions.with()
                 .directors(first, second)
+                .ticker(time)
                 .listener("protocol: tcp, framing: auto" + settings)
                 .start();
     }

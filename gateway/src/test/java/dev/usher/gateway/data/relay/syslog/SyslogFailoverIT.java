@@ -15,11 +15,14 @@ import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.SampleClusters;
+import dev.usher.gateway.testkit.ScaledTicker;
 import dev.usher.gateway.testkit.SocketDirector;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.time.Duration;
@@ -245,39 +248,77 @@ class SyslogFailoverIT {
     }
 
     @Test
-    void messagesThatBrokeTwoDirectorsDoNotReachAThird() throws IOException {
-        try (var gateway = gateway("").start();
+    void messagesOutlastDirectorsThatHangAndDieInTurn() throws IOException {
+        try (var gateway = alone();
+                var device = connect(gateway.port())) {
+            write(device, "a\n");
+            breakWith("a\n");
+            breakWith("a\n");
+            var hanging = first.accept();
+            assertThat(readToEnd(hanging))
+                    .as("what a Director gets before it has shown that it runs")
+                    .isEmpty();
+
+            first.kill();
+            gateway.setHealth("director-2", DirectorHealth.UP);
+
+            assertThat(second.readNextConnection()).isEqualTo("a\n");
+            assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isZero();
+        }
+    }
+
+    @Test
+    void messagesThatBreakRunningDirectorsAreGivenUp() throws IOException {
+        try (var gateway = alone();
                 var device = connect(gateway.port())) {
             write(device, "poison\n");
-            for (int i = 0; i < 3 && gateway.messages(Outcome.POSSIBLY_LOST) == 0; i++) {
-                int failures = i + 1;
-                try (var connection = acceptAtEither(gateway)) {
-                    expect(connection, "poison\n");
-                    ConnectionFaults.reset(connection);
-                }
-                await(
-                        "the gateway has reacted",
-                        () -> gateway.messages(Outcome.POSSIBLY_LOST) + gateway.messages(Outcome.POSSIBLY_DUPLICATED)
-                                >= failures);
-            }
-            assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isOne();
-
+            breakWith("poison\n");
+            breakWith("poison\n");
             write(device, "harmless\n");
-            device.shutdownOutput();
-            try (var connection = acceptAtEither(gateway)) {
-                assertThat(readToEnd(connection)).isEqualTo("harmless\n");
+            for (boolean closesWithReset : List.of(false, true)) {
+                try (var empty = first.accept()) {
+                    assertThat(readToEnd(empty)).isEmpty();
+                    empty.setSoLinger(closesWithReset, 0);
+                }
+                breakWith("poison\n");
             }
+
+            assertThat(finish(device, "", first)).isEqualTo("harmless\n");
+            assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isOne();
             assertThat(gateway.ejected()).isEmpty();
         }
     }
 
-    private Socket acceptAtEither(TestGateway gateway) throws IOException {
-        await(
-                "a Director has the connection",
-                () -> gateway.directorState("director-1").inFlight()
-                                + gateway.directorState("director-2").inFlight()
-                        > 0);
-        return (gateway.directorState("director-1").inFlight() > 0 ? first : second).accept();
+    /// With the second Director down, and short pauses.
+    private TestGateway alone() {
+        var gateway = gateway("").ticker(new ScaledTicker(8)).start();
+        gateway.setHealth("director-2", DirectorHealth.DOWN);
+        return gateway;
+    }
+
+    private void breakWith(String text) throws IOException {
+        var connection = first.accept();
+        expect(connection, text);
+        ConnectionFaults.reset(connection);
+    }
+
+    /// Two connections fill a backlog of one, and the kernel then ignores further attempts.
+    @Test
+    void messagesGoToAnotherDirectorAfterAConnectTimeout() throws IOException {
+        try (var full = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                var _ = connect(full.getLocalPort());
+                var _ = connect(full.getLocalPort());
+                var gateway = TestGatewayOptions.with()
+                        .director("director-1", full.getLocalPort())
+                        .directors(second)
+                        .listener("protocol: tcp, framing: auto, timeouts: {connect: 300ms}")
+                        .start();
+                var device = connect(gateway.port())) {
+            assertThat(finish(device, "a\n", second)).isEqualTo("a\n");
+
+            assertThat(gateway.logEntry(0).retries()).isPositive();
+            assertThat(gateway.messages(Outcome.POSSIBLY_DUPLICATED)).isZero();
+        }
     }
 
     @Test

@@ -17,6 +17,7 @@ import dev.usher.gateway.core.snapshot.DirectorTls;
 import dev.usher.gateway.data.relay.device.ProxyHeaderWriter;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.testkit.ConnectionFaults;
+import dev.usher.gateway.testkit.ScaledTicker;
 import dev.usher.gateway.testkit.SocketDirector;
 import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.gateway.testkit.TestGatewayOptions;
@@ -223,7 +224,7 @@ class TcpTlsIT {
                 .getSocketFactory();
         var verified = new DirectorTls(new ServiceSettings.Tls("", NAME), authority.trustManager());
         var options = gateway("framing: lf, timeouts: {connect: 30s}").service(ServiceSettings.Protocol.AUTO, verified);
-        try (var gateway = options.start();
+        try (var gateway = options.ticker(new ScaledTicker(0)).start();
                 var device = connect(gateway.port())) {
             write(device, "a\n");
             var plain = director.accept();
@@ -238,6 +239,7 @@ class TcpTlsIT {
             assertThat(gateway.messages(Outcome.POSSIBLY_LOST))
                     .as("kept until it was given up")
                     .isOne();
+            assertThat(gateway.logEntry(0).retries()).isOne();
         }
     }
 
