@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.pipeline;
 
+import dev.usher.gateway.core.config.HealthSettings;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.HashKeys;
 import dev.usher.gateway.core.exchange.RejectionCause;
@@ -129,6 +130,12 @@ final class ServiceDirectorSelector implements DirectorSelector {
     public boolean hasUnchecked() {
         var cluster = cluster();
         return cluster != null && cluster.balancingState().anyUnchecked();
+    }
+
+    @Override
+    public HealthSettings healthSettings() {
+        var cluster = cluster();
+        return (cluster == null ? exchange.routed().cluster() : cluster.cluster()).health();
     }
 
     @Override

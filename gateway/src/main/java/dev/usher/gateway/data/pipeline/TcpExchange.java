@@ -15,6 +15,7 @@ import dev.usher.gateway.data.relay.device.DirectorSelector;
 import dev.usher.gateway.data.relay.device.MessageAccounting;
 import dev.usher.gateway.data.relay.device.ProxyHeaderWriter;
 import dev.usher.gateway.data.relay.device.SyslogOriginInserter;
+import dev.usher.gateway.data.relay.device.UnreadLedger;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.data.relay.syslog.SyslogRelay;
 import dev.usher.gateway.data.relay.tcp.ByteRelay;
@@ -264,6 +265,11 @@ final class TcpExchange implements TcpRelayCallbacks {
     @Override
     public long nextScheduleNumber() {
         return state.tcpExchanges.nextScheduleNumber();
+    }
+
+    @Override
+    public UnreadLedger unreadMessages() {
+        return state.tcpExchanges.unreadMessages;
     }
 
     @Override

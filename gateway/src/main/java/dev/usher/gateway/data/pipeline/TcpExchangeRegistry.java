@@ -2,8 +2,10 @@ package dev.usher.gateway.data.pipeline;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.explain.DecisionRecord;
+import dev.usher.gateway.data.relay.device.UnreadLedger;
 import dev.usher.gateway.data.relay.tcp.TcpPeer;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.membership.time.Ticker;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +17,10 @@ import org.jspecify.annotations.Nullable;
 
 /// The authorised TCP connections of one event loop. *Confined to that event loop.*
 final class TcpExchangeRegistry implements RelayGroup {
+    private static final System.Logger LOG = System.getLogger(TcpExchangeRegistry.class.getName());
+
+    final UnreadLedger unreadMessages = new UnreadLedger(UnreadLedger::isDead, TcpExchangeRegistry::logUnread);
+
     private final Ticker ticker;
     private final Map<TcpPeer, TcpExchange> byConnection = new LinkedHashMap<>();
     private boolean finishing;
@@ -22,6 +28,14 @@ final class TcpExchangeRegistry implements RelayGroup {
 
     TcpExchangeRegistry(Ticker ticker) {
         this.ticker = ticker;
+    }
+
+    private static void logUnread(EndpointHealth endpoint, long messages) {
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "director {0}: messages may be lost ({1}): it failed after it had ended its output without confirming them",
+                endpoint.director(),
+                Long.toString(messages));
     }
 
     void add(TcpExchange exchange) {
@@ -58,6 +72,7 @@ final class TcpExchangeRegistry implements RelayGroup {
     public void runPeriodicTasks(long nowNanos) {
         long nowMillis = ticker.epochMillis();
         forEach(exchange -> exchange.runPeriodicTasks(nowNanos, nowMillis));
+        unreadMessages.runPeriodicTasks(nowNanos);
         if (finishing) {
             // Also finishes connections that were authorised after the shutdown began.
             finish();
