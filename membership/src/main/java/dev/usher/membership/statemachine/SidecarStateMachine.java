@@ -243,6 +243,7 @@ public final class SidecarStateMachine {
                 .setCluster(cluster.getName())
                 .setVersion(directorVersion)
                 .setState(state())
+                .setUndrainable(state() == DirectorState.DRAINING && !shuttingDown())
                 .putAllServices(services())
                 .setConfigRevision(cluster.getRevision())
                 .setEpoch(directives.persistedState().getEpoch())

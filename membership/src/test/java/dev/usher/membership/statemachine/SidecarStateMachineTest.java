@@ -320,6 +320,21 @@ class SidecarStateMachineTest {
     }
 
     @Test
+    void aDrainIsUndrainableUntilTheSidecarStops() {
+        stateMachine = start(
+                CLUSTER,
+                Duration.ofSeconds(30),
+                SidecarState.newBuilder().setDrained(true).build());
+        on(new MembersChanged(ALL_PRESENT));
+        assertThat(report().getUndrainable()).isTrue();
+
+        on(new StopRequested());
+
+        assertThat(report().getState()).isEqualTo(DirectorState.DRAINING);
+        assertThat(report().getUndrainable()).isFalse();
+    }
+
+    @Test
     void drainsBeforeLeavingIfConfiguredAndWithQuorum() {
         stateMachine = start(CLUSTER, Duration.ofSeconds(30), SidecarState.getDefaultInstance());
         on(new MembersChanged(ALL_PRESENT));

@@ -206,13 +206,23 @@ record ClusterStates(
         if (drain(director) != null) {
             return Eligibility.DRAINING;
         }
-        var reported = reportedDrains.get(director);
-        if (reported != null && reported.ended) {
+        if (isReportedDrainEnded(cluster, director)) {
             return Eligibility.ELIGIBLE;
         }
         return RosterBasedDirectorExclusion.isWithdrawn(cluster, director, rosters.get(cluster.name()), now)
                 ? Eligibility.WITHDRAWN_BY_SIDECAR
                 : Eligibility.ELIGIBLE;
+    }
+
+    /// An undrain ends only an operator's drain. That of a stopping sidecar stays, as its Director is about to stop.
+    private boolean isReportedDrainEnded(ClusterSettings cluster, DirectorName director) {
+        var reported = reportedDrains.get(director);
+        var roster = rosters.get(cluster.name());
+        if (reported == null || !reported.ended || roster == null) {
+            return false;
+        }
+        var entry = roster.entry(director);
+        return entry != null && entry.undrainable();
     }
 
     private static boolean isDisabled(ClusterSettings cluster, DirectorName name) {

@@ -144,6 +144,7 @@ final class RosterEntryTracker {
         return new DirectorRosterEntry(
                 director,
                 state(report.getState()),
+                report.getUndrainable(),
                 report.getVersion()
                         .substring(
                                 0,

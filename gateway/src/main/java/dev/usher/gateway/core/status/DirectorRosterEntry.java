@@ -5,6 +5,7 @@ import java.util.Locale;
 
 /// The newest entry that a Director's own sidecar put into the roster.
 ///
+/// @param undrainable whether the sidecar says that an undrain would end its drain; never while it stops
 /// @param version the Director's version; empty when the sidecar does not know it
 /// @param memberPresent whether the Hazelcast member that wrote the entry is in the cluster, as the gateway
 /// sees it
@@ -13,6 +14,7 @@ import java.util.Locale;
 public record DirectorRosterEntry(
         DirectorName director,
         State state,
+        boolean undrainable,
         String version,
         long configRevision,
         boolean memberPresent,

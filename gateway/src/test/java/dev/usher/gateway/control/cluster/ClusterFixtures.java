@@ -68,7 +68,15 @@ public final class ClusterFixtures {
     /// A roster entry of Director 1.
     public static DirectorRosterEntry rosterEntry(
             DirectorRosterEntry.State state, boolean memberPresent, boolean ageKnown, long atNanos) {
-        return new DirectorRosterEntry(director(1), state, "2.5.0", 7, memberPresent, ageKnown, atNanos);
+        return new DirectorRosterEntry(
+                director(1),
+                state,
+                state == DirectorRosterEntry.State.DRAINING,
+                "2.5.0",
+                7,
+                memberPresent,
+                ageKnown,
+                atNanos);
     }
 
     private static DirectorSettings directorSpec(int number) {

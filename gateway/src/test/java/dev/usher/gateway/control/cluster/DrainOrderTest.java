@@ -9,7 +9,9 @@ import dev.usher.gateway.control.cluster.DirectorHolds.Outcome;
 import dev.usher.gateway.control.cluster.DirectorHolds.Saving;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
+import dev.usher.gateway.core.status.DirectorRosterEntry;
 import dev.usher.gateway.core.status.DirectorRosterEntry.State;
+import dev.usher.gateway.core.status.LastReadClusterRoster;
 import dev.usher.gateway.testkit.SeededRuns;
 import dev.usher.membership.time.FakeTicker;
 import dev.usher.membership.time.Ticker;
@@ -110,6 +112,30 @@ class DrainOrderTest {
     }
 
     @Test
+    void anUndrainDoesNotEndTheDrainOfAStoppingSidecar() {
+        reportStopping();
+
+        second.command(false).join();
+        reportStopping();
+
+        assertThat(List.of(first, second))
+                .extracting(SkewedGateway::eligibility)
+                .containsOnly(Eligibility.WITHDRAWN_BY_SIDECAR);
+    }
+
+    @Test
+    void aSidecarThatHasMissedItsUndrainIsOutOnlyWhileItStops() {
+        report(State.DRAINING);
+        second.command(false).join();
+
+        reportStopping();
+        assertThat(first.eligibility()).isEqualTo(Eligibility.WITHDRAWN_BY_SIDECAR);
+
+        report(State.DRAINING);
+        assertThat(first.eligibility()).isEqualTo(Eligibility.ELIGIBLE);
+    }
+
+    @Test
     void afterAnOutageSidecarsAreUndrainedOnlyOnceOtherGatewaysHadTimeToSave() {
         store.setReachableSince(time.nanos());
         first.command(false).join();
@@ -118,6 +144,16 @@ class DrainOrderTest {
         time.advance(Duration.ofSeconds(5));
 
         assertThat(first.holds.target(director(1))).isNotNull();
+    }
+
+    private void reportStopping() {
+        var entry = new DirectorRosterEntry(director(1), State.DRAINING, false, "2.5.0", 7, true, true, time.nanos());
+        var roster = new LastReadClusterRoster(ClusterFixtures.CLUSTER, true, 3, 3, List.of(entry), time.nanos());
+        time.advance(SECOND);
+        for (var gateway : List.of(first, second)) {
+            gateway.states.updateRoster(roster);
+            gateway.poll();
+        }
     }
 
     private void report(State state) {

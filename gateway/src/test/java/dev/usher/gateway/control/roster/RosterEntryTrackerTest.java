@@ -160,6 +160,16 @@ class RosterEntryTrackerTest {
     }
 
     @Test
+    void aDrainIsUndrainableOnlyIfItsSidecarSaysSo() {
+        var draining = report("a", 1).setState(DirectorState.DRAINING);
+        entries.update(DIRECTOR, encode(draining), MEMBERS, 100);
+        assertThat(entry().undrainable()).isFalse();
+
+        entries.update(DIRECTOR, encode(draining.setSequence(2).setUndrainable(true)), MEMBERS, 200);
+        assertThat(entry().undrainable()).isTrue();
+    }
+
+    @Test
     void shortensLongVersions() {
         entries.update(DIRECTOR, encode(report("a", 1).setVersion("9".repeat(1000))), MEMBERS, 100);
 
