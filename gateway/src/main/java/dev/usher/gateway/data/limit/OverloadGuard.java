@@ -2,12 +2,14 @@ package dev.usher.gateway.data.limit;
 
 import dev.usher.gateway.core.config.LoadSheddingSettings;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.membership.time.ThreadCpuClock;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntPredicate;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +25,13 @@ public final class OverloadGuard {
     /// One late run is a pause of the process, not overload.
     private static final int LATE_RUNS_IN_A_ROW = 3;
 
+    /// A late run counts only if the event loop has worked for a quarter of the allowed lag since its last run. With
+    /// less, it has waited for a processor, which refusals would not change. Requiring more would hide overload
+    /// on a shared processor.
+    private static final int LAG_TO_WORK_RATIO = 4;
+
     private final LoadSheddingSettings settings;
+    private final LongSupplier threadCpuNanos;
     private final IntPredicate heapExceedsPercent;
     private final FairLoadShedder connections;
     private final FairLoadShedder requests;
@@ -32,15 +40,25 @@ public final class OverloadGuard {
 
     /// @param heapExceedsPercent whether more of the heap than that is in use; may block
     public OverloadGuard(LoadSheddingSettings settings, IntPredicate heapExceedsPercent, RandomGenerator random) {
+        this(settings, heapExceedsPercent, random, new ThreadCpuClock()::nanos);
+    }
+
+    OverloadGuard(
+            LoadSheddingSettings settings,
+            IntPredicate heapExceedsPercent,
+            RandomGenerator random,
+            LongSupplier threadCpuNanos) {
         this.settings = settings;
+        this.threadCpuNanos = threadCpuNanos;
         this.heapExceedsPercent = heapExceedsPercent;
         this.connections = new FairLoadShedder(random.nextLong());
         this.requests = new FairLoadShedder(random.nextLong());
     }
 
-    /// Measures how late one event loop runs a periodic task.
+    /// Measures how late one event loop runs a periodic task, and whether its own work is the reason.
     public final class EventLoopLag {
         private long dueNanos;
+        private long lastCpuNanos;
         private volatile int lateRuns;
 
         private EventLoopLag(long dueNanos) {
@@ -50,8 +68,11 @@ public final class OverloadGuard {
         /// @param nextDueNanos when the task should run again
         public void onRun(long nowNanos, long nextDueNanos) {
             long limitNanos = settings.eventLoopLag().toNanos();
+            long cpuNanos = threadCpuNanos.getAsLong();
+            boolean busy = cpuNanos - lastCpuNanos > limitNanos / LAG_TO_WORK_RATIO;
+            lastCpuNanos = cpuNanos;
             int before = lateRuns;
-            lateRuns = limitNanos > 0 && nowNanos - dueNanos > limitNanos ? before + 1 : 0;
+            lateRuns = limitNanos > 0 && busy && nowNanos - dueNanos > limitNanos ? before + 1 : 0;
             dueNanos = nextDueNanos;
         }
     }

@@ -11,15 +11,18 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class OverloadGuardTest {
     private static final IpAddress HEAVY = IpAddress.v4(-1);
     private static final long PERIOD_NANOS = Duration.ofMillis(100).toNanos();
 
     private final FakeTicker time = new FakeTicker();
+    private final FakeTicker cpu = new FakeTicker();
     private final AtomicBoolean heapFull = new AtomicBoolean();
     private final OverloadGuard monitor =
-            new OverloadGuard(LoadSheddingSettings.DEFAULT, _ -> heapFull.get(), new Random(1));
+            new OverloadGuard(LoadSheddingSettings.DEFAULT, _ -> heapFull.get(), new Random(1), cpu::nanos);
 
     @Test
     void onlyTheHeavySourceIsShedAndAllOfItReturnsAfterwards() {
@@ -56,7 +59,31 @@ class OverloadGuardTest {
         assertThat(monitor.reason()).isEqualTo("an event loop is late by more than 500 ms");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "2000, 5, false",
+        "900, 50, false",
+        "700, 125, false",
+        "700, 126, true",
+        "3000, 300, true",
+        "600, 600, false"
+    })
+    void lateRunsAreOverloadOnlyIfTheEventLoopHasWorked(int millis, int workMillis, boolean overloaded) {
+        var lag = monitor.addEventLoop(time.nanos());
+
+        for (int run = 0; run < 10; run++) {
+            runAfter(lag, millis, workMillis);
+        }
+
+        assertThat(monitor.isShedding()).isEqualTo(overloaded);
+    }
+
     private void runAfter(OverloadGuard.EventLoopLag lag, int millis) {
+        runAfter(lag, millis, millis);
+    }
+
+    private void runAfter(OverloadGuard.EventLoopLag lag, int millis, int workMillis) {
+        cpu.advance(Duration.ofMillis(workMillis));
         time.advance(Duration.ofMillis(millis));
         lag.onRun(time.nanos(), time.nanos() + PERIOD_NANOS);
         monitor.check();

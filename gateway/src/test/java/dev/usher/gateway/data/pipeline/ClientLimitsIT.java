@@ -17,6 +17,7 @@ import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import dev.usher.membership.time.Eventually;
+import dev.usher.membership.time.ThreadCpuClock;
 import dev.usher.membership.time.Ticker;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.io.IOException;
@@ -272,7 +273,7 @@ class ClientLimitsIT {
             long deadline = Ticker.system().nanos() + Duration.ofSeconds(60).toNanos();
             while (refused.status() == 200 && Ticker.system().nanos() - deadline < 0) {
                 if (!byHeap) {
-                    gateway.runOnEventLoop(() -> ConnectionFaults.pause(Duration.ofMillis(40)));
+                    gateway.runOnEventLoop(ClientLimitsIT::workAndFallBehind);
                 }
                 refused = heavy.get("/");
             }
@@ -288,6 +289,15 @@ class ClientLimitsIT {
                     Duration.ofSeconds(60),
                     () -> !gateway.dataPlane().isSheddingLoad());
         }
+    }
+
+    private static void workAndFallBehind() {
+        var cpu = new ThreadCpuClock();
+        long start = cpu.nanos();
+        while (cpu.nanos() - start < Duration.ofMillis(1).toNanos()) {
+            Thread.onSpinWait();
+        }
+        ConnectionFaults.pause(Duration.ofMillis(40));
     }
 
     private TestGatewayOptions listener(String yaml) {
