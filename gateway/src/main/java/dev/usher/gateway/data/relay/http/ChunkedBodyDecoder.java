@@ -29,6 +29,7 @@ final class ChunkedBodyDecoder {
     }
 
     private State state = State.SIZE;
+    private State previousState = State.SIZE;
     private int digits;
     private long remaining;
     private int extensionBytes;
@@ -42,6 +43,7 @@ final class ChunkedBodyDecoder {
             if (state == State.DATA) {
                 relayData(in, out);
             } else {
+                previousState = state;
                 state = nextState(in.readByte());
             }
         }
@@ -49,6 +51,17 @@ final class ChunkedBodyDecoder {
             case DONE -> end(out);
             case BAD -> ProxiedMessageBody.Progress.MALFORMED;
             default -> ProxiedMessageBody.Progress.INCOMPLETE;
+        };
+    }
+
+    /// The rule that a malformed body has broken.
+    RequestRule brokenRule() {
+        return switch (previousState) {
+            case SIZE, SIZE_LF -> RequestRule.CHUNK_SIZE;
+            case EXTENSION -> RequestRule.CHUNK_EXTENSION;
+            case DATA_CR, DATA_LF -> RequestRule.CHUNK_END;
+            case TRAILER -> RequestRule.TRAILER;
+            case DATA, DONE, BAD -> throw new IllegalStateException(previousState.name());
         };
     }
 

@@ -29,7 +29,7 @@ interface ClientStream extends BodySink, RelaySink {
     /// Writes a complete error response.
     ///
     /// @return length of its body
-    int writeError(RejectionCause cause, RefusalStyle style, @Nullable String requestId);
+    int writeError(RejectionCause cause, String detail, RefusalStyle style, @Nullable String requestId);
 
     /// Called after the exchange has ended with a complete response.
     void onExchangeEnd();

@@ -95,6 +95,13 @@ public record ErrorResponse(int status, String title, Map<String, String> fields
         return problem == null ? "The gateway ended the request." : problem.detail;
     }
 
+    /// The same with the [RequestRule] that a bad request has broken. Other details of the log are not for clients.
+    static String detail(RejectionCause cause, @Nullable String loggedDetail) {
+        return cause == RejectionCause.BAD_REQUEST && loggedDetail != null
+                ? detail(cause) + " " + loggedDetail
+                : detail(cause);
+    }
+
     /// After how many seconds a client should try again.
     ///
     /// @param randomNumber any number; spreads the retries of clients over time
@@ -105,11 +112,11 @@ public record ErrorResponse(int status, String title, Map<String, String> fields
     /// @param cause one with a response
     /// @param randomNumber any number; spreads the retries of clients over time
     static ErrorResponse of(RejectionCause cause, int randomNumber) {
-        return of(cause, RefusalStyle.STANDARD, randomNumber);
+        return of(cause, detail(cause), RefusalStyle.STANDARD, randomNumber);
     }
 
     /// The same for a sender that needs `style`.
-    static ErrorResponse of(RejectionCause cause, RefusalStyle style, int randomNumber) {
+    static ErrorResponse of(RejectionCause cause, String detail, RefusalStyle style, int randomNumber) {
         int status = style.status(cause);
         var title = status == 413
                 ? "Content Too Large"
@@ -117,9 +124,9 @@ public record ErrorResponse(int status, String title, Map<String, String> fields
         var body = switch (style.format()) {
             case PROBLEM ->
                 HttpCharacters.bytes("{\"type\":\"about:blank\",\"title\":\"" + title + "\",\"status\":" + status
-                        + ",\"code\":\"" + cause.code() + "\",\"detail\":\"" + detail(cause) + "\"}\n");
-            case OTLP_PROTOBUF -> GrpcErrorResponse.protobufStatus(cause, randomNumber);
-            case OTLP_JSON -> GrpcErrorResponse.jsonStatus(cause);
+                        + ",\"code\":\"" + cause.code() + "\",\"detail\":\"" + detail + "\"}\n");
+            case OTLP_PROTOBUF -> GrpcErrorResponse.protobufStatus(cause, detail, randomNumber);
+            case OTLP_JSON -> GrpcErrorResponse.jsonStatus(cause, detail);
         };
         var fields = new LinkedHashMap<String, String>();
         fields.put("Content-Type", style.format().contentType);

@@ -38,11 +38,11 @@ final class GrpcErrorResponse {
     /// The trailer fields for `cause`, each with its line break.
     ///
     /// @param randomNumber any number; spreads the retries of clients over time
-    static byte[] trailer(RejectionCause cause, int randomNumber) {
+    static byte[] trailer(RejectionCause cause, String detail, int randomNumber) {
         var status = status(cause);
-        var lines = "grpc-status: " + status.code + "\r\ngrpc-message: " + message(cause) + "\r\n";
+        var lines = "grpc-status: " + status.code + "\r\ngrpc-message: " + message(cause, detail) + "\r\n";
         if (mayRetry(cause, status)) {
-            var details = protobufStatus(cause, randomNumber);
+            var details = protobufStatus(cause, detail, randomNumber);
             lines += "grpc-status-details-bin: "
                     + Base64.getEncoder().withoutPadding().encodeToString(details) + "\r\n";
         }
@@ -72,23 +72,24 @@ final class GrpcErrorResponse {
         };
     }
 
-    private static String message(RejectionCause cause) {
-        return cause.code() + ": " + ErrorResponse.detail(cause);
+    private static String message(RejectionCause cause, String detail) {
+        return cause.code() + ": " + detail;
     }
 
     /// A `google.rpc.Status` in JSON.
-    static byte[] jsonStatus(RejectionCause cause) {
-        return HttpCharacters.bytes("{\"code\":" + statusCode(cause) + ",\"message\":\"" + message(cause) + "\"}\n");
+    static byte[] jsonStatus(RejectionCause cause, String detail) {
+        return HttpCharacters.bytes(
+                "{\"code\":" + statusCode(cause) + ",\"message\":\"" + message(cause, detail) + "\"}\n");
     }
 
     /// A `google.rpc.Status`, with a `google.rpc.RetryInfo` if another attempt may succeed.
-    static byte[] protobufStatus(RejectionCause cause, int randomNumber) {
+    static byte[] protobufStatus(RejectionCause cause, String detail, int randomNumber) {
         var status = status(cause);
         var bytes = new ByteArrayOutputStream();
         var out = CodedOutputStream.newInstance(bytes);
         try {
             out.writeInt32(1, status.code);
-            out.writeString(2, message(cause));
+            out.writeString(2, message(cause, detail));
             if (mayRetry(cause, status)) {
                 out.writeMessage(3, retryInfo(ErrorResponse.retryAfterSeconds(randomNumber)));
             }

@@ -97,10 +97,10 @@ final class Http1ClientStream implements ClientStream {
     }
 
     @Override
-    public int writeError(RejectionCause cause, RefusalStyle style, @Nullable String requestId) {
+    public int writeError(RejectionCause cause, String detail, RefusalStyle style, @Nullable String requestId) {
         keepAlive &= !context.callbacks().closesAfterResponse() && connection.canDiscardRequest();
         var out = output.startMessage(768, 0);
-        return ErrorResponse.of(cause, style, context.loop().random.nextInt())
+        return ErrorResponse.of(cause, detail, style, context.loop().random.nextInt())
                 .withRequestId(requestId)
                 .write(!headRequest, !keepAlive, out);
     }

@@ -125,7 +125,7 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
         }
         if (length < 0) {
             in.skipBytes(in.readableBytes());
-            rejectUnparsed(HttpHeadParser.causeOf(length), null);
+            rejectUnparsed(HttpHeadParser.causeOf(length), HttpHeadParser.detailOf(length, loop.requestHead));
             return false;
         }
         in.skipBytes(length);
@@ -207,7 +207,10 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
                 state = DownstreamState.RESPONSE;
                 timeout.startResponseTimeout(current.responseStarted);
             }
-            case MALFORMED -> current.reject(RejectionCause.BAD_REQUEST);
+            case MALFORMED -> {
+                current.summary().detail = body.brokenRule().text;
+                current.reject(RejectionCause.BAD_REQUEST);
+            }
         }
         return true;
     }

@@ -61,6 +61,7 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
     boolean start(int parseResult, @Nullable RejectionCause reachedLimit, boolean endStream) {
         var request = context.loop().requestHead;
         malformed = parseResult == HttpHeadParser.MALFORMED;
+        var detail = HttpHeadParser.detailOf(parseResult, request);
         if (parseResult <= 0) {
             boolean call = request.isGrpc && !request.hasWebSocketUpgrade;
             request.resetAsUnparsed();
@@ -79,6 +80,7 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
             onRemoteEnd();
         }
         if (parseResult <= 0) {
+            current.summary().detail = detail;
             current.reject(HttpHeadParser.causeOf(parseResult));
         } else if (reachedLimit != null) {
             current.reject(reachedLimit);
@@ -337,16 +339,16 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
     }
 
     @Override
-    public int writeError(RejectionCause cause, RefusalStyle style, @Nullable String requestId) {
+    public int writeError(RejectionCause cause, String detail, RefusalStyle style, @Nullable String requestId) {
         if (closed()) {
             return 0;
         }
         if (grpc) {
-            endWithGrpcStatus(cause, requestId);
+            endWithGrpcStatus(cause, detail, requestId);
             return 0;
         }
-        var error =
-                ErrorResponse.of(cause, style, context.loop().random.nextInt()).withRequestId(requestId);
+        var error = ErrorResponse.of(cause, detail, style, context.loop().random.nextInt())
+                .withRequestId(requestId);
         var block = context.loop().hpackWriter.reset();
         block.writeStatus(error.status());
         error.fields().forEach(block::writeField);
@@ -360,8 +362,9 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
     }
 
     /// Without a response's head, the trailer is all of the response.
-    private void endWithGrpcStatus(RejectionCause cause, @Nullable String requestId) {
-        var trailer = GrpcErrorResponse.trailer(cause, context.loop().random.nextInt());
+    private void endWithGrpcStatus(RejectionCause cause, String detail, @Nullable String requestId) {
+        var trailer =
+                GrpcErrorResponse.trailer(cause, detail, context.loop().random.nextInt());
         if (headSent) {
             sendEnd(trailer);
             return;
@@ -457,7 +460,7 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
     public void abort(RejectionCause cause) {
         exchange = null;
         if (grpc && !closed() && !localEnded()) {
-            endWithGrpcStatus(cause, null);
+            endWithGrpcStatus(cause, ErrorResponse.detail(cause), null);
             return;
         }
         client.reset(this, Http2Error.INTERNAL_ERROR);

@@ -88,6 +88,7 @@ final class Http2HeadBuilder extends DefaultHttp2Headers {
             return this;
         }
         if (nameBytes.isEmpty()) {
+            target.brokenRule = RequestRule.HTTP2_FIELD;
             malformed = true;
         } else if (nameBytes.byteAt(0) == ':') {
             addPseudoField(nameBytes, valueBytes);
@@ -192,7 +193,8 @@ final class Http2HeadBuilder extends DefaultHttp2Headers {
         }
         boolean repeatedHost = !trailer && target.hostField >= 0 && name.equals(HOST);
         if (repeatedHost) {
-            malformed |= !value.contentEquals(target.value(target.hostField));
+            malformed |= !HttpHeadParser.check(
+                    target, RequestRule.HOST, value.contentEquals(target.value(target.hostField)));
             return;
         }
         if (target.isRequest) {
@@ -243,7 +245,8 @@ final class Http2HeadBuilder extends DefaultHttp2Headers {
             return HttpHeadParser.TOO_LARGE;
         }
         if (malformed || hasOwnKey && (target.isGrpc || target.contentLength > 0)) {
-            return HttpHeadParser.MALFORMED;
+            // Other fields than pseudo fields have recorded their rule already.
+            return HttpHeadParser.malformed(target, malformed ? RequestRule.PSEUDO_FIELDS : RequestRule.WEB_SOCKET);
         }
         append('\r');
         append('\n');
@@ -261,7 +264,9 @@ final class Http2HeadBuilder extends DefaultHttp2Headers {
         } else {
             target.chunked = target.contentLength == HttpHead.NO_LENGTH && !target.hasWebSocketUpgrade;
         }
-        return malformed ? HttpHeadParser.MALFORMED : HttpHeadParser.checkRequest(target);
+        return malformed
+                ? HttpHeadParser.malformed(target, RequestRule.MISSING_BODY)
+                : HttpHeadParser.checkRequest(target);
     }
 
     /// HTTP/2 clients may send each cookie in a field of its own (RFC 9113, 8.2.3), HTTP/1.1 servers expect one.

@@ -144,13 +144,19 @@ public final class HttpExchange {
         fromTrustedProxy = proxies.contains(context.peer());
         var source = fromTrustedProxy ? context.forwardedAddress(request.head(), proxies) : context.peer();
         if (source == null) {
+            summary.detail = RequestRule.FORWARDED_ADDRESS.text;
             return new StageResult.Rejected<>(RejectionCause.BAD_REQUEST);
         }
         summary.source = source;
         loop.credential.find(request.head());
-        return again
+        var result = again
                 ? callbacks.authoriseAgain(authenticated(), source, request.head(), loop.credential)
                 : callbacks.authorise(source, request.head(), loop.credential);
+        if (result instanceof StageResult.Rejected<?>(var cause, var _) && cause == RejectionCause.BAD_REQUEST) {
+            // The stages have no other rule with this cause.
+            summary.detail = RequestRule.PARENT_SEGMENT.text;
+        }
+        return result;
     }
 
     /// Checks whether the exchange is still allowed, and still goes to the same place, after the configuration
@@ -446,7 +452,8 @@ public final class HttpExchange {
     private boolean writeErrorResponse(RejectionCause cause) {
         var style = RefusalStyle.of(request.head());
         try {
-            summary.bytesOut = client.writeError(cause, style, request.id());
+            summary.bytesOut =
+                    client.writeError(cause, ErrorResponse.detail(cause, summary.detail), style, request.id());
         } catch (OutOfMemoryError error) {
             return false;
         }

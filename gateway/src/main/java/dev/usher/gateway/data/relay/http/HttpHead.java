@@ -126,6 +126,10 @@ public final class HttpHead implements RoutableRequest {
     @Nullable
     RefusalStyle styleOfUnparsed;
 
+    /// Why a request is malformed; null if it is not.
+    @Nullable
+    RequestRule brokenRule;
+
     /// Whether it is the head of a request; otherwise that of a response.
     final boolean isRequest;
 
@@ -240,6 +244,7 @@ public final class HttpHead implements RoutableRequest {
         pathStart = 0;
         pathEnd = 0;
         styleOfUnparsed = null;
+        brokenRule = null;
         imitatesFraming = false;
         fieldCount = 0;
         contentLength = NO_LENGTH;

@@ -5,6 +5,7 @@ import static dev.usher.gateway.data.relay.http.HttpCharacters.skip;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import io.netty.buffer.ByteBuf;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /// Strict parser for the heads of HTTP/1.1 messages (RFC 9112).
 ///
@@ -56,6 +57,11 @@ public final class HttpHeadParser {
         };
     }
 
+    /// The text of the rule that `head` has broken; null unless `result` is [#MALFORMED].
+    static @Nullable String detailOf(int result, HttpHead head) {
+        return result == MALFORMED && head.brokenRule != null ? head.brokenRule.text : null;
+    }
+
     /// Skips one empty line before a request (RFC 9112, 2.2), if it is complete.
     static void skipEmptyLine(ByteBuf in) {
         if (in.readableBytes() >= 2 && in.getShort(in.readerIndex()) == ('\r' << 8 | '\n')) {
@@ -74,33 +80,57 @@ public final class HttpHeadParser {
         return position == head.filled ? INCOMPLETE : MALFORMED;
     }
 
+    /// The same where that byte breaks `rule`, unless it is a bare line feed.
+    private static int failureAt(HttpHead head, int position, RequestRule rule) {
+        return position == head.filled
+                ? INCOMPLETE
+                : malformed(head, head.bytes[position] == '\n' ? RequestRule.LINE_END : rule);
+    }
+
+    /// Records `rule` unless the head has broken another before, and returns [#MALFORMED].
+    static int malformed(HttpHead head, RequestRule rule) {
+        if (head.brokenRule == null) {
+            head.brokenRule = rule;
+        }
+        return MALFORMED;
+    }
+
+    /// Returns `kept`, and records `rule` as broken if that is false.
+    static boolean check(HttpHead head, RequestRule rule, boolean kept) {
+        if (!kept) {
+            malformed(head, rule);
+        }
+        return kept;
+    }
+
     /// Returns the position after the request line, or [#INCOMPLETE] or [#MALFORMED].
     static int parseRequestLine(HttpHead head) {
         var bytes = head.bytes;
         head.methodStart = 0;
         if (bytes[0] == '\r') {
             // One empty line before a request is allowed (RFC 9112, 2.2).
-            head.methodStart = parseLineEnd(head, 0);
+            head.methodStart = parseLineEnd(head, 0, RequestRule.LINE_END);
             if (head.methodStart <= 0) {
                 return head.methodStart;
             }
         }
         head.methodEnd = skip(bytes, head.methodStart, HttpCharacters.TOKEN);
         if (head.methodEnd == head.methodStart || bytes[head.methodEnd] != ' ') {
-            return failureAt(head, head.methodEnd);
+            return failureAt(head, head.methodEnd, RequestRule.METHOD);
         }
         head.pathStart = head.methodEnd + 1;
         head.pathEnd = skip(bytes, head.pathStart, HttpCharacters.TARGET);
         head.queryEnd = bytes[head.pathEnd] == '?' ? skip(bytes, head.pathEnd, HttpCharacters.QUERY) : head.pathEnd;
         if (head.queryEnd == head.pathStart || bytes[head.queryEnd] != ' ') {
-            return failureAt(head, head.queryEnd);
+            return failureAt(
+                    head, head.queryEnd, bytes[head.queryEnd] == '\r' ? RequestRule.VERSION : RequestRule.TARGET);
         }
         int versionStart = head.queryEnd + 1;
         if (!parseTarget(head)) {
-            return MALFORMED;
+            return malformed(head, head.methodIs("CONNECT") ? RequestRule.CONNECT : RequestRule.TARGET);
         }
         int versionEnd = parseVersion(head, versionStart);
-        return versionEnd > 0 ? parseLineEnd(head, versionEnd) : versionEnd;
+        return versionEnd > 0 ? parseLineEnd(head, versionEnd, RequestRule.VERSION) : versionEnd;
     }
 
     /// Parses a target in any of its forms (RFC 9112, 3.2); CONNECT is not supported.
@@ -134,10 +164,10 @@ public final class HttpHeadParser {
         int digit = start + VERSION.length;
         int mismatch = Arrays.mismatch(head.bytes, start, digit, VERSION, 0, VERSION.length);
         if (mismatch >= 0) {
-            return failureAt(head, start + mismatch);
+            return failureAt(head, start + mismatch, RequestRule.VERSION);
         }
         head.isHttp10 = head.bytes[digit] == '0';
-        return head.isHttp10 || head.bytes[digit] == '1' ? digit + 1 : failureAt(head, digit);
+        return head.isHttp10 || head.bytes[digit] == '1' ? digit + 1 : failureAt(head, digit, RequestRule.VERSION);
     }
 
     /// Returns the position after the status line, or [#INCOMPLETE] or [#MALFORMED].
@@ -155,14 +185,15 @@ public final class HttpHeadParser {
         head.status = 100 * bytes[start + 1] + 10 * bytes[start + 2] + bytes[start + 3] - 111 * '0';
         head.reasonStart = end;
         head.reasonEnd = skip(bytes, end, HttpCharacters.VALUE);
-        return parseLineEnd(head, head.reasonEnd);
+        return parseLineEnd(head, head.reasonEnd, RequestRule.LINE_END);
     }
 
-    private static int parseLineEnd(HttpHead head, int position) {
+    /// @param rule what is broken if the line goes on at `position`
+    private static int parseLineEnd(HttpHead head, int position, RequestRule rule) {
         if (head.bytes[position] != '\r') {
-            return failureAt(head, position);
+            return failureAt(head, position, rule);
         }
-        return head.bytes[position + 1] == '\n' ? position + 2 : failureAt(head, position + 1);
+        return head.bytes[position + 1] == '\n' ? position + 2 : failureAt(head, position + 1, RequestRule.LINE_END);
     }
 
     /// Returns the position after the empty line, or one of the error constants.
@@ -185,7 +216,7 @@ public final class HttpHeadParser {
                 return TOO_LARGE;
             }
         }
-        head.length = parseLineEnd(head, position);
+        head.length = parseLineEnd(head, position, RequestRule.LINE_END);
         return head.length > 0 && head.isRequest ? checkRequest(head) : head.length;
     }
 
@@ -195,13 +226,13 @@ public final class HttpHeadParser {
         int i = head.fieldCount;
         int nameEnd = skip(bytes, start, HttpCharacters.TOKEN);
         if (nameEnd == start || bytes[nameEnd] != ':') {
-            return failureAt(head, nameEnd);
+            return failureAt(head, nameEnd, RequestRule.FIELD_NAME);
         }
         head.lineStart[i] = start;
         head.nameEnd[i] = nameEnd;
         head.valueStart[i] = skip(bytes, nameEnd + 1, HttpCharacters.SPACE);
         int valueEnd = skip(bytes, head.valueStart[i], HttpCharacters.VALUE);
-        head.lineEnd[i] = parseLineEnd(head, valueEnd);
+        head.lineEnd[i] = parseLineEnd(head, valueEnd, RequestRule.FIELD_VALUE);
         while (valueEnd > head.valueStart[i] && isSpace(bytes[valueEnd - 1])) {
             valueEnd--;
         }
@@ -224,12 +255,13 @@ public final class HttpHeadParser {
         head.field[i] = KnownHeader.of(bytes, nameStart, head.nameEnd[i]);
         head.withheld[i] = false;
         evaluateUnderscores(head, i);
-        return valid
+        return check(head, RequestRule.HTTP2_FIELD, valid)
                 && switch (head.field[i]) {
-                    case CONNECTION, KEEP_ALIVE, PROXY_CONNECTION, TRANSFER_ENCODING, UPGRADE -> false;
+                    case CONNECTION, KEEP_ALIVE, PROXY_CONNECTION, TRANSFER_ENCODING, UPGRADE ->
+                        check(head, RequestRule.HTTP2_CONNECTION_FIELD, false);
                     case TE -> {
                         head.knownFields.add(KnownHeader.TE);
-                        yield head.valueIs(i, "trailers");
+                        yield check(head, RequestRule.HTTP2_CONNECTION_FIELD, head.valueIs(i, "trailers"));
                     }
                     default -> evaluateField(head, i);
                 };
@@ -267,19 +299,19 @@ public final class HttpHeadParser {
         }
         boolean repeated = !head.knownFields.add(field);
         return switch (field) {
-            case CONTENT_LENGTH -> !repeated && parseContentLength(head, i);
-            case TRANSFER_ENCODING -> parseTransferEncoding(head, i);
+            case CONTENT_LENGTH -> check(head, RequestRule.CONTENT_LENGTH, !repeated && parseContentLength(head, i));
+            case TRANSFER_ENCODING -> check(head, RequestRule.TRANSFER_ENCODING, parseTransferEncoding(head, i));
             case CONNECTION -> {
                 parseConnection(head, i);
                 yield true;
             }
             case HOST -> {
                 head.hostField = i;
-                yield !head.isRequest || !repeated;
+                yield check(head, RequestRule.HOST, !head.isRequest || !repeated);
             }
             case EXPECT -> {
                 head.expectContinue = head.valueIs(i, "100-continue");
-                yield head.expectContinue || !head.isRequest;
+                yield check(head, RequestRule.EXPECT, head.expectContinue || !head.isRequest);
             }
             case X_REQUEST_ID -> {
                 head.requestIdStart = head.valueStart[i];
@@ -290,7 +322,7 @@ public final class HttpHeadParser {
                 head.hasWebSocketUpgrade = !repeated && head.valueIs(i, "websocket");
                 yield true;
             }
-            case AUTHORIZATION, X_API_KEY -> !repeated || !head.isRequest;
+            case AUTHORIZATION, X_API_KEY -> check(head, RequestRule.CREDENTIALS, !repeated || !head.isRequest);
             default -> true;
         };
     }
@@ -378,8 +410,14 @@ public final class HttpHeadParser {
     static int checkRequest(HttpHead head) {
         boolean conflictingLengths =
                 (head.chunked || head.hasUnsupportedCoding) && head.contentLength != HttpHead.NO_LENGTH;
-        if (conflictingLengths || head.imitatesFraming && !head.isGrpc || !evaluateHost(head)) {
-            return MALFORMED;
+        if (conflictingLengths) {
+            return malformed(head, RequestRule.BOTH_LENGTHS);
+        }
+        if (head.imitatesFraming && !head.isGrpc) {
+            return malformed(head, RequestRule.IMITATED_FRAMING);
+        }
+        if (!evaluateHost(head)) {
+            return malformed(head, RequestRule.HOST);
         }
         return head.hasUnsupportedCoding ? UNKNOWN_CODING : head.length;
     }

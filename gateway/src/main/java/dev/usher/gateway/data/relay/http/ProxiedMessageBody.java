@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.relay.http;
 
 import io.netty.buffer.ByteBuf;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Tracks framing and progress of one message body while relaying it. *Confined to one event loop.*
@@ -52,6 +53,11 @@ final class ProxiedMessageBody {
         }
         out.end(HttpOutputBuffer.NO_TRAILER);
         return Progress.COMPLETE;
+    }
+
+    /// The rule that a malformed body has broken; only a chunked body can be malformed.
+    RequestRule brokenRule() {
+        return Objects.requireNonNull(chunks).brokenRule();
     }
 
     /// Whether the end of the connection is the regular end of this body.

@@ -13,7 +13,8 @@ public final class CauseStatuses {
         var list = new SurfaceList();
         for (var cause : RejectionCause.values()) {
             int status = ErrorResponse.status(cause);
-            var trailer = new String(GrpcErrorResponse.trailer(cause, 0), StandardCharsets.US_ASCII);
+            var trailer = new String(
+                    GrpcErrorResponse.trailer(cause, ErrorResponse.detail(cause), 0), StandardCharsets.US_ASCII);
             list.put(cause.code(), "http", status);
             list.put(
                     cause.code(),

@@ -39,7 +39,8 @@ class GrpcErrorResponseTest {
     private static final Set<String> REPEATED_BY_EXPORTERS = Set.of("8", "14");
 
     private static Map<String, String> trailer(RejectionCause cause, int randomNumber) {
-        var text = new String(GrpcErrorResponse.trailer(cause, randomNumber), StandardCharsets.US_ASCII);
+        var text = new String(
+                GrpcErrorResponse.trailer(cause, ErrorResponse.detail(cause), randomNumber), StandardCharsets.US_ASCII);
         return Arrays.stream(text.split("\r\n", -1))
                 .filter(line -> !line.isEmpty())
                 .map(line -> line.split(": ", 2))
