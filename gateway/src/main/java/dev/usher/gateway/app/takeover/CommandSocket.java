@@ -63,7 +63,9 @@ public final class CommandSocket implements AutoCloseable {
                     "usher reload and --takeover will not work: {0}: {1} (expected: a writable gateway.data_dir, and"
                             + " a path of at most 100 bytes)",
                     path,
-                    problem instanceof FileSystemException ? "cannot be created" : problem.getMessage());
+                    problem instanceof FileSystemException refused
+                            ? "cannot be created" + (refused.getReason() == null ? "" : ": " + refused.getReason())
+                            : problem.getMessage());
         }
     }
 

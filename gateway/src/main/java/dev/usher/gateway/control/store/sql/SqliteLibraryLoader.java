@@ -18,6 +18,9 @@ final class SqliteLibraryLoader {
     /// Libraries that starts of earlier versions left behind.
     private static final String LEFTOVER_FILES = "sqlite-*sqlitejdbc*";
 
+    /// The library takes a little more than 1 MiB.
+    private static final long NEEDED_MIB = 2;
+
     private SqliteLibraryLoader() {}
 
     /// Does nothing if the library is loaded already, or if the process was started with a folder for it.
@@ -30,13 +33,20 @@ final class SqliteLibraryLoader {
         try {
             SQLiteJDBCLoader.initialize();
         } catch (Exception problem) {
-            throw new IOException("SQLite's native library: " + DatabaseErrorText.of(problem), problem);
+            throw new IOException("SQLite's native library: " + describe(problem, folder), problem);
         } finally {
             System.clearProperty(FOLDER_PROPERTY);
             remove(unpacked, "*");
             Files.deleteIfExists(unpacked);
         }
         remove(folder, LEFTOVER_FILES);
+    }
+
+    /// The driver says that there is no library for this platform also when it could not write the file.
+    private static String describe(Exception problem, Path folder) {
+        return folder.toFile().getUsableSpace() < NEEDED_MIB * 1024 * 1024
+                ? "the disk is full; unpacking needs " + NEEDED_MIB + " MiB in " + folder
+                : DatabaseErrorText.of(problem);
     }
 
     private static void remove(Path folder, String pattern) throws IOException {

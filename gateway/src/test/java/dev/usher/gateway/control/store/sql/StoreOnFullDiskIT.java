@@ -58,6 +58,33 @@ class StoreOnFullDiskIT {
         }
     }
 
+    /// Needs a new process, as this one may have loaded the library already.
+    @Test
+    void aProcessThatCannotUnpackTheLibraryNamesTheFullDisk(@TempDir Path logs) throws Exception {
+        Files.write(folder.resolve("ballast"), new byte[4000 * 1024]);
+        var log = logs.resolve("output");
+
+        var process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        LibraryLoadingProcess.class.getName(),
+                        folder.toString())
+                .redirectError(log.toFile())
+                .start();
+
+        assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
+        assertThat(log).content().contains("the disk is full; unpacking needs 2 MiB in " + folder);
+    }
+
+    static final class LibraryLoadingProcess {
+        private LibraryLoadingProcess() {}
+
+        public static void main(String[] arguments) throws Exception {
+            SqliteLibraryLoader.load(Path.of(arguments[0]));
+        }
+    }
+
     private static StoreUnavailableException fill(SqlStore store, List<String> written) {
         for (int i = 0; i < WRITES_MAX; i++) {
             try {
