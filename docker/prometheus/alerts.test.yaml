@@ -63,6 +63,23 @@ tests:
       - {eval_time: 30m, alertname: UsherMessagesTruncated, exp_alerts: []}
       - {eval_time: 30m, alertname: UsherAccessLogIncomplete, exp_alerts: []}
 
+  - name: look-ups that keep failing are one alert, and a short failure is none
+    interval: 1m
+    input_series:
+      - {series: 'usher_director_lookup_failing{instance="a", cluster="west", director="d1"}', values: 1x10 0x10}
+      - {series: 'usher_director_lookup_failing{instance="a", cluster="west", director="d2"}', values: 1x10 0x10}
+      - {series: 'usher_director_lookup_failing{instance="b", cluster="west", director="d1"}', values: 0x5 1x2 0x12}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: UsherDirectorLookupFailing, exp_alerts: []}
+      - eval_time: 8m
+        alertname: UsherDirectorLookupFailing
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, cluster: west}
+            exp_annotations:
+              summary: "a cannot resolve 2 of the Directors of west."
+              runbook_url: docs/operate/runbooks.md#usherdirectorlookupfailing
+      - {eval_time: 18m, alertname: UsherDirectorLookupFailing, exp_alerts: []}
+
   - name: one slow Director is named, and a slow cluster is one alert
     interval: 1m
     input_series:

@@ -179,6 +179,16 @@ groups:
             finds healthy.
           runbook_url: docs/operate/runbooks.md#usherdirectorunreachable
 
+      - alert: UsherDirectorLookupFailing
+        expr: count by (instance, cluster) (usher_director_lookup_failing == 1)
+        for: 5m
+        keep_firing_for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            {{ $labels.instance }} cannot resolve {{ $value }} of the Directors of {{ $labels.cluster }}.
+          runbook_url: docs/operate/runbooks.md#usherdirectorlookupfailing
+
       - alert: UsherClusterSlow
         expr: max by (cluster) (usher_cluster_panic) == 1
         for: 2m
