@@ -62,7 +62,7 @@ public final class ControlChannelServer {
     private final Path certificateFile;
     private final Vertx vertx;
     private final Context eventLoop;
-    private final ControlStreamHandler streamHandler;
+    final ControlStreamHandler streamHandler;
     private final ControlHttpServer httpServer;
     private final Timers.ScheduledTask tick;
 

@@ -24,6 +24,7 @@ import dev.usher.membership.time.Ticker;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.http.HttpServerResponse;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -34,8 +35,11 @@ import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,12 +50,32 @@ class NamedDirectorIT {
     private static final String OLD = "127.0.1.1";
     private static final String NEW = "127.0.1.2";
     private static final String DEAD = "127.0.1.3";
+    private static final String SILENT = "127.0.1.4";
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    private final TestHostName name = new TestHostName(DEAD, OLD);
+    /// The first address is silent, because after a refusal there the others would have only 250 ms to accept.
+    private final TestHostName name = new TestHostName(SILENT, DEAD, OLD);
+
+    private final List<Closeable> silentSockets = new ArrayList<>();
     private final int port = FreePorts.reserveConsecutive(1);
     private final TestGatewayOptions options =
             TestGatewayOptions.with().director("d", port).connectTimeout(LIMIT);
+
+    /// Linux ignores further connects once one connection more than the backlog waits to be accepted.
+    @BeforeEach
+    void fillTheBacklogOfTheSilentAddress() throws IOException {
+        var address = InetAddress.ofLiteral(SILENT);
+        silentSockets.add(new ServerSocket(port, 1, address));
+        silentSockets.add(new Socket(address, port));
+        silentSockets.add(new Socket(address, port));
+    }
+
+    @AfterEach
+    void closeSilentSockets() throws IOException {
+        for (var socket : silentSockets) {
+            socket.close();
+        }
+    }
 
     @ParameterizedTest
     @EnumSource(names = {"HTTP1", "H2C"})
@@ -136,7 +160,7 @@ class NamedDirectorIT {
     }
 
     @Test
-    void theSecondAddressGetsTheProxyHeaderAndThenTlsForTheName(@TempDir Path folder) throws IOException {
+    void aLaterAddressGetsTheProxyHeaderAndThenTlsForTheName(@TempDir Path folder) throws IOException {
         var authority = new TestCertificates();
         var context = authority.serverContext(authority.issue(folder, "d", name.toString()));
         options.listener("protocol: tcp, source_address: proxy_v2")
@@ -157,11 +181,12 @@ class NamedDirectorIT {
 
     @Test
     void datagramsFollowTheChecksToAnotherAddressAndThoseBeforeCountAsPossiblyLost() throws IOException {
+        var failing = new TestHostName(DEAD, OLD);
         try (var swallowing = receive(DEAD);
                 var alive = receive(OLD);
                 var device = new UdpPeer();
-                var gateway = start(options.listener("protocol: udp"), name)) {
-            var check = new ProbeTarget.Tcp(name.toString(), port, null);
+                var gateway = start(options.listener("protocol: udp"), failing)) {
+            var check = new ProbeTarget.Tcp(failing.toString(), port, null);
             try (var _ = listen(DEAD)) {
                 assertThat(probe(check).ok()).isTrue();
                 sendUntilReceived(device, gateway, swallowing);
@@ -171,7 +196,8 @@ class NamedDirectorIT {
                 Eventually.holds("a check passes at the other address", LIMIT, () -> {
                     device.send(gateway, "message");
                     return probe(check).ok()
-                            && InetAddress.ofLiteral(OLD).equals(name.lookup().address());
+                            && InetAddress.ofLiteral(OLD)
+                                    .equals(failing.lookup().address());
                 });
             }
 

@@ -3,12 +3,16 @@ package dev.usher.gateway.data.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.RawClient;
+import dev.usher.gateway.testkit.RawHttp2Connection;
 import dev.usher.gateway.testkit.SampleClusters;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -126,6 +130,35 @@ class RealLoadIT {
                         .isEqualTo(first);
             }
             assertThat(used).hasSize(3);
+        }
+    }
+
+    @Test
+    void anIdleGrpcClientStreamIsNoLoadUntilItWaitsForItsAnswer() throws IOException {
+        var patient = Duration.ofMinutes(1);
+        try (var server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+                var gateway = TestGatewayOptions.with()
+                        .director("a", server.getLocalPort())
+                        .connectTimeout(patient)
+                        .timeouts(patient, patient, patient)
+                        .start();
+                var client = RawHttp2Connection.connect(gateway.port())) {
+            client.request(1, "POST", "/Logs/Stream", false, "content-type: application/grpc")
+                    .data(1, "\0\0\0\0\0", false);
+            try (var director = RawHttp2Connection.accept(server)) {
+                int stream = director.nextRequest().streamId();
+                var state = gateway.directorState("a");
+                var endpoint = state.endpoint(
+                        new EndpointHealth.Address(SampleClusters.HTTP, "127.0.0.1", server.getLocalPort()));
+
+                ConnectionFaults.await("the open stream is no load", () -> endpoint.load() == 0);
+                assertThat(state.inFlight()).isEqualTo(1);
+
+                client.data(1, "", true);
+                ConnectionFaults.await("the waiting call is load", () -> endpoint.load() == 1);
+                director.respond(stream, 200, true, "grpc-status: 0");
+                client.response(1);
+            }
         }
     }
 
