@@ -2,6 +2,7 @@ package dev.usher.interop;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.stub.StreamObserver;
@@ -14,6 +15,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
@@ -24,9 +26,17 @@ import java.nio.file.StandardOpenOption;
 /// even after SIGKILL.
 final class OtlpCollector extends LogsServiceGrpc.LogsServiceImplBase {
 
+    /// A request of this scope is also kept whole, in a file of this name that all collectors share.
+    static final String KEPT = "kept";
+
+    /// A request of this scope is refused as invalid, with this message.
+    static final String REFUSED = "refused";
+
+    private final Path keptFile;
     private final FileChannel file;
 
     private OtlpCollector(Path file) throws IOException {
+        this.keptFile = file.resolveSibling(KEPT);
         this.file = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.APPEND);
     }
 
@@ -52,6 +62,10 @@ final class OtlpCollector extends LogsServiceGrpc.LogsServiceImplBase {
 
     @Override
     public void export(ExportLogsServiceRequest request, StreamObserver<ExportLogsServiceResponse> response) {
+        if (hasScope(request, REFUSED)) {
+            response.onError(Status.INVALID_ARGUMENT.withDescription(REFUSED).asException());
+            return;
+        }
         save(request);
         response.onNext(ExportLogsServiceResponse.getDefaultInstance());
         response.onCompleted();
@@ -59,11 +73,28 @@ final class OtlpCollector extends LogsServiceGrpc.LogsServiceImplBase {
 
     private void answerHttp(HttpExchange exchange) throws IOException {
         try (exchange) {
-            save(ExportLogsServiceRequest.parseFrom(exchange.getRequestBody()));
+            var request = ExportLogsServiceRequest.parseFrom(exchange.getRequestBody());
             exchange.getResponseHeaders().set("Content-Type", "application/x-protobuf");
+            if (hasScope(request, REFUSED)) {
+                var status =
+                        com.google.rpc.Status.newBuilder().setMessage(REFUSED).build();
+                exchange.sendResponseHeaders(400, status.getSerializedSize());
+                status.writeTo(exchange.getResponseBody());
+                return;
+            }
+            save(request);
             // Without a body, which is an empty ExportLogsServiceResponse.
             exchange.sendResponseHeaders(200, -1);
         }
+    }
+
+    private static boolean hasScope(ExportLogsServiceRequest request, String name) {
+        return request.getResourceLogsCount() > 0
+                && request.getResourceLogs(0)
+                        .getScopeLogs(0)
+                        .getScope()
+                        .getName()
+                        .equals(name);
     }
 
     private synchronized void save(ExportLogsServiceRequest request) {
@@ -75,6 +106,9 @@ final class OtlpCollector extends LogsServiceGrpc.LogsServiceImplBase {
         var bytes = ByteBuffer.allocate(Integer.BYTES * ids.length);
         bytes.asIntBuffer().put(ids);
         try {
+            if (hasScope(request, KEPT)) {
+                Files.write(keptFile, request.toByteArray(), StandardOpenOption.APPEND);
+            }
             while (bytes.hasRemaining()) {
                 file.write(bytes);
             }

@@ -91,9 +91,14 @@ class OtlpIT {
         }
     }
 
+    /// One test for both, as starting the four processes takes much longer than the comparison.
     @Test
-    void everyRecordArrives() {
+    void everyRecordArrivesAndDefaultExportersFareAsWithoutAGateway() throws IOException {
         exportDuringDisturbances(1);
+
+        var comparison = new OtlpComparison(folder, headers());
+        comparison.compareGrpc(collectors.grpcPort(1), port);
+        comparison.compareHttp(collectors.httpPort(1), port);
     }
 
     @Test
