@@ -35,7 +35,7 @@ keys:
   gateway.device_accounts: For how many source addresses each TCP and UDP listener keeps an account of their traffic, which `usher get devices` shows. Traffic of further addresses is relayed all the same.
   gateway.zone: The zone in which this gateway runs, for clusters with `prefer_local_zone`. It may be written as `${env:NAME}` or `${file:path}`.
   gateway.load_shedding: When the gateway counts as overloaded. It then answers a part of what its heaviest sources send with 503 and `Retry-After`.
-  gateway.load_shedding.event_loop_lag: The gateway is overloaded when an event loop is this late three times in a row. `0s` switches this check off.
+  gateway.load_shedding.event_loop_lag: The gateway is overloaded when an event loop is this late three times in a row, and has used a processor for a quarter of this time before each. `0s` switches this check off.
   gateway.load_shedding.heap_percent: The gateway is overloaded when this percentage of the heap stays in use after a full garbage collection. `0` switches this check off.
   admin.address: Where the gateway listens for operators, scripts and probes. An address other than loopback needs `tls`.
   admin.tls: The certificate with which the admin address serves HTTPS. With it, HTTP/2 is offered beside HTTP/1.1.
