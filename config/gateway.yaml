@@ -2,6 +2,7 @@
 #
 # Durations are written as 500ms, 30s, 5m, 1h or 2d, sizes as 512B, 32KiB, 64MiB or 2GiB. Paths are relative to this file's
 # folder. Settings with a default may be left out; with "Default: none" the feature is then off. Unknown keys are errors.
+# docs/operate/configuration.md has the other forms of values, references such as ${env:NAME}, and YAML merges.
 # Check a file with: usher validate gateway.yaml
 #
 # A gateway reads its file again on SIGHUP, and when the file or one that it names by ${file:...} has changed. If it finds
@@ -537,18 +538,18 @@ clusters:
     update:
       # auto. Required.
       mode: auto
-      # When a rollout starts: immediate, or schedule (when cron is due; missed times are not made up). Required.
+      # When a rollout starts: immediate, or schedule (by cron or interval; missed times are not made up). Required.
       method: schedule
       # The version that all Directors should run. Required.
       version: "2.5.0"
       # Five fields, or six with seconds in front; due at least 30 s apart. If both the day of the month and the day of
-      # the week are given, either is enough. Required with method schedule, not allowed with immediate.
+      # the week are given, either is enough. Required with method schedule unless interval is given, not allowed with immediate.
       cron: "0 2 * * 0"
       # Of cron. A fixed time fires once: when the clocks change if summer time skips it, the first time if it is
       # repeated. If minute or hour begins with *, cron fires whenever the clock matches. Default: UTC.
       time_zone: Europe/Berlin
-      # With method immediate: how often the Directors' versions are compared with `version` again, besides at each
-      # change. 30s..24h. Default: 30s.
+      # Without cron: how often the Directors' versions are compared with `version`. Method immediate also compares them
+      # at each change. 30s..24h. Default: 30s.
       interval: 30s
       # How long exchanges in flight may take before their Director is updated. 0s..1h. Default: 60s.
       drain_timeout: 60s

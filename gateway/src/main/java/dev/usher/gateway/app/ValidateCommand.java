@@ -40,11 +40,10 @@ final class ValidateCommand implements Callable<Integer> {
             var loaded = GatewayConfiguration.load(file);
             loaded.warnings().forEach(warning -> err.println("warning: " + warning));
             var configuration = loaded.value();
-            var problems = certificateProblems(configuration);
+            var problems = new ArrayList<>(certificateProblems(configuration));
+            problems.addAll(PathCheck.problems(configuration));
             if (!problems.isEmpty()) {
-                problems.forEach(err::println);
-                err.println(file + ": " + count(problems.size(), "mistake"));
-                return Usher.BAD_CONFIGURATION;
+                return report(problems);
             }
             for (var listener : configuration.listeners()) {
                 for (var cluster : configuration.clustersNotInFile(listener)) {
@@ -71,14 +70,24 @@ final class ValidateCommand implements Callable<Integer> {
 
     private int validateSidecar() {
         try {
-            SidecarSettings.read(file)
-                    .warnings()
-                    .forEach(warning -> spec.commandLine().getErr().println("warning: " + warning));
+            var loaded = SidecarSettings.read(file);
+            loaded.warnings().forEach(warning -> spec.commandLine().getErr().println("warning: " + warning));
+            var problems = PathCheck.problems(loaded.value());
+            if (!problems.isEmpty()) {
+                return report(problems);
+            }
             spec.commandLine().getOut().println(file + ": valid (for sidecars)");
             return 0;
         } catch (ConfigException mistakes) {
             return report(mistakes);
         }
+    }
+
+    private int report(List<String> problems) {
+        var err = spec.commandLine().getErr();
+        problems.forEach(err::println);
+        err.println(file + ": " + count(problems.size(), "mistake"));
+        return Usher.BAD_CONFIGURATION;
     }
 
     private int report(ConfigException mistakes) {

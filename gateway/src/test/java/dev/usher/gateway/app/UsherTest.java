@@ -58,6 +58,30 @@ class UsherTest {
     }
 
     @Test
+    void refusesFilesAndFoldersThatAStartCouldNotUse() throws IOException {
+        Files.writeString(folder.resolve("u.db.key"), "short");
+        var file = Files.writeString(
+                folder.resolve("gateway.yaml"),
+                Files.readString(MINIMAL) + "gateway: {data_dir: u.db.key/a}\nstore: {url: 'sqlite:u.db'}\n");
+        var sidecar = Files.writeString(
+                folder.resolve("sidecar.yaml"),
+                "{version: 1, data_dir: d, gateways: [{address: 'localhost:1', ca_file: u.db.key}]}");
+
+        assertThat(usher("validate", file.toString())).isEqualTo(78);
+        assertThat(err.toString()).contains("is a file (expected: a folder)", "u.db.key: not a key");
+        assertThat(usher("validate", sidecar.toString())).isEqualTo(78);
+        assertThat(err.toString()).contains("gateways.ca_file");
+    }
+
+    @Test
+    void argumentsAreReadLikeTheValuesOfAFile() {
+        assertThat(usher("create", "director", "a", "--port", "010")).isEqualTo(2);
+        assertThat(err.toString()).contains("octal");
+        assertThat(usher("validate", "~/no-such-usher.yaml")).isEqualTo(78);
+        assertThat(err.toString()).doesNotContain("~");
+    }
+
+    @Test
     void printsWarningsOfAValidFile() throws IOException {
         var file = folder.resolve("gateway.yaml");
         Files.writeString(

@@ -28,7 +28,7 @@ public sealed interface DirectorVersionSettings {
 
     static DirectorVersionSettings read(ConfigSection section) {
         var version = section.optional("version", "1..64 printable ASCII characters", DirectorVersionSettings::version);
-        var command = section.values("command", "a program and its arguments", DirectorVersionSettings::argument);
+        var command = section.command("command", DirectorVersionSettings::argument);
         section.rejectUnknownKeys();
         if (version != null && section.hasValue("command")) {
             section.addMistake(

@@ -3,6 +3,7 @@ package dev.usher.membership.config;
 import dev.usher.membership.address.HostSyntax;
 import dev.usher.membership.address.NameSyntax;
 import dev.usher.membership.configreader.ConfigSection;
+import dev.usher.membership.configreader.TypedText;
 import dev.usher.membership.protocol.RosterConstants;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -21,7 +22,7 @@ public record SidecarConfigDirectorEntry(String name, String address, int port, 
 
     static SidecarConfigDirectorEntry read(ConfigSection section, int clusterPort) {
         var name = section.value("name", NameSyntax.EXPECTED, NameSyntax::parse);
-        var address = section.value("address", HostSyntax.EXPECTED, HostSyntax::parse);
+        var address = section.value("address", HostSyntax.EXPECTED, TypedText::parseHost);
         var port = section.integer("port", clusterPort, 1, 65_534);
         var services = section.section("services", SidecarConfigDirectorEntry::readServices);
         section.rejectUnknownKeys();

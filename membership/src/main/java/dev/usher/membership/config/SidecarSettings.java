@@ -8,6 +8,7 @@ import dev.usher.membership.configreader.ConfigReader;
 import dev.usher.membership.configreader.ConfigSection;
 import dev.usher.membership.configreader.LoadedConfig;
 import dev.usher.membership.configreader.SecretText;
+import dev.usher.membership.configreader.TypedText;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -124,7 +125,7 @@ public record SidecarSettings(
     }
 
     private static HostAndPort parseAddress(String text) {
-        var address = HostAndPort.parse(text);
+        var address = TypedText.parseHostAndPort(text);
         if (address.port() == 0) {
             throw new IllegalArgumentException(text);
         }

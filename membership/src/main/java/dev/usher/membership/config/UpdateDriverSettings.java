@@ -67,7 +67,7 @@ public sealed interface UpdateDriverSettings {
     }
 
     private static List<String> readArguments(ConfigSection section, String key, boolean required) {
-        var arguments = section.values(key, "a program and its arguments", DirectorVersionSettings::argument);
+        var arguments = section.command(key, DirectorVersionSettings::argument);
         if (required && section.count(key) == 0) {
             section.addMistake(key, "missing (expected: a program and its arguments)");
         }

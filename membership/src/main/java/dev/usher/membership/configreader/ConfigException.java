@@ -1,8 +1,10 @@
 package dev.usher.membership.configreader;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.snakeyaml.engine.v2.exceptions.Mark;
 
 /// Thrown with all mistakes of one configuration file, in file order. The message has one numbered line for
 /// each, for the operator's terminal.
@@ -22,6 +24,13 @@ public final class ConfigException extends RuntimeException {
     /// @param path key path, or empty if the whole file is meant
     public ConfigException(String file, String path, String problem) {
         this(List.of(new ConfigMistake(file, 1, 1, path, problem)));
+    }
+
+    /// One mistake in the syntax of a file.
+    static ConfigException at(String file, Optional<Mark> mark, String problem) {
+        var line = mark.map(Mark::getLine).orElse(0) + 1;
+        var column = mark.map(Mark::getColumn).orElse(0) + 1;
+        return new ConfigException(List.of(new ConfigMistake(file, line, column, "", problem)));
     }
 
     public List<ConfigMistake> mistakes() {

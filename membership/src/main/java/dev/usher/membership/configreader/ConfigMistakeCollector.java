@@ -13,6 +13,9 @@ final class ConfigMistakeCollector {
     private static final Comparator<ConfigMistake> BY_POSITION =
             Comparator.comparingInt(ConfigMistake::line).thenComparingInt(ConfigMistake::column);
 
+    /// Further mistakes and warnings are dropped.
+    private static final int COUNT_MAX = 10_000;
+
     private final String file;
     private final List<ConfigMistake> mistakes = new ArrayList<>();
     private final Set<ConfigPosition> reportedPositions = new HashSet<>();
@@ -25,13 +28,15 @@ final class ConfigMistakeCollector {
 
     /// Adds a mistake, unless its position has one already: later ones there only follow from the first.
     void add(ConfigPosition position, String problem) {
-        if (reportedPositions.add(position)) {
+        if (!isFull() && reportedPositions.add(position)) {
             mistakes.add(mistake(position, problem));
         }
     }
 
     void warn(ConfigPosition position, String problem) {
-        warnings.add(mistake(position, problem));
+        if (warnings.size() < COUNT_MAX) {
+            warnings.add(mistake(position, problem));
+        }
     }
 
     void deferCheck(Runnable check) {
@@ -47,6 +52,11 @@ final class ConfigMistakeCollector {
                 // The check needs a value whose mistake is already in the list.
             }
         }
+    }
+
+    /// Whether reading on is of no use.
+    boolean isFull() {
+        return mistakes.size() >= COUNT_MAX;
     }
 
     boolean isEmpty() {

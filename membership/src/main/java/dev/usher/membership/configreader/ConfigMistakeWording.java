@@ -14,8 +14,11 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 /// Describes found and expected values in mistakes, and suggests the nearest known key.
 public final class ConfigMistakeWording {
 
-    private static final Pattern CONTROL_CHARACTER = Pattern.compile("\\p{Cntrl}");
+    private static final Pattern CONTROL_CHARACTER = Pattern.compile("[\\p{Cntrl}\\p{Cf}\\u00A0]");
     private static final int SHOWN_CHARACTERS_MAX = 60;
+
+    /// A longer value, or one of several lines, is not shown: the reference may lead to a key by mistake.
+    private static final int REFERENCED_LENGTH_MAX = 31;
 
     private ConfigMistakeWording() {}
 
@@ -26,6 +29,17 @@ public final class ConfigMistakeWording {
             case MappingNode _ -> "keys and values";
             case Node _ -> "a list";
         };
+    }
+
+    /// Also says what the references in a value have given.
+    static String describe(Node node, String expanded) {
+        if (!(node instanceof ScalarNode scalar)
+                || !scalar.getValue().contains("${")
+                || scalar.getValue().equals(expanded)) {
+            return describe(node);
+        }
+        boolean shown = !expanded.isEmpty() && expanded.length() <= REFERENCED_LENGTH_MAX && !expanded.contains("\n");
+        return printable(scalar.getValue()) + (shown ? " is \"" + printable(expanded) + '"' : "");
     }
 
     static String printable(String text) {
@@ -48,7 +62,8 @@ public final class ConfigMistakeWording {
     }
 
     /// The known key nearest to `unknown`, or null if none is similar.
-    public static @Nullable String nearest(String unknown, Collection<String> known) {
+    public static @Nullable String nearest(String typed, Collection<String> known) {
+        var unknown = typed.toLowerCase(Locale.ROOT);
         return known.stream()
                 .filter(key -> distance(unknown, key) <= Math.max(1, Math.min(unknown.length(), key.length()) / 3))
                 .min(Comparator.comparingInt((String key) -> distance(unknown, key))

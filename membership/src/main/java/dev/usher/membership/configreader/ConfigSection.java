@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -34,9 +35,6 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 /// key gives its default, or a [ValueOrReportedMistake] without a value. A reader calls [#rejectUnknownKeys] after
 /// reading the last key and before the first [ValueOrReportedMistake#get]. A key without a value counts as absent.
 public final class ConfigSection {
-
-    /// A longer value, or one of several lines, is not shown: the reference may lead to a key by mistake.
-    private static final int REFERENCED_LENGTH_MAX = 255;
 
     private static final String SECRET_EXPECTED = "${file:path} or ${env:NAME}";
 
@@ -89,6 +87,11 @@ public final class ConfigSection {
                 : 0;
     }
 
+    /// Whether a gateway has written the values, and not an operator.
+    public boolean isStored() {
+        return secrets.origin() == SecretResolver.Origin.STORE;
+    }
+
     public boolean hasValue(String key) {
         return valueNode(key) != null;
     }
@@ -100,15 +103,15 @@ public final class ConfigSection {
     }
 
     public boolean bool(String key, boolean fallback) {
-        return scalar(key, "true or false", ScalarParser::parseBoolean, fallback);
+        return value(key, "true or false", ScalarParser::parseBoolean, fallback);
     }
 
     public int integer(String key, int fallback, int min, int max) {
-        return scalar(key, ConfigMistakeWording.range(min, max), ScalarParser.integer(min, max), fallback);
+        return value(key, ConfigMistakeWording.range(min, max), ScalarParser.integer(min, max), fallback);
     }
 
     public ValueOrReportedMistake<Integer> integer(String key, int min, int max) {
-        return requiredScalar(key, ConfigMistakeWording.range(min, max), ScalarParser.integer(min, max));
+        return value(key, ConfigMistakeWording.range(min, max), ScalarParser.integer(min, max));
     }
 
     public Duration duration(String key, Duration fallback, Duration min, Duration max) {
@@ -138,21 +141,23 @@ public final class ConfigSection {
         return value(key, "text that is not blank", ScalarParser::requireNotBlank);
     }
 
-    /// A value that `parser` makes from its text.
+    /// A value that `parser` makes from its text, which has its references replaced and no spaces around it.
     ///
     /// @param expected describes valid values in the mistake, as in `host:port`
     /// @param parser throws IllegalArgumentException if the text is invalid
     public <T> ValueOrReportedMistake<T> value(String key, String expected, Function<String, T> parser) {
-        return requiredScalar(key, expected, parser.compose(ScalarNode::getValue));
+        return required(key, expected, optional(key, expected, parser));
     }
 
     public <T> T value(String key, String expected, Function<String, T> parser, T fallback) {
-        return scalar(key, expected, parser.compose(ScalarNode::getValue), fallback);
+        var value = optional(key, expected, parser);
+        return value == null ? fallback : value;
     }
 
     /// Null if the value is absent or invalid.
     public <T> @Nullable T optional(String key, String expected, Function<String, T> parser) {
-        return optionalScalar(key, expected, parser.compose(ScalarNode::getValue));
+        var node = valueNode(key);
+        return node == null ? null : parse(valuePosition(key), node, expected, secrets::clean, parser);
     }
 
     /// Like [#value], but mistakes do not show the value, as it may be a secret in the wrong place.
@@ -160,7 +165,7 @@ public final class ConfigSection {
         return value(key, expected, ScalarParser.reporting(parser, _ -> "(not shown) (expected: " + expected + ")"));
     }
 
-    /// One constant of an enum, in lower case.
+    /// One constant of an enum, in any case.
     ///
     /// @param unsupported planned values, which cause a mistake of their own
     public <E extends Enum<E>> E choice(String key, E fallback, String... unsupported) {
@@ -169,11 +174,11 @@ public final class ConfigSection {
     }
 
     public <E extends Enum<E>> ValueOrReportedMistake<E> choice(String key, Class<E> type, String... unsupported) {
-        return requiredScalar(key, ConfigMistakeWording.choices(type), ScalarParser.constant(type, unsupported));
+        return value(key, ConfigMistakeWording.choices(type), ScalarParser.constant(type, unsupported));
     }
 
     public <E extends Enum<E>> @Nullable E optionalChoice(String key, Class<E> type, String... unsupported) {
-        return optionalScalar(key, ConfigMistakeWording.choices(type), ScalarParser.constant(type, unsupported));
+        return optional(key, ConfigMistakeWording.choices(type), ScalarParser.constant(type, unsupported));
     }
 
     /// Wraps a value that the reader made itself; null if it added a mistake instead.
@@ -183,34 +188,25 @@ public final class ConfigSection {
 
     /// A secret, written as `${file:path}`, `${env:NAME}` or the secret itself.
     public ValueOrReportedMistake<SecretText> secret(String key) {
-        return value(key, SECRET_EXPECTED, secrets::resolve);
+        return required(key, SECRET_EXPECTED, optionalSecret(key));
     }
 
     public @Nullable SecretText optionalSecret(String key) {
-        return optional(key, SECRET_EXPECTED, secrets::resolve);
+        return verbatim(key, SECRET_EXPECTED, secrets::resolve);
     }
 
-    /// Like [#optional], but it may also be written as `${file:path}` or `${env:NAME}`: for values that differ between
-    /// processes that share a file. It is no secret, so a mistake shows it.
-    public <T> @Nullable T optionalOrReference(String key, String expected, Function<String, T> parser) {
-        return optional(key, expected, text -> {
-            if (!text.startsWith("${") || !text.endsWith("}")) {
-                return parser.apply(text);
-            }
-            var value = secrets.resolve(text).reveal();
-            var shown = value.length() > REFERENCED_LENGTH_MAX || value.contains("\n") ? "" : " is \"" + value + "\"";
-            return ScalarParser.reporting(parser, _ -> text + shown + " (expected: " + expected + ")")
-                    .apply(value);
-        });
+    /// Text with secrets in it, such as a URL or `Bearer ${env:TOKEN}`.
+    public ValueOrReportedMistake<SecretText> textWithSecrets(String key) {
+        return redactedValue(key, SECRET_EXPECTED, text -> new SecretText(ScalarParser.requireNotBlank(text)));
     }
 
     /// Certificates or a private key in PEM, written like a [#secret].
     public ValueOrReportedMistake<SecretText> pem(String key) {
-        return value(key, SECRET_EXPECTED, secrets::resolvePem);
+        return required(key, SECRET_EXPECTED, optionalPem(key));
     }
 
     public @Nullable SecretText optionalPem(String key) {
-        return optional(key, SECRET_EXPECTED, secrets::resolvePem);
+        return verbatim(key, SECRET_EXPECTED, secrets::resolvePem);
     }
 
     /// A secret that is needed only once; null also if its file or variable does not exist any more.
@@ -233,7 +229,23 @@ public final class ConfigSection {
 
     /// A path that need not exist; relative ones start at the configuration file's folder.
     public ValueOrReportedMistake<Path> path(String key) {
+        rejectBareTilde(key);
         return value(key, "a path", this::resolvePath);
+    }
+
+    public Path path(String key, String fallback) {
+        rejectBareTilde(key);
+        return value(key, "a path", this::resolvePath, resolvePath(fallback));
+    }
+
+    private void rejectBareTilde(String key) {
+        var entry = entries.get(key);
+        if (entry != null
+                && entry.getValueNode() instanceof ScalarNode value
+                && value.isPlain()
+                && value.getValue().equals("~")) {
+            addMistake(key, "~ means no value in YAML (expected: a path, such as ~/ for the home folder)");
+        }
     }
 
     /// Throws IllegalArgumentException if `text` is no path.
@@ -262,10 +274,19 @@ public final class ConfigSection {
 
     /// A list of scalars; empty if absent. Invalid items are left out.
     public <T> List<T> values(String key, String expected, Function<String, T> parser) {
+        return items(key, "a list of " + expected, (node, at) -> parse(at, node, expected, secrets::clean, parser));
+    }
+
+    /// A program and its arguments; empty if absent. They keep their spaces, and what a shell would expand.
+    public List<String> command(String key, Function<String, String> parser) {
+        var expected = "a program and its arguments";
+        Function<String, String> program =
+                text -> parser.apply(text.startsWith("~") ? resolvePath(text).toString() : text);
         return items(
                 key,
                 "a list of " + expected,
-                (node, at) -> parse(at, node, expected, parser.compose(ScalarNode::getValue)));
+                (node, at) -> parse(
+                        at, node, expected, secrets::expandArgument, at.path().endsWith("[0]") ? program : parser));
     }
 
     /// Like [#values], but the mistake is the message of the parser's IllegalArgumentException.
@@ -301,8 +322,12 @@ public final class ConfigSection {
     public void rejectUnknownKeys() {
         unknownKeysRejected = true;
         entries.forEach((key, entry) -> {
-            if (!knownKeys.contains(key) && !unsupportedKeys.contains(key)) {
+            if (!knownKeys.contains(key) && !unsupportedKeys.contains(key) && !mistakes.isFull()) {
                 var nearest = ConfigMistakeWording.nearest(key, knownKeys);
+                boolean topOfFile = path().isEmpty() && secrets.origin() == SecretResolver.Origin.FILE;
+                if (topOfFile && YamlMerges.isTemplate(entry, nearest)) {
+                    return;
+                }
                 mistakes.add(
                         positionOf(key, entry.getKeyNode()),
                         "unknown key ("
@@ -347,7 +372,7 @@ public final class ConfigSection {
             return List.of();
         }
         var items = new ArrayList<T>();
-        for (var index = 0; index < sequence.getValue().size(); index++) {
+        for (var index = 0; index < sequence.getValue().size() && !mistakes.isFull(); index++) {
             var itemNode = sequence.getValue().get(index);
             var item =
                     reader.read(itemNode, ConfigPosition.of(valuePosition(key).path() + "[" + index + "]", itemNode));
@@ -363,38 +388,38 @@ public final class ConfigSection {
         T read(Node node, ConfigPosition at);
     }
 
-    private <T> ValueOrReportedMistake<T> requiredScalar(String key, String expected, Function<ScalarNode, T> parser) {
+    private <T> ValueOrReportedMistake<T> required(String key, String expected, @Nullable T value) {
         if (!hasValue(key)) {
             addMistake(key, "missing (expected: " + expected + ")");
         }
-        return new ValueOrReportedMistake<>(optionalScalar(key, expected, parser));
+        return new ValueOrReportedMistake<>(value);
     }
 
-    private <T> T scalar(String key, String expected, Function<ScalarNode, T> parser, T fallback) {
-        var value = optionalScalar(key, expected, parser);
-        return value == null ? fallback : value;
-    }
-
-    private <T> @Nullable T optionalScalar(String key, String expected, Function<ScalarNode, T> parser) {
+    /// Like [#optional], but `parser` gets the text as it was written.
+    private <T> @Nullable T verbatim(String key, String expected, Function<String, T> parser) {
         var node = valueNode(key);
-        return node == null ? null : parse(valuePosition(key), node, expected, parser);
+        return node == null ? null : parse(valuePosition(key), node, expected, UnaryOperator.identity(), parser);
     }
 
     /// Parses one scalar, or adds a mistake and returns null.
-    private <T> @Nullable T parse(ConfigPosition at, Node node, String expected, Function<ScalarNode, T> parser) {
-        var problem = ConfigMistakeWording.describe(node) + " (expected: " + expected + ")";
+    private <T> @Nullable T parse(
+            ConfigPosition at, Node node, String expected, UnaryOperator<String> cleaner, Function<String, T> parser) {
+        var text = "";
+        var cause = "";
         try {
             if (node instanceof ScalarNode scalar) {
-                return parser.apply(scalar);
+                text = cleaner.apply(scalar.getValue());
+                return parser.apply(text);
             }
         } catch (ScalarParser.MistakeException described) {
-            problem = String.valueOf(described.getMessage());
-        } catch (ScalarParser.QuotedValueException _) {
-            problem = ConfigMistakeWording.describe(node) + " (expected: " + expected + ", without quotes)";
+            mistakes.add(at, String.valueOf(described.getMessage()));
+            return null;
+        } catch (UnclearValueException unclear) {
+            cause = ": " + unclear.getMessage();
         } catch (IllegalArgumentException | DateTimeException | ArithmeticException _) {
-            // The problem says what was expected.
+            // The mistake says what was expected.
         }
-        mistakes.add(at, problem);
+        mistakes.add(at, ConfigMistakeWording.describe(node, text) + cause + " (expected: " + expected + ")");
         return null;
     }
 

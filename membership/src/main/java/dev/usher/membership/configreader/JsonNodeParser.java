@@ -29,13 +29,15 @@ final class JsonNodeParser {
     /// Stands for the file's name in mistakes.
     static final String BODY = "body";
 
+    static final int CHARACTERS_MAX = 1 << 20;
+
     /// Of the library's limits only those apply that the size of the text does not imply.
     private static final JsonFactory FACTORY = JsonFactory.builder()
             // Keys of requests would stay in memory.
             .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
             .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxNumberLength(YamlNodeParser.BYTES_MAX)
-                    .maxNameLength(YamlNodeParser.BYTES_MAX)
+                    .maxNumberLength(CHARACTERS_MAX)
+                    .maxNameLength(CHARACTERS_MAX)
                     .build())
             .build();
 

@@ -3,8 +3,6 @@ package dev.usher.membership.configreader;
 import java.time.DateTimeException;
 import java.util.Arrays;
 import java.util.function.Function;
-import org.snakeyaml.engine.v2.nodes.ScalarNode;
-import org.snakeyaml.engine.v2.nodes.Tag;
 
 /// Parses booleans, integers, enum constants and text. All methods throw IllegalArgumentException for an
 /// invalid value; its message is shown only if it is a [MistakeException], as [ConfigSection] describes what
@@ -20,38 +18,33 @@ final class ScalarParser {
         }
     }
 
-    /// Thrown for a boolean or integer in quotes: in YAML that is text.
-    static final class QuotedValueException extends IllegalArgumentException {
-        private static final long serialVersionUID = 1L;
-    }
-
     private ScalarParser() {}
 
-    static Boolean parseBoolean(ScalarNode node) {
-        requireUnquoted(node);
-        if (!node.getTag().equals(Tag.BOOL)) {
+    static Boolean parseBoolean(String text) {
+        var value = TypedText.truthValue(text);
+        if (value == null) {
             throw new IllegalArgumentException("not a boolean");
         }
-        return node.getValue().equalsIgnoreCase("true");
+        return value;
     }
 
-    static Function<ScalarNode, Integer> integer(int min, int max) {
-        return node -> {
-            requireUnquoted(node);
-            return requireInRange(Integer.parseInt(node.getValue()), min, max);
-        };
+    static Function<String, Integer> integer(int min, int max) {
+        return text -> requireInRange(TypedText.parseInteger(text), min, max);
     }
 
     /// @param unsupported planned values, which cause a mistake of their own
-    static <E extends Enum<E>> Function<ScalarNode, E> constant(Class<E> type, String... unsupported) {
-        return node -> {
-            if (Arrays.asList(unsupported).contains(node.getValue())) {
-                throw new MistakeException(node.getValue() + " is not supported yet (expected: "
-                        + ConfigMistakeWording.choices(type) + ")");
+    static <E extends Enum<E>> Function<String, E> constant(Class<E> type, String... unsupported) {
+        return text -> {
+            // Tools for YAML 1.1 rewrite on and off as true and false.
+            var truth = TypedText.truthValue(text);
+            var word = truth == null ? TypedText.keyword(text) : truth ? "on" : "off";
+            if (Arrays.asList(unsupported).contains(word)) {
+                throw new MistakeException(
+                        word + " is not supported yet (expected: " + ConfigMistakeWording.choices(type) + ")");
             }
             return Arrays.stream(type.getEnumConstants())
                     .filter(constant ->
-                            ConfigMistakeWording.lowerCaseName(constant).equals(node.getValue()))
+                            ConfigMistakeWording.lowerCaseName(constant).equals(word))
                     .findFirst()
                     .orElseThrow(() -> new IllegalArgumentException("no such constant"));
         };
@@ -80,11 +73,5 @@ final class ScalarParser {
             throw new IllegalArgumentException("out of range");
         }
         return value;
-    }
-
-    private static void requireUnquoted(ScalarNode node) {
-        if (!node.isPlain()) {
-            throw new QuotedValueException();
-        }
     }
 }

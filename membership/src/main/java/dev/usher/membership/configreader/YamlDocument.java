@@ -1,16 +1,18 @@
 package dev.usher.membership.configreader;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
@@ -20,7 +22,7 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 /// secrets. The position of each value is kept. *Confined to one thread.*
 public final class YamlDocument {
 
-    public static final int CHARACTERS_MAX = YamlNodeParser.BYTES_MAX;
+    public static final int CHARACTERS_MAX = ConfigReader.FILE_BYTES_MAX;
 
     private static final Pattern PEM_POINTER =
             Pattern.compile("/clusters/\\d+/tls/(certificate|private_key|ca|also_trusted)");
@@ -28,7 +30,8 @@ public final class YamlDocument {
     private final String name;
     private final SecretResolver secrets;
     private final ConfigMistakeCollector mistakes;
-    private final Map<String, ConfigPosition> positions = new HashMap<>();
+    private final MappingNode root;
+    private final IdentityHashMap<Node, Map<String, NodeTuple>> children = new IdentityHashMap<>();
     private final Map<String, @Nullable Object> values;
 
     /// Parses `text`, or throws a [ConfigException].
@@ -37,12 +40,13 @@ public final class YamlDocument {
     /// @param folder where relative paths start
     public YamlDocument(String name, String text, Path folder, Map<String, String> environment) {
         if (text.length() > CHARACTERS_MAX) {
-            throw new ConfigException(name, "", "too large (expected: at most 1MiB)");
+            throw new ConfigException(name, "", ConfigReader.FILE_TOO_LARGE);
         }
         this.name = name;
-        this.secrets = new SecretResolver(folder, environment::get, true);
+        this.secrets = new SecretResolver(folder, environment::get, SecretResolver.Origin.FILE);
         this.mistakes = new ConfigMistakeCollector(name);
-        this.values = map(YamlNodeParser.parse(name, text.getBytes(UTF_8)), "");
+        this.root = YamlNodeParser.parse(name, new StringReader(text));
+        this.values = map(root, "");
         if (!mistakes.isEmpty()) {
             throw new ConfigException(mistakes.mistakes());
         }
@@ -57,14 +61,40 @@ public final class YamlDocument {
         return values;
     }
 
+    /// Whether a top-level key other than the `known` ones only holds values for aliases.
+    public boolean isTemplate(String key, List<String> known) {
+        var entry = child(root, key);
+        return entry != null && YamlMerges.isTemplate(entry, ConfigMistakeWording.nearest(key, known));
+    }
+
     /// A mistake at a JSON pointer. For a missing value it has the position of the nearest one around it.
     public ConfigMistake mistake(String pointer, String problem) {
-        var known = pointer;
-        while (known.contains("/") && !positions.containsKey(known)) {
-            known = known.substring(0, known.lastIndexOf('/'));
+        var position = new ConfigPosition("", 1, 1);
+        Node node = root;
+        for (var step : pointer.replaceFirst("/", "").split("/", -1)) {
+            var entry = child(node, step);
+            if (entry == null) {
+                break;
+            }
+            position = ConfigPosition.of("", entry.getKeyNode());
+            node = entry.getValueNode();
         }
-        var position = positions.getOrDefault(known, new ConfigPosition("", 1, 1));
         return new ConfigMistake(name, position.line(), position.column(), path(pointer), problem);
+    }
+
+    /// The entry for one step of a pointer; an item of a list is its own key.
+    private @Nullable NodeTuple child(Node node, String step) {
+        return children.computeIfAbsent(node, YamlDocument::index).get(step);
+    }
+
+    private static Map<String, NodeTuple> index(Node node) {
+        var index = new HashMap<String, NodeTuple>();
+        if (node instanceof MappingNode mapping) {
+            mapping.getValue().forEach(entry -> index.put(YamlMerges.key(entry), entry));
+        } else if (node instanceof SequenceNode list) {
+            list.getValue().forEach(item -> index.put(String.valueOf(index.size()), new NodeTuple(item, item)));
+        }
+        return index;
     }
 
     private Map<String, @Nullable Object> map(MappingNode mapping, String pointer) {
@@ -83,8 +113,7 @@ public final class YamlDocument {
     }
 
     private @Nullable Object value(Node node, String pointer, Node start) {
-        var position = ConfigPosition.of(path(pointer), start);
-        positions.put(pointer, position);
+
         if (node instanceof SequenceNode sequence) {
             var list = new ArrayList<@Nullable Object>();
             sequence.getValue().forEach(item -> list.add(value(item, pointer + "/" + list.size(), item)));
@@ -92,8 +121,8 @@ public final class YamlDocument {
         }
         try {
             return node instanceof MappingNode mapping ? map(mapping, pointer) : scalar((ScalarNode) node, pointer);
-        } catch (ScalarParser.MistakeException e) {
-            mistakes.add(position, String.valueOf(e.getMessage()));
+        } catch (ScalarParser.MistakeException | UnclearValueException e) {
+            mistakes.add(ConfigPosition.of(path(pointer), start), String.valueOf(e.getMessage()));
             return null;
         }
     }
@@ -104,8 +133,9 @@ public final class YamlDocument {
         if (node.getTag().equals(Tag.NULL)) {
             return null;
         }
-        if (node.getTag().equals(Tag.BOOL)) {
-            return Boolean.valueOf(text);
+        var truth = node.getTag().equals(Tag.BOOL) || pointer.endsWith("/enabled") ? TypedText.truthValue(text) : null;
+        if (truth != null) {
+            return truth;
         }
         if (node.isPlain() && text.matches("0|-?[1-9]\\d{0,8}")) {
             return Integer.valueOf(text);

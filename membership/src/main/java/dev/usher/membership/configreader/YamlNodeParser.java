@@ -1,129 +1,235 @@
 package dev.usher.membership.configreader;
 
-import java.nio.ByteBuffer;
+import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
-import java.util.IdentityHashMap;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.common.Anchor;
+import org.snakeyaml.engine.v2.events.AliasEvent;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.NodeEvent;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
-import org.snakeyaml.engine.v2.nodes.CollectionNode;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.NodeTuple;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
+import org.snakeyaml.engine.v2.nodes.Tag;
 
-/// Parses YAML 1.2 into a node tree of limited size, depth and alias expansion.
+/// Parses YAML 1.2 with merge keys into a node tree of limited size, depth and alias expansion. *Confined to one
+/// thread.*
 ///
-/// The library builds nodes recursively and shares those of aliases, so a small text could exhaust the
-/// stack or expand without end. Depth is therefore checked on its event stream first, and the expanded size
-/// on the shared nodes.
+/// The tree is built here from the library's events, so that each limit applies before the memory is spent. The
+/// library's own nodes would also keep the whole text, at four bytes for each character. Only a node that an alias
+/// uses has an anchor.
 final class YamlNodeParser {
 
-    static final int BYTES_MAX = 1 << 20;
     static final int DEPTH_MAX = 32;
-    private static final int NODES_MAX = 200_000;
 
-    private YamlNodeParser() {}
+    private static final int VALUES_MAX = 2_000_000;
+
+    /// For a node and the settings that are made from it, beside those that are in use.
+    private static final int HEAP_BYTES_PER_VALUE = 512;
+
+    /// A longer text counts as several values.
+    private static final int CHARACTERS_PER_VALUE = 80;
+
+    private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
+    private static final Pattern KNOWN_TAG =
+            Pattern.compile("!|tag:yaml\\.org,2002:(str|int|float|bool|null|timestamp|map|seq|merge)");
+    private static final int[] NO_TEXT = {};
+    private static final LoadSettings SETTINGS = LoadSettings.builder()
+            .setCodePointLimit(Integer.MAX_VALUE)
+            .setBufferSize(16 << 10)
+            .build();
+
+    /// @param node null while it is being read
+    /// @param values what an alias adds to the document's values
+    /// @param height the levels of lists and mappings in it
+    private record Anchored(@Nullable Node node, long values, int height) {}
+
+    private final String file;
+    private final LimitedYamlReader reader;
+    private final Iterator<Event> events;
+    private final long valuesMax;
+    private final Map<Anchor, Anchored> anchors = new HashMap<>();
+    private long values;
+
+    /// The deepest level within the node that is being read.
+    private int deepest;
+
+    private YamlNodeParser(String file, Reader text, long heapBytes) {
+        this.file = file;
+        this.reader = new LimitedYamlReader(file, text);
+        this.events = new Parse(SETTINGS).parseReader(reader).iterator();
+        this.valuesMax = Math.min(VALUES_MAX, heapBytes / HEAP_BYTES_PER_VALUE);
+    }
 
     /// The document's root.
     ///
     /// @param file its name in a mistake
-    static MappingNode parse(String file, byte[] bytes) {
-        var settings = LoadSettings.builder()
-                .setCodePointLimit(BYTES_MAX)
-                .setMaxAliasesForCollections(100)
-                .setAllowNonScalarKeys(true) // They are reported later, with their line.
-                .build();
+    static MappingNode parse(String file, Reader text) {
+        return parse(file, text, Runtime.getRuntime().maxMemory());
+    }
+
+    static MappingNode parse(String file, Reader text, long heapBytes) {
         try {
-            var text = decodeUtf8(bytes);
-            checkDepth(file, new Parse(settings).parseString(text));
-            var root = new Compose(settings).composeString(text).orElse(null);
-            if (!(root instanceof MappingNode mapping)) {
-                throw new ConfigException(
-                        file, "", (root == null ? "empty" : "no keys") + " (expected: keys and values)");
-            }
-            if (expandedSize(mapping, new IdentityHashMap<>()) > NODES_MAX) {
-                throw new ConfigException(
-                        file,
-                        "",
-                        "aliases expand to too many values (expected: at most " + NODES_MAX
-                                + ", no alias within itself)");
-            }
-            return mapping;
-        } catch (CharacterCodingException _) {
-            throw new ConfigException(file, "", "not UTF-8 (expected: YAML in UTF-8)");
+            return new YamlNodeParser(file, text, heapBytes).root();
         } catch (MarkedYamlEngineException problem) {
-            throw mistake(file, problem.getProblemMark().or(problem::getContextMark), "not YAML: " + describe(problem));
+            throw ConfigException.at(
+                    file, problem.getProblemMark().or(problem::getContextMark), YamlSyntaxWording.describe(problem));
         } catch (YamlEngineException problem) {
-            throw new ConfigException(file, "", "not YAML: " + problem.getMessage());
+            throw new ConfigException(
+                    file,
+                    "",
+                    problem.getCause() instanceof CharacterCodingException
+                            ? "not UTF-8 (expected: YAML in UTF-8)"
+                            : "not YAML: " + problem.getMessage());
         }
     }
 
-    static String decodeUtf8(byte[] bytes) throws CharacterCodingException {
-        return StandardCharsets.UTF_8
-                .newDecoder()
-                .decode(ByteBuffer.wrap(bytes))
-                .toString();
-    }
-
-    private static void checkDepth(String file, Iterable<Event> events) {
-        var depth = 0;
-        for (var event : events) {
-            switch (event.getEventId()) {
-                case MappingStart, SequenceStart -> depth++;
-                case MappingEnd, SequenceEnd -> depth--;
-                default -> {}
-            }
-            if (depth > DEPTH_MAX) {
-                throw mistake(
-                        file, event.getStartMark(), "nested too deeply (expected: at most " + DEPTH_MAX + " levels)");
+    private MappingNode root() {
+        Node root = null;
+        for (var event = next(); event.getEventId() != Event.ID.StreamEnd; event = next()) {
+            var document = event instanceof NodeEvent ? node(event, 0) : null;
+            if (document != null && !document.getTag().equals(Tag.NULL)) {
+                if (root != null) {
+                    throw mistake(event, "a second document after --- (expected: a single document)");
+                }
+                root = document;
             }
         }
-    }
-
-    /// Counts a shared node each time it is referenced, but visits it once. A node that contains itself
-    /// counts as more than the limit.
-    private static long expandedSize(Node node, Map<Node, Long> sizes) {
-        var size = sizes.get(node);
-        if (size != null) {
-            return size;
+        if (root instanceof MappingNode mapping) {
+            return mapping;
         }
-        sizes.put(node, NODES_MAX + 1L);
-        var sum = 1
-                + children(node)
-                        .mapToLong(child -> expandedSize(child, sizes))
-                        .reduce(0, (left, right) -> Math.min(left + right, NODES_MAX + 1L));
-        sizes.put(node, sum);
-        return sum;
+        throw new ConfigException(file, "", (root == null ? "empty" : "no keys") + " (expected: keys and values)");
     }
 
-    private static Stream<? extends Node> children(Node node) {
-        return switch (node) {
-            case MappingNode mapping ->
-                mapping.getValue().stream().flatMap(tuple -> Stream.of(tuple.getKeyNode(), tuple.getValueNode()));
-            case SequenceNode sequence -> sequence.getValue().stream();
-            case CollectionNode<?> _, Node _ -> Stream.of();
-        };
+    private Event next() {
+        reader.onEvent();
+        return events.next();
     }
 
-    private static ConfigException mistake(String file, Optional<Mark> mark, String problem) {
-        var line = mark.map(Mark::getLine).orElse(0) + 1;
-        var column = mark.map(Mark::getColumn).orElse(0) + 1;
-        return new ConfigException(List.of(new ConfigMistake(file, line, column, "", problem)));
+    /// @param depth the lists and mappings around it
+    private Node node(Event event, int depth) {
+        if (event instanceof AliasEvent alias) {
+            return aliased(alias, depth);
+        }
+        long valuesBefore = values;
+        int deepestBefore = deepest;
+        deepest = depth;
+        var anchor = ((NodeEvent) event).getAnchor();
+        anchor.ifPresent(name -> {
+            count(event, name.getValue());
+            anchors.put(name, new Anchored(null, 0, 0));
+        });
+        var node = event instanceof ScalarEvent scalar
+                ? scalar(scalar)
+                : collection((CollectionStartEvent) event, depth + 1);
+        anchor.ifPresent(name -> anchors.put(name, new Anchored(node, values - valuesBefore, deepest - depth)));
+        deepest = Math.max(deepest, deepestBefore);
+        return node;
     }
 
-    /// Describes a syntax error without the library's full message, which quotes the document and so
-    /// perhaps a secret.
-    private static String describe(MarkedYamlEngineException problem) {
-        var context = problem.getContext();
-        return context == null ? problem.getProblem() : problem.getProblem() + " " + context;
+    private Node aliased(AliasEvent alias, int depth) {
+        var anchored = anchors.get(alias.getAlias());
+        if (anchored == null) {
+            throw mistake(alias, YamlSyntaxWording.UNKNOWN_ALIAS);
+        }
+        var node = anchored.node();
+        values += anchored.values();
+        if (node == null || values > valuesMax) {
+            throw mistake(
+                    alias, "aliases expand to too many values (expected: " + limit() + ", no alias within itself)");
+        }
+        descendTo(alias, depth + anchored.height());
+        node.setAnchor(alias.getAnchor());
+        return node;
+    }
+
+    private Node scalar(ScalarEvent event) {
+        var text = event.getValue();
+        if (text.length() > LimitedYamlReader.VALUE_LENGTH_MAX) {
+            throw mistake(event, LimitedYamlReader.VALUE_TOO_LONG);
+        }
+        count(event, text);
+        checkTag(event, event.getTag());
+        var plainTag =
+                NULLS.contains(text) ? Tag.NULL : text.equals("true") || text.equals("false") ? Tag.BOOL : Tag.STR;
+        var tag = event.getTag().map(Tag::new).orElse(event.isPlain() ? plainTag : Tag.STR);
+        return new ScalarNode(tag, true, text, event.getScalarStyle(), position(event), Optional.empty());
+    }
+
+    private Node collection(CollectionStartEvent start, int depth) {
+        descendTo(start, depth);
+        count(start, "");
+        checkTag(start, start.getTag());
+        if (start.getEventId() == Event.ID.SequenceStart) {
+            var items = new ArrayList<Node>();
+            for (var event = next(); event instanceof NodeEvent; event = next()) {
+                items.add(node(event, depth));
+            }
+            return new SequenceNode(
+                    Tag.SEQ, true, List.copyOf(items), start.getFlowStyle(), position(start), Optional.empty());
+        }
+        var entries = new ArrayList<NodeTuple>();
+        for (var event = next(); event instanceof NodeEvent; event = next()) {
+            entries.add(new NodeTuple(node(event, depth), node(next(), depth)));
+        }
+        return new MappingNode(
+                Tag.MAP,
+                true,
+                YamlMerges.apply(file, entries),
+                start.getFlowStyle(),
+                position(start),
+                Optional.empty());
+    }
+
+    private void descendTo(Event event, int depth) {
+        if (depth > DEPTH_MAX) {
+            throw mistake(event, "nested too deeply (expected: at most " + DEPTH_MAX + " levels)");
+        }
+        deepest = Math.max(deepest, depth);
+    }
+
+    private void count(Event event, String text) {
+        values += 1 + text.length() / CHARACTERS_PER_VALUE;
+        if (values > valuesMax) {
+            throw mistake(event, "too many keys and values (expected: " + limit() + ")");
+        }
+    }
+
+    private String limit() {
+        return "at most " + valuesMax + (valuesMax < VALUES_MAX ? " with the heap of this process" : "");
+    }
+
+    /// Without its tag, `!env NAME` would be the text `NAME`.
+    private void checkTag(Event event, Optional<String> tag) {
+        if (tag.isPresent() && !KNOWN_TAG.matcher(tag.get()).matches()) {
+            throw mistake(
+                    event,
+                    "an unknown tag (expected: ${env:NAME}, ${file:path}, or quotes around a value that begins with !)");
+        }
+    }
+
+    private static Optional<Mark> position(Event event) {
+        return event.getStartMark().map(mark -> new Mark("", 0, mark.getLine(), mark.getColumn(), NO_TEXT, 0));
+    }
+
+    private ConfigException mistake(Event event, String problem) {
+        return ConfigException.at(file, event.getStartMark(), problem);
     }
 }

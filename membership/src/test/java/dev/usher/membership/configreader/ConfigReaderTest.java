@@ -123,14 +123,14 @@ class ConfigReaderTest {
     @Test
     void reportsAllMistakesAtOnceWithTheirPositions() {
         assertThat(mistakes("""
-                open: yes
+                open: maybe
                 idle: 5
                 colour: green
                 limits: {conections: 7, header_size: 2MiB}
                 routes:
                   - {host: a.example, port: 70000}
                   - host: "not a host"
-                    port: "443"
+                    port: "https"
                     weight: 3
                   - gone
                 hosts: {a: b}
@@ -139,14 +139,14 @@ class ConfigReaderTest {
                 name: home
                 open: false
                 """)).isEqualTo("""
-                1. sample.yaml:1:7: open: yes (expected: true or false)
+                1. sample.yaml:1:7: open: maybe (expected: true or false)
                 2. sample.yaml:2:7: idle: 5 (expected: 1s..1h, with unit ms, s, m, h or d)
                 3. sample.yaml:3:9: colour: green is not supported yet (expected: red, dark_blue)
                 4. sample.yaml:4:10: limits.conections: unknown key (did you mean connections?)
                 5. sample.yaml:4:38: limits.header_size: 2MiB (expected: 1KiB..1MiB, with unit B, KiB, MiB or GiB)
                 6. sample.yaml:6:29: routes[0].port: 70000 (expected: 1..65535)
                 7. sample.yaml:7:11: routes[1].host: "not a host" (expected: a host name)
-                8. sample.yaml:8:11: routes[1].port: "443" (expected: 1..65535, without quotes)
+                8. sample.yaml:8:11: routes[1].port: "https" (expected: 1..65535)
                 9. sample.yaml:9:5: routes[1].weight: unknown key (expected: host, port)
                 10. sample.yaml:10:5: routes[2]: gone (expected: keys and values)
                 11. sample.yaml:11:8: hosts: keys and values (expected: a list of host names)
@@ -212,9 +212,9 @@ class ConfigReaderTest {
     }
 
     @Test
-    void rejectsFilesOfMoreThanOneMebibyte() {
-        assertThat(mistakes("name: " + "x".repeat(1 << 20)))
-                .isEqualTo("1. sample.yaml:1:1: too large (expected: at most 1MiB)");
+    void rejectsFilesOfMoreThanSixteenMebibytes() {
+        assertThat(mistakes("name: a\n#" + "x".repeat(16 << 20)))
+                .isEqualTo("1. sample.yaml:1:1: too large (expected: at most 16MiB)");
     }
 
     @Test

@@ -27,14 +27,14 @@ class DurationAndSizeFormatTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "5", "-1s", "1.5s", "5 m", "s", "1H", "9999999999999999s", "٣s"})
+    @ValueSource(strings = {"", "5", "-1s", "1,5s", "1h30", "s", "1M", "1m1h", "0.5ms", "9999999999999999s", "٣s"})
     void rejectsInvalidDurations(String text) {
         assertThatThrownBy(() -> DurationAndSizeFormat.parseDuration(text))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "5", "5K", "5KB", "-1B", "1.5MiB", "999999999999999GiB"})
+    @ValueSource(strings = {"", "5", "5K", "5KB", "-1B", "1,5MiB", "1.024B", "999999999999999GiB"})
     void rejectsInvalidSizes(String text) {
         assertThatThrownBy(() -> DurationAndSizeFormat.parseSize(text))
                 .isInstanceOfAny(IllegalArgumentException.class, ArithmeticException.class);

@@ -25,12 +25,12 @@ class JsonNodeParserTest {
     @Test
     void jsonIsReadLikeYaml() {
         var body = read("""
-                {"name":"a\\"\\u00e9\\ud83d\\ude00\\/\\n",\t"seats" : 3,
+                {"name":"a\\"\\u00e9\\ud83d\\ude00\\n\\/",\t"seats" : 3,
                  "open":true,"rest":"30s","guests":["x","y"]}
                 """);
 
         assertThat(body.mistakes()).isEmpty();
-        assertThat(body.value()).isEqualTo(new Room("a\"é😀/\n", 3, true, Duration.ofSeconds(30), List.of("x", "y")));
+        assertThat(body.value()).isEqualTo(new Room("a\"é😀\n/", 3, true, Duration.ofSeconds(30), List.of("x", "y")));
     }
 
     @Test
@@ -41,13 +41,13 @@ class JsonNodeParserTest {
     @Test
     void mistakesHaveTheirPositions() {
         assertThat(read("""
-                        {"seats": 10, "open": "true",
+                        {"seats": 10, "open": "ajar",
                          "name": 5, "name": 6, "guests": ["x", {}], "gest": 1}
                         """).mistakes())
                 .extracting(ConfigMistake::toString)
                 .containsExactly(
                         "body:1:11: seats: 10 (expected: 1..9)",
-                        "body:1:23: open: \"true\" (expected: true or false, without quotes)",
+                        "body:1:23: open: \"ajar\" (expected: true or false)",
                         "body:2:13: name: duplicate key (expected: once; already set in line 2)",
                         "body:2:40: guests[1]: keys and values (expected: names)",
                         "body:2:45: gest: unknown key (did you mean rest?)");

@@ -3,6 +3,7 @@ package dev.usher.gateway.app.cli;
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.app.client.ControlCharacterEscaper;
 import dev.usher.gateway.core.config.AccessTokenRequestBody.Validity;
+import dev.usher.membership.configreader.TypedText;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -27,7 +28,7 @@ public final class AccessTokenCommands {
         @Override
         public Validity convert(String value) {
             return Arrays.stream(Validity.values())
-                    .filter(validity -> validity.toString().equals(value))
+                    .filter(validity -> validity.toString().equals(TypedText.keyword(value)))
                     .findFirst()
                     .orElseThrow(() -> new TypeConversionException(value + " (expected: "
                             + Arrays.stream(Validity.values())

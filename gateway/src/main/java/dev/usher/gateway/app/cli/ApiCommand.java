@@ -2,6 +2,8 @@ package dev.usher.gateway.app.cli;
 
 import dev.usher.gateway.app.cli.SavedContexts.Login;
 import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.membership.configreader.TypedPath;
+import dev.usher.membership.configreader.TypedText;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -82,7 +84,9 @@ public abstract class ApiCommand extends OutputCommand {
         if (!contextName.isEmpty()) {
             ContextCommand.existing(this, saved, contextName);
         }
-        var token = contextName.isEmpty() ? variable(AdminApiClient.TOKEN_VARIABLE) : "";
+        // Not stripped here: a blank token is a mistake, and no reason to use a saved login.
+        var token =
+                contextName.isEmpty() ? context().environment().getOrDefault(AdminApiClient.TOKEN_VARIABLE, "") : "";
         // A token from the environment was not given for whichever context is current.
         var target = token.isEmpty() ? target(saved) : target(saved, "");
         if (!token.isEmpty()) {
@@ -113,7 +117,10 @@ public abstract class ApiCommand extends OutputCommand {
         var login = contextName.isEmpty() ? saved.at(address) : named.url().equals(address) ? named : Login.NONE;
         var fromEnvironment = named.url().equals(address) ? "" : variable(AdminApiClient.CA_VARIABLE);
         var authorities = address.startsWith("https:") ? first(caFile, fromEnvironment, login.caFile()) : "";
-        return new Login(login.name(), address, authorities, login.email(), login.credential());
+        var authoritiesFile = authorities.startsWith("~")
+                ? checked(() -> TypedPath.expand(authorities, context().environment()::get))
+                : authorities;
+        return new Login(login.name(), address, authoritiesFile, login.email(), login.credential());
     }
 
     final AdminApiClient newClient(Login target, Map<String, String> credential) {
@@ -147,7 +154,7 @@ public abstract class ApiCommand extends OutputCommand {
     }
 
     final String variable(String name) {
-        return context().environment().getOrDefault(name, "");
+        return TypedText.strip(context().environment().getOrDefault(name, ""));
     }
 
     /// The first value that is not empty.

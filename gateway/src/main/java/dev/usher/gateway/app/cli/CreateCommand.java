@@ -1,10 +1,12 @@
 package dev.usher.gateway.app.cli;
 
 import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.membership.configreader.ConfigReader;
+import dev.usher.membership.configreader.TypedText;
 import io.vertx.core.json.JsonObject;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -180,7 +182,12 @@ final class CreateCommand {
                 type = director == null ? "managed" : director.getString("type");
             }
             var tls = new JsonObject()
-                    .put("enabled", files || (!plaintext && "managed".equals(type)))
+                    .put(
+                            "enabled",
+                            files
+                                    || (!plaintext
+                                            && type != null
+                                            && TypedText.keyword(type).equals("managed")))
                     .put("certificate", read("--tls-certificate", certificate))
                     .put("private_key", read("--tls-key", key))
                     .put("ca", read("--tls-ca", authority));
@@ -209,7 +216,9 @@ final class CreateCommand {
                 return null;
             }
             try (var in = Files.newInputStream(file)) {
-                return new String(in.readNBytes(PEM_BYTES_MAX), UTF_8).stripTrailing();
+                return ConfigReader.decode(new ByteArrayInputStream(in.readNBytes(PEM_BYTES_MAX)))
+                        .readAllAsString()
+                        .stripTrailing();
             } catch (IOException _) {
                 throw wrongUsage(flag + ": " + file + " (expected: a readable PEM file)");
             }

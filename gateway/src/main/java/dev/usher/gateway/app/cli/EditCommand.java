@@ -5,6 +5,7 @@ import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.app.client.AdminApiException;
 import dev.usher.membership.configreader.ConfigException;
+import dev.usher.membership.configreader.ConfigReader;
 import dev.usher.membership.configreader.YamlDocument;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -147,10 +148,10 @@ final class EditCommand extends NamedObjectsCommand {
         if (code != 0) {
             throw new IOException("EDITOR: " + editor + " ended with " + code + " (expected: 0)");
         }
-        try (var in = Files.newBufferedReader(file)) {
+        try (var in = ConfigReader.decode(Files.newInputStream(file))) {
             var edited = ManifestEntry.readText(in);
             if (edited.length() > YamlDocument.CHARACTERS_MAX) {
-                throw new IOException(file + ": too large (expected: at most 1MiB)");
+                throw new IOException(file + ": " + ConfigReader.FILE_TOO_LARGE);
             }
             // Only a line feed ends a note: text from the gateway may have other line separators.
             return edited.replaceAll("(?md)^" + NOTE + ".*\n?", "");

@@ -4,6 +4,7 @@ import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
 
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.app.client.AdminApiException;
+import dev.usher.membership.configreader.ConfigReader;
 import dev.usher.membership.configreader.YamlDocument;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -32,7 +33,7 @@ abstract class ManifestCommand extends ApiCommand {
         var documents = new ArrayList<YamlDocument>();
         for (var file : files) {
             boolean input = file.toString().equals("-");
-            try (var in = input ? context().terminal().in() : Files.newBufferedReader(file)) {
+            try (var in = input ? context().terminal().in() : ConfigReader.decode(Files.newInputStream(file))) {
                 documents.add(new YamlDocument(
                         input ? "stdin" : file.toString(),
                         ManifestEntry.readText(in),

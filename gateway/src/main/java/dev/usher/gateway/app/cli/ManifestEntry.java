@@ -3,15 +3,16 @@ package dev.usher.gateway.app.cli;
 import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
 
 import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.gateway.core.net.TypedIpRange;
 import dev.usher.membership.address.NameSyntax;
 import dev.usher.membership.configreader.ConfigException;
 import dev.usher.membership.configreader.ConfigMistake;
+import dev.usher.membership.configreader.TypedText;
 import dev.usher.membership.configreader.YamlDocument;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.Reader;
-import java.nio.CharBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -27,12 +28,15 @@ import java.util.stream.IntStream;
 /// @param pointer where it is in `document`
 record ManifestEntry(ResourceKind kind, JsonObject settings, YamlDocument document, String pointer) {
 
+    private static final int MISTAKES_MAX = 10_000;
+
     /// The objects of all documents, each after those that it may depend on.
     ///
     /// @throws ConfigException if one has no valid name, or is there twice
     static List<ManifestEntry> of(List<YamlDocument> documents) {
         var entries = new ArrayList<ManifestEntry>();
         var mistakes = new ArrayList<ConfigMistake>();
+        var lists = ResourceKind.OBJECTS.stream().map(ResourceKind::plural).toList();
         for (var document : documents) {
             var root = new JsonObject(document.values()).copy();
             for (var key : root.fieldNames()) {
@@ -40,6 +44,9 @@ record ManifestEntry(ResourceKind kind, JsonObject settings, YamlDocument docume
                         .filter(each -> each.plural().equals(key))
                         .findFirst();
                 var objects = AdminApiClient.objects(root, key);
+                if (kind.isEmpty() && document.isTemplate(key, lists)) {
+                    continue;
+                }
                 if (kind.isEmpty()) {
                     mistakes.add(document.mistake(
                             "/" + key, "unknown key (expected: directors, clusters, devices or tokens)"));
@@ -53,22 +60,25 @@ record ManifestEntry(ResourceKind kind, JsonObject settings, YamlDocument docume
             }
         }
         var labels = new HashSet<String>();
-        entries.forEach(entry -> entry.checkNames(labels, mistakes));
+        for (int i = 0; i < entries.size() && mistakes.size() < MISTAKES_MAX; i++) {
+            entries.get(i).checkNames(labels, mistakes);
+        }
         if (!mistakes.isEmpty()) {
             throw new ConfigException(mistakes);
         }
+        entries.forEach(ManifestEntry::cleanComparedValues);
         entries.sort(Comparator.comparing(ManifestEntry::kind));
         return entries;
     }
 
-    /// Reads one character more than a document may have, so that a longer one is noticed.
+    /// Reads a little more than a document may have, so that a longer one is noticed.
     static String readText(Reader in) throws IOException {
-        var text = CharBuffer.allocate(YamlDocument.CHARACTERS_MAX + 1);
-        int count = 0;
-        while (count >= 0 && text.hasRemaining()) {
-            count = in.read(text);
+        var text = new StringBuilder();
+        var buffer = new char[8192];
+        for (int count = 0; count >= 0 && text.length() <= YamlDocument.CHARACTERS_MAX; count = in.read(buffer)) {
+            text.append(buffer, 0, count);
         }
-        return text.flip().toString();
+        return text.toString();
     }
 
     String name() {
@@ -83,6 +93,32 @@ record ManifestEntry(ResourceKind kind, JsonObject settings, YamlDocument docume
     @Override
     public String toString() {
         return kind.label(settings);
+    }
+
+    /// Gives their clean form to the values that are compared with the gateway's without a dry run.
+    private void cleanComparedValues() {
+        var keyword = kind == ResourceKind.TOKEN ? "expires" : "type";
+        if (kind != ResourceKind.DEVICE && settings.getValue(keyword) instanceof String text) {
+            settings.put(keyword, TypedText.keyword(text));
+        }
+        if (settings.getValue("address") instanceof String text) {
+            settings.put("address", TypedText.strip(text));
+        }
+        if (settings.getValue("sources") instanceof JsonArray sources) {
+            settings.put(
+                    "sources",
+                    new JsonArray(sources.stream()
+                            .map(source -> source instanceof String text ? cleanSource(text) : source)
+                            .toList()));
+        }
+    }
+
+    private static String cleanSource(String text) {
+        try {
+            return TypedIpRange.parse(TypedText.strip(text)).text();
+        } catch (IllegalArgumentException _) {
+            return text; // The plan reports it, with its position.
+        }
     }
 
     private void checkNames(Set<String> labels, List<ConfigMistake> mistakes) {

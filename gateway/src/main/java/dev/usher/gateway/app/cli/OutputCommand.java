@@ -5,7 +5,10 @@ import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeText;
 
 import dev.usher.membership.address.NameSyntax;
 import dev.usher.membership.configreader.DurationAndSizeFormat;
+import dev.usher.membership.configreader.TypedText;
+import dev.usher.membership.configreader.UnclearValueException;
 import io.vertx.core.json.JsonObject;
+import java.time.DateTimeException;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -64,12 +67,16 @@ public abstract class OutputCommand implements Callable<Integer> {
 
     /// Parses a duration on the command line.
     public static final class DurationConverter implements ITypeConverter<Duration> {
+        private static final String EXPECTED = " (expected: a duration such as 500ms, 60s or 5m)";
+
         @Override
         public Duration convert(String value) {
             try {
-                return DurationAndSizeFormat.parseDuration(value);
-            } catch (IllegalArgumentException | ArithmeticException _) {
-                throw new TypeConversionException(value + " (expected: a duration such as 500ms, 60s or 5m)");
+                return DurationAndSizeFormat.parseDuration(TypedText.strip(value));
+            } catch (UnclearValueException unclear) {
+                throw new TypeConversionException(value + ": " + unclear.getMessage() + EXPECTED);
+            } catch (IllegalArgumentException | ArithmeticException | DateTimeException _) {
+                throw new TypeConversionException(value + EXPECTED);
             }
         }
     }
@@ -77,7 +84,8 @@ public abstract class OutputCommand implements Callable<Integer> {
     /// Parses a name on the command line.
     public static final class NameConverter implements ITypeConverter<String> {
         @Override
-        public String convert(String value) {
+        public String convert(String typed) {
+            var value = TypedText.strip(typed);
             if (!NameSyntax.isValid(value)) {
                 throw new TypeConversionException(value + " (expected: " + NameSyntax.EXPECTED + ")");
             }

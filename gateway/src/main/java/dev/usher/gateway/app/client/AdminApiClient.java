@@ -2,6 +2,7 @@ package dev.usher.gateway.app.client;
 
 import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
 
+import dev.usher.membership.configreader.TypedText;
 import dev.usher.membership.time.Ticker;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
@@ -68,7 +69,8 @@ public final class AdminApiClient implements AutoCloseable {
     }
 
     /// The credential for an API token.
-    public static Map<String, String> bearer(String setting, String token) {
+    public static Map<String, String> bearer(String setting, String pasted) {
+        var token = TypedText.strip(pasted).replaceFirst("(?i)^Bearer +", "");
         if (token.isBlank() || !token.chars().allMatch(character -> character > ' ' && character < 0x7f)) {
             throw new IllegalArgumentException(setting + ": " + (token.isBlank() ? "not set" : "malformed")
                     + " (expected: an API token of the gateway)");
@@ -77,7 +79,8 @@ public final class AdminApiClient implements AutoCloseable {
     }
 
     /// @param setting the flag or variable that has the URL
-    public static URI parseUrl(String setting, String text) {
+    public static URI parseUrl(String setting, String typed) {
+        var text = TypedText.strip(typed).replaceFirst("(?i)^http:", "http:").replaceFirst("(?i)^https:", "https:");
         try {
             var uri = URI.create(text.endsWith("/") ? text.substring(0, text.length() - 1) : text);
             if (uri.getHost() != null

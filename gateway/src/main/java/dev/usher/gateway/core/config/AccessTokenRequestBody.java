@@ -5,9 +5,9 @@ import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.net.IpRange;
 import dev.usher.membership.address.NameSyntax;
 import dev.usher.membership.configreader.ConfigSection;
+import dev.usher.membership.configreader.TypedText;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +38,7 @@ public record AccessTokenRequestBody(
 
         private static Validity parse(String requested) {
             return Arrays.stream(values())
-                    .filter(validity -> validity.text.equals(requested.toLowerCase(Locale.ROOT)))
+                    .filter(validity -> validity.text.equals(TypedText.keyword(requested)))
                     .findFirst()
                     .orElseThrow(IllegalArgumentException::new);
         }

@@ -9,6 +9,7 @@ import dev.usher.membership.configreader.ConfigSection;
 import dev.usher.membership.configreader.DurationAndSizeFormat;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +40,7 @@ public record AccessTokenSettings(
     /// @param scope the section in which names and digests have to be unique
     static AccessTokenSettings read(ConfigSection section, String scope, ConfigUniquenessChecker registry) {
         var name = section.value("name", NameSyntax.EXPECTED, TokenName::new);
-        var digest = section.redactedValue("digest", DIGEST_EXPECTED, TokenDigest::parse);
+        var digest = section.redactedValue("digest", DIGEST_EXPECTED, AccessTokenSettings::parseDigest);
         var expires = section.optional("expires", EXPIRES_EXPECTED, AccessTokenSettings::parseExpiry);
         var sources = IpRangeListReader.read(section, "sources");
         var listeners = section.values("listeners", NameSyntax.EXPECTED, ListenerName::new);
@@ -48,14 +49,21 @@ public record AccessTokenSettings(
         }
         registry.checkUnique(section, "name", "token name in " + scope, name.orNull());
         registry.checkUnique(section, "digest", "token digest in " + scope, digest.orNull());
-        section.deferCheck(() -> checkListeners(section, listeners, registry));
+        // A deferred check keeps its section in memory, and a file can have 100,000 tokens.
+        if (!listeners.stream().allMatch(registry::isDeclared)) {
+            section.deferCheck(() -> checkListeners(section, listeners, registry));
+        }
         section.rejectUnknownKeys();
         return new AccessTokenSettings(
                 name.get(), digest.get(), expires == null ? null : expires.instant, sources, Set.copyOf(listeners));
     }
 
+    static TokenDigest parseDigest(String text) {
+        return TokenDigest.parse(text.toLowerCase(Locale.ROOT));
+    }
+
     private static Expiry parseExpiry(String text) {
-        return new Expiry(text.equals("unlimited") ? null : DurationAndSizeFormat.parseInstant(text));
+        return new Expiry(text.equalsIgnoreCase("unlimited") ? null : DurationAndSizeFormat.parseInstant(text));
     }
 
     private static void checkListeners(

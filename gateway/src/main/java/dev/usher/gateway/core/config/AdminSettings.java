@@ -1,8 +1,10 @@
 package dev.usher.gateway.core.config;
 
 import dev.usher.gateway.core.net.IpRange;
+import dev.usher.gateway.core.net.TypedIpRange;
 import dev.usher.membership.address.HostAndPort;
 import dev.usher.membership.configreader.ConfigSection;
+import dev.usher.membership.configreader.TypedText;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -27,9 +29,9 @@ public record AdminSettings(
     }
 
     static AdminSettings read(ConfigSection section, ConfigUniquenessChecker registry) {
-        var address = section.value("address", HostAndPort.EXPECTED, HostAndPort::parse, DEFAULT_ADDRESS);
+        var address = section.value("address", HostAndPort.EXPECTED, TypedText::parseListenAddress, DEFAULT_ADDRESS);
         var tls = section.optionalSection("tls", CertificateFileSettings::read);
-        var trustedProxies = section.values("trusted_proxies", ListenerSettings.SOURCE_EXPECTED, IpRange::parse);
+        var trustedProxies = section.values("trusted_proxies", ListenerSettings.SOURCE_EXPECTED, TypedIpRange::parse);
         var apiTokens = section.list("api_tokens", token -> ApiTokenSettings.read(token, registry));
         var users = section.list("users", user -> UserSettings.read(user, registry));
         var sessions = section.section("sessions", LoginSessionSettings::read);

@@ -5,7 +5,9 @@ import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
 import dev.usher.membership.address.NameSyntax;
 import dev.usher.membership.configreader.ConfigSection;
+import dev.usher.membership.configreader.TypedText;
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,7 +28,8 @@ public record ApiTokenSettings(TokenName name, String email, TokenDigest digest,
     static ApiTokenSettings read(ConfigSection section, ConfigUniquenessChecker registry) {
         var name = section.value("name", NameSyntax.EXPECTED, TokenName::new);
         var email = section.value("email", "an e-mail address", ApiTokenSettings::parseEmail);
-        var digest = section.redactedValue("digest", AccessTokenSettings.DIGEST_EXPECTED, TokenDigest::parse);
+        var digest =
+                section.redactedValue("digest", AccessTokenSettings.DIGEST_EXPECTED, AccessTokenSettings::parseDigest);
         var permissions = readPermissions(section);
         registry.checkUnique(section, "name", "API token name", name.orNull());
         registry.checkUnique(section, "digest", "API token digest", digest.orNull());
@@ -35,7 +38,10 @@ public record ApiTokenSettings(TokenName name, String email, TokenDigest digest,
     }
 
     static Set<Permission> readPermissions(ConfigSection section) {
-        var permissions = section.values("permissions", PERMISSION_NAMES, Permission::valueOf);
+        var permissions = section.values(
+                "permissions",
+                PERMISSION_NAMES,
+                text -> Permission.valueOf(TypedText.keyword(text).toUpperCase(Locale.ROOT)));
         if (section.count("permissions") == 0) {
             section.addMistake("permissions", "missing (expected: a list of " + PERMISSION_NAMES + ")");
         }

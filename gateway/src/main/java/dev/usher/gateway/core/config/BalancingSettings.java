@@ -37,7 +37,7 @@ public record BalancingSettings(
     /// @param header in lower case; empty unless the kind is [Kind#HEADER]
     public record HashSource(Kind kind, String header) {
         static final HashSource SOURCE = new HashSource(Kind.SOURCE, "");
-        private static final Pattern HEADER = Pattern.compile("header:([A-Za-z0-9_.-]{1,128})");
+        private static final Pattern HEADER = Pattern.compile("(?i)header: *([A-Za-z0-9_.-]{1,128})");
 
         public enum Kind {
             SOURCE,
@@ -50,7 +50,7 @@ public record BalancingSettings(
             if (header.matches()) {
                 return new HashSource(Kind.HEADER, header.group(1).toLowerCase(Locale.ROOT));
             }
-            return switch (text) {
+            return switch (text.toLowerCase(Locale.ROOT)) {
                 case "source" -> SOURCE;
                 case "token" -> new HashSource(Kind.TOKEN, "");
                 default -> throw new IllegalArgumentException("nothing to hash");

@@ -1,6 +1,7 @@
 package dev.usher.gateway.core.config;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,9 +37,9 @@ public enum CipherSuite {
 
     static CipherSuite parse(String text) {
         return Stream.of(values())
-                .filter(suite -> suite.openSslName.equals(text))
+                .filter(suite -> suite.openSslName.equalsIgnoreCase(text))
                 .findFirst()
-                .orElseGet(() -> valueOf(text));
+                .orElseGet(() -> valueOf(text.toUpperCase(Locale.ROOT)));
     }
 
     public String openSslName() {

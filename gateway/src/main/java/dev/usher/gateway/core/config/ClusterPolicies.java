@@ -109,7 +109,7 @@ public record ClusterPolicies(
 
     /// Parses a JSON object of [#sections]; a value with a mistake gets its default.
     public static ParsedJsonBody<ClusterPolicies> parseWithMistakes(String json) {
-        return ConfigReader.parseJson(json, section -> {
+        return ConfigReader.parseStoredJson(json, section -> {
             var policies = readEdit(section, DEFAULTS);
             section.rejectUnknownKeys();
             return policies;

@@ -9,6 +9,7 @@ import dev.usher.membership.address.HostSyntax;
 import dev.usher.membership.address.NameSyntax;
 import dev.usher.membership.configreader.ConfigSection;
 import dev.usher.membership.configreader.SecretText;
+import dev.usher.membership.configreader.TypedText;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -158,7 +159,7 @@ public record ClusterRequestBody(
 
     private static DirectorEntry readDirector(ConfigSection section, @Nullable Boolean enabled) {
         var name = section.value("name", NameSyntax.EXPECTED, DirectorName::new);
-        var address = section.optional("address", HostSyntax.EXPECTED, HostSyntax::parse);
+        var address = section.optional("address", HostSyntax.EXPECTED, TypedText::parseHost);
         var port = optionalInteger(section, "port", DirectorSettings.PORT_MAX - 1);
         var weight = DirectorSettings.readWeight(section);
         var zone = DirectorSettings.readZone(section);

@@ -2,6 +2,7 @@ package dev.usher.gateway.core.config;
 
 import dev.usher.membership.address.HostAndPort;
 import dev.usher.membership.configreader.ConfigSection;
+import dev.usher.membership.configreader.TypedText;
 import org.jspecify.annotations.Nullable;
 
 /// Addresses and certificate of the server that sidecars connect to. Its certificate authority is in the
@@ -15,11 +16,10 @@ public record ControlChannelSettings(
             "a host that sidecars can connect to, or host:port, IPv6 as [address]:port";
 
     static ControlChannelSettings read(ConfigSection section, ConfigUniquenessChecker registry) {
-        var address = section.value("address", HostAndPort.EXPECTED, HostAndPort::parse);
+        var address = section.value("address", HostAndPort.EXPECTED, TypedText::parseListenAddress);
         var boundAddress = address.orNull();
         int port = boundAddress == null ? 0 : boundAddress.port();
-        var advertisedAddress =
-                section.optionalOrReference("advertise", ADVERTISED_EXPECTED, text -> parseAdvertised(text, port));
+        var advertisedAddress = section.optional("advertise", ADVERTISED_EXPECTED, text -> parseAdvertised(text, port));
         var tls = section.section("tls", CertificateFileSettings::read);
         registry.checkAddressFree(section, "address", boundAddress);
         section.rejectUnknownKeys();
@@ -28,7 +28,9 @@ public record ControlChannelSettings(
 
     /// @param port used when `text` names none
     private static HostAndPort parseAdvertised(String text, int port) {
-        var address = HostAndPort.matchesSyntax(text) ? HostAndPort.parse(text) : new HostAndPort(text, port);
+        var address = HostAndPort.matchesSyntax(text)
+                ? TypedText.parseHostAndPort(text)
+                : new HostAndPort(TypedText.parseHost(text), port);
         if (address.isWildcard() || HostAndPort.matchesSyntax(text) && address.port() == 0) {
             throw new IllegalArgumentException("not an address to connect to");
         }

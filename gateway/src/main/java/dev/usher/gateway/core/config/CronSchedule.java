@@ -11,6 +11,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /// Parses a cron expression and finds when it is due next. It has five fields, or six with seconds in
@@ -44,6 +45,18 @@ public final class CronSchedule {
         this.text = text;
         this.time = parse(text, String.join(" ", sixFields));
         this.fixedTime = !sixFields.get(1).startsWith("*") && !sixFields.get(2).startsWith("*");
+    }
+
+    /// The five fields that a nickname such as `@daily` stands for; any other text as it is.
+    static String expandNickname(String text) {
+        return switch (text.toLowerCase(Locale.ROOT)) {
+            case "@hourly" -> "0 * * * *";
+            case "@daily", "@midnight" -> "0 0 * * *";
+            case "@weekly" -> "0 0 * * 0";
+            case "@monthly" -> "0 0 1 * *";
+            case "@yearly", "@annually" -> "0 0 1 1 *";
+            default -> text;
+        };
     }
 
     /// @throws IllegalArgumentException with a message for the operator

@@ -6,6 +6,7 @@ import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.membership.address.HostSyntax;
 import dev.usher.membership.address.NameSyntax;
 import dev.usher.membership.configreader.ConfigSection;
+import dev.usher.membership.configreader.TypedText;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +34,7 @@ public record DirectorRequestBody(
 
     private static DirectorRequestBody read(
             ConfigSection section, @Nullable DirectorName name, @Nullable ManagementMode type) {
-        var address = section.optional("address", HostSyntax.EXPECTED, HostSyntax::parse);
+        var address = section.optional("address", HostSyntax.EXPECTED, TypedText::parseHost);
         var port = ClusterRequestBody.optionalInteger(section, "port", DirectorSettings.PORT_MAX - 1);
         var services = section.hasValue("services")
                 ? section.section("services", DirectorSettings::readServices).orNull()

@@ -6,6 +6,7 @@ import dev.usher.membership.address.HostAndPort;
 import dev.usher.membership.address.HostSyntax;
 import dev.usher.membership.address.NameSyntax;
 import dev.usher.membership.configreader.ConfigSection;
+import dev.usher.membership.configreader.TypedText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +57,7 @@ public record DirectorSettings(
 
     static DirectorSettings read(ConfigSection section, ClusterDefaults defaults) {
         var name = section.value("name", NameSyntax.EXPECTED, DirectorName::new);
-        var address = section.value("address", HostSyntax.EXPECTED, HostSyntax::parse);
+        var address = section.value("address", HostSyntax.EXPECTED, TypedText::parseHost);
         var port = section.integer("port", defaults.coordinationPort, 1, PORT_MAX - 1);
         var weight = readWeight(section);
         var zone = readZone(section);

@@ -5,6 +5,7 @@ import dev.usher.membership.address.HostAndPort;
 import dev.usher.membership.configreader.ConfigReader;
 import dev.usher.membership.configreader.ConfigSection;
 import dev.usher.membership.configreader.LoadedConfig;
+import dev.usher.membership.configreader.TypedText;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedSet;
@@ -112,7 +113,7 @@ public record GatewayConfiguration(
     }
 
     private static HostAndPort metricsAddress(ConfigSection section, ConfigUniquenessChecker registry) {
-        var address = section.value("address", HostAndPort.EXPECTED, HostAndPort::parse);
+        var address = section.value("address", HostAndPort.EXPECTED, TypedText::parseListenAddress);
         registry.checkAddressFree(section, "address", address.orNull());
         section.rejectUnknownKeys();
         return address.get();

@@ -41,12 +41,12 @@ public record GatewayProcessSettings(
     }
 
     static GatewayProcessSettings read(ConfigSection section) {
-        var name = section.optionalOrReference("name", NameSyntax.EXPECTED, NameSyntax::parse);
-        var dataDir = section.value("data_dir", "a path", section::resolvePath, section.resolvePath("data"));
+        var name = section.optional("name", NameSyntax.EXPECTED, NameSyntax::parse);
+        var dataDir = section.path("data_dir", "data");
         var shutdown = section.section("shutdown", Shutdown::read);
         var clientCertificate = section.optionalSection("client_certificate", CertificateFileSettings::read);
         var deviceAccounts = section.integer("device_accounts", DEVICE_ACCOUNTS_DEFAULT, 1, 100_000);
-        var zone = section.optionalOrReference("zone", NameSyntax.EXPECTED, NameSyntax::parse);
+        var zone = section.optional("zone", NameSyntax.EXPECTED, NameSyntax::parse);
         var loadShedding = section.section("load_shedding", LoadSheddingSettings::read);
         var explainHistory = section.integer("explain_history", EXPLAIN_HISTORY_DEFAULT, 0, 100_000);
         section.rejectUnknownKeys();

@@ -1,6 +1,7 @@
 package dev.usher.gateway.core.config;
 
 import dev.usher.gateway.core.net.IpRange;
+import dev.usher.gateway.core.net.TypedIpRange;
 import dev.usher.membership.configreader.ConfigSection;
 import java.util.HashMap;
 import java.util.List;
@@ -22,12 +23,13 @@ final class IpRangeListReader {
         var reader = new IpRangeListReader();
         if (section.count(key) > COUNT_MAX) {
             section.addMistake(key, section.count(key) + " sources (expected: at most " + COUNT_MAX + ")");
+            return List.of();
         }
         return section.valuesWithParserErrors(key, ListenerSettings.SOURCE_EXPECTED, reader::parse);
     }
 
     private IpRange parse(String text) {
-        var range = IpRange.parse(text);
+        var range = TypedIpRange.parse(text);
         var earlier = textsByBounds.putIfAbsent(new Bounds(range.first(), range.last()), text);
         if (earlier != null) {
             throw new IllegalArgumentException(text + ": the same as " + (earlier.equals(text) ? "one above" : earlier)

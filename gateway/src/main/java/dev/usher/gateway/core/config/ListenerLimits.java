@@ -63,6 +63,6 @@ public record ListenerLimits(
     }
 
     private static long parseBodySize(String text) {
-        return text.equals(UNLIMITED) ? Long.MAX_VALUE : DurationAndSizeFormat.parseSize(text);
+        return text.equalsIgnoreCase(UNLIMITED) ? Long.MAX_VALUE : DurationAndSizeFormat.parseSize(text);
     }
 }

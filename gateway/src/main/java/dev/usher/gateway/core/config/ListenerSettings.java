@@ -5,6 +5,7 @@ import dev.usher.gateway.core.net.IpRange;
 import dev.usher.membership.address.HostAndPort;
 import dev.usher.membership.address.NameSyntax;
 import dev.usher.membership.configreader.ConfigSection;
+import dev.usher.membership.configreader.TypedText;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -76,7 +77,7 @@ public record ListenerSettings(
     static ListenerSettings read(ConfigSection section, ConfigUniquenessChecker registry) {
         var name = section.value("name", NameSyntax.EXPECTED, ListenerName::new);
         var protocolName = section.choice("protocol", ListenerProtocol.Name.HTTP);
-        var address = section.value("address", HostAndPort.EXPECTED, HostAndPort::parse);
+        var address = section.value("address", HostAndPort.EXPECTED, TypedText::parseListenAddress);
         ProtocolReader reader = switch (protocolName) {
             case HTTP -> new HttpListenerSettings.Reader(section);
             case TCP -> new TcpListenerSettingsReader(section);

@@ -86,7 +86,7 @@ public record ListenerTlsSettings(
     }
 
     private static MinVersion parseVersion(String text) {
-        return switch (text) {
+        return switch (text.replaceFirst("(?i)^TLS ?v?", "")) {
             case "1.2" -> MinVersion.TLS_1_2;
             case "1.3" -> MinVersion.TLS_1_3;
             default -> throw new IllegalArgumentException("not a supported version");

@@ -39,7 +39,12 @@ public record LogSettings(Format format, @Nullable AccessLogSettings accessLog) 
 
     private static OptionalAccessLog readAccess(ConfigSection section) {
         var format = section.choice("format", AccessFormat.TEXT);
-        var stdout = section.string("file", STDOUT).equals(STDOUT);
+        var name = section.string("file", STDOUT);
+        var stdout = name.equalsIgnoreCase(STDOUT) || name.equals("-");
+        if (name.matches("(?i)stderr|off|none|false")) {
+            section.addMistake(
+                    "file", name + " (expected: stdout, ./" + name + " for a file of that name, or format: off)");
+        }
         var file = stdout ? null : section.path("file").orNull();
         section.rejectUnknownKeys();
         return new OptionalAccessLog(

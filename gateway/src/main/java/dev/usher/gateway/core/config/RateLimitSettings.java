@@ -1,6 +1,7 @@
 package dev.usher.gateway.core.config;
 
 import dev.usher.membership.configreader.ConfigSection;
+import dev.usher.membership.configreader.TypedText;
 
 /// How often clients may do something at one listener of one gateway, each per second. A second's worth may be used
 /// at once.
@@ -36,10 +37,10 @@ public record RateLimitSettings(
     }
 
     private static int parseRate(String text) {
-        if (text.equals("unlimited")) {
+        if (text.equalsIgnoreCase("unlimited")) {
             return UNLIMITED;
         }
-        int rate = Integer.parseInt(text);
+        int rate = TypedText.parseInteger(text);
         if (rate < 1 || rate > RATE_MAX) {
             throw new IllegalArgumentException("out of range");
         }

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// Target version, schedule and timeouts of a cluster's rolling updates.
 ///
 /// @param version the version that all Directors should run
-/// @param schedule null with [Method#IMMEDIATE]
-/// @param interval with [Method#IMMEDIATE], how often the Directors' versions are compared with `version` again
+/// @param schedule null without a cron expression
+/// @param interval without `schedule`, how often the Directors' versions are compared with `version` again
 /// @param timeZone of `schedule`
 public record RollingUpdateSettings(
         Method method,
@@ -41,6 +41,7 @@ public record RollingUpdateSettings(
     }
 
     private static final Pattern VERSION = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._+-]{0,63}");
+    private static final Pattern PREFIXED = Pattern.compile("[vV]\\d+\\.\\d");
     private static final ZoneId DEFAULT_TIME_ZONE = ZoneId.of("UTC");
     private static final Duration INTERVAL_MIN = Duration.ofSeconds(30);
 
@@ -56,8 +57,9 @@ public record RollingUpdateSettings(
                 RollingUpdateSettings::parseTimeZone,
                 DEFAULT_TIME_ZONE);
         var options = RolloutOptions.read(section, RolloutOptions.DEFAULTS);
-        if (method.orNull() == Method.SCHEDULE && !section.hasValue("cron")) {
-            section.addMistake("cron", "missing (expected: " + CronSchedule.EXPECTED + ", with method: schedule)");
+        if (method.orNull() == Method.SCHEDULE && !section.hasValue("cron") && !section.hasValue("interval")) {
+            section.addMistake(
+                    "cron", "missing (expected: " + CronSchedule.EXPECTED + ", or interval, with method: schedule)");
         }
         if (method.orNull() == Method.IMMEDIATE && section.hasValue("cron")) {
             section.addMistake("cron", "given (expected: none with method: immediate)");
@@ -68,10 +70,25 @@ public record RollingUpdateSettings(
     }
 
     static ValueOrReportedMistake<String> readVersion(ConfigSection section) {
-        return section.value("version", VERSION_EXPECTED, RollingUpdateSettings::parseVersion);
+        return section.value(
+                "version", VERSION_EXPECTED, text -> parseVersion(section.isStored() ? text : withoutPrefix(text)));
     }
 
-    /// When the schedule is due next, strictly after `moment`. Empty with [Method#IMMEDIATE].
+    /// `2.5.0` for `v2.5.0`.
+    public static String withoutPrefix(String version) {
+        return PREFIXED.matcher(version).lookingAt() ? version.substring(1) : version;
+    }
+
+    public static boolean isSameVersion(String one, String other) {
+        return withoutPrefix(one).equals(withoutPrefix(other));
+    }
+
+    /// Whether it is due every `interval`, for lack of a cron expression.
+    public boolean isScheduledByInterval() {
+        return method == Method.SCHEDULE && schedule == null;
+    }
+
+    /// When the schedule is due next, strictly after `moment`. Empty without a cron expression.
     public Optional<Instant> nextFiringAfter(Instant moment) {
         return schedule == null ? Optional.empty() : schedule.nextAfter(moment, timeZone);
     }
@@ -104,7 +121,11 @@ public record RollingUpdateSettings(
         try {
             return ZoneId.of(text);
         } catch (DateTimeException problem) {
-            throw new IllegalArgumentException("not a time zone", problem);
+            return ZoneId.getAvailableZoneIds().stream()
+                    .filter(text::equalsIgnoreCase)
+                    .findFirst()
+                    .map(ZoneId::of)
+                    .orElseThrow(() -> new IllegalArgumentException("not a time zone", problem));
         }
     }
 
@@ -122,7 +143,7 @@ public record RollingUpdateSettings(
     /// Reports the parser's own message, which names the exact problem.
     private static CronSchedule parseSchedule(ConfigSection section, String text) {
         try {
-            return CronSchedule.parse(text);
+            return CronSchedule.parse(CronSchedule.expandNickname(text));
         } catch (IllegalArgumentException problem) {
             section.addMistake("cron", String.valueOf(problem.getMessage()));
             throw problem;

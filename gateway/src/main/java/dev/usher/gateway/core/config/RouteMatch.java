@@ -1,8 +1,9 @@
 package dev.usher.gateway.core.config;
 
 import dev.usher.gateway.core.net.UrlPathNormaliser;
-import dev.usher.membership.address.HostSyntax;
 import dev.usher.membership.configreader.ConfigSection;
+import dev.usher.membership.configreader.TypedText;
+import dev.usher.membership.configreader.UnclearValueException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -33,7 +34,7 @@ public record RouteMatch(
         /// @throws IllegalArgumentException when it is neither
         public static HostPattern parse(String text) {
             boolean wildcard = text.startsWith("*.");
-            HostSyntax.parse(wildcard ? text.substring(2) : text);
+            TypedText.parseHost(wildcard ? text.substring(2) : text);
             return new HostPattern(text.substring(wildcard ? 1 : 0).toLowerCase(Locale.ROOT), wildcard);
         }
     }
@@ -49,8 +50,7 @@ public record RouteMatch(
 
     static RouteMatch read(ConfigSection section) {
         var host = section.optional("host", "a host name, or *. and one", HostPattern::parse);
-        var pathPrefix = section.optional(
-                "path_prefix", PATH_EXPECTED, text -> UrlPathNormaliser.normalisePrefix(parsePath(text)));
+        var pathPrefix = section.optional("path_prefix", PATH_EXPECTED, RouteMatch::parsePrefix);
         var headers = section.optionalSection("header", RouteMatch::readHeaders);
         section.rejectUnknownKeys();
         return new RouteMatch(host, pathPrefix, headers == null ? List.of() : headers);
@@ -78,6 +78,15 @@ public record RouteMatch(
             throw new IllegalArgumentException("not a header value");
         }
         return text;
+    }
+
+    /// A wildcard at the end says what a prefix means anyway. Any other pattern would match no request.
+    private static String parsePrefix(String text) {
+        var prefix = parsePath(text).replaceFirst("(?<![.*])\\*{1,2}$", "");
+        if (prefix.matches(".*([*{|\\[].*|\\.\\+\\)?|\\$)")) {
+            throw new UnclearValueException("a prefix is plain text, with no pattern but a * at its end");
+        }
+        return UrlPathNormaliser.normalisePrefix(prefix);
     }
 
     static String parsePath(String text) {

@@ -2,12 +2,16 @@ package dev.usher.gateway.core.config;
 
 import dev.usher.membership.configreader.ConfigSection;
 import dev.usher.membership.configreader.SecretText;
+import dev.usher.membership.configreader.TypedText;
+import dev.usher.membership.configreader.UnclearValueException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -59,11 +63,13 @@ public record StoreSettings(
     private static final int PORT_MAX = 65_535;
     private static final Set<String> ALLOWED_PARAMETERS =
             Set.of("sslmode", "sslrootcert", "sslcert", "sslkey", "currentSchema");
+    private static final List<String> SSL_MODES =
+            List.of("disable", "allow", "prefer", "require", "verify-ca", "verify-full");
 
     static StoreSettings read(ConfigSection section) {
-        var url = section.hasValue("url") ? section.optionalSecret("url") : new SecretText(DEFAULT_URL);
+        var url = section.hasValue("url") ? section.textWithSecrets("url").orNull() : new SecretText(DEFAULT_URL);
         var password = section.optionalSecret("password");
-        var secretKey = section.optionalSecret("secret_key");
+        var secretKey = readKey(section);
         var location = section.asRequired(url == null ? null : parseLocation(section, url.reveal(), password));
         var validLocation = location.orNull();
         if (validLocation instanceof DatabaseLocation.Sqlite && password != null) {
@@ -71,20 +77,34 @@ public record StoreSettings(
         }
         if (validLocation instanceof DatabaseLocation.Postgresql && !section.hasValue("secret_key")) {
             section.addMistake(
-                    "secret_key",
-                    "missing (expected: 32 random bytes as 64 hexadecimal digits or in base64, the same for all gateways)");
+                    "secret_key", "missing (expected: " + StoreKeyFormat.EXPECTED + ", the same for all gateways)");
         }
         var copyValidFor = section.duration("copy_valid_for", DEFAULT_COPY_VALID_FOR, Duration.ZERO, COPY_VALID_MAX);
         section.rejectUnknownKeys();
         return new StoreSettings(location.get(), secretKey, copyValidFor);
     }
 
+    private static @Nullable SecretText readKey(ConfigSection section) {
+        var key = section.optionalSecret("secret_key");
+        if (key != null) {
+            try {
+                StoreKeyFormat.parse(key.reveal());
+            } catch (IllegalArgumentException problem) {
+                section.addMistake("secret_key", String.valueOf(problem.getMessage()));
+            }
+        }
+        return key;
+    }
+
     private static @Nullable DatabaseLocation parseLocation(
             ConfigSection section, String url, @Nullable SecretText password) {
         try {
-            return url.startsWith(SQLITE_PREFIX)
-                    ? new DatabaseLocation.Sqlite(section.resolvePath(url.substring(SQLITE_PREFIX.length())))
-                    : parsePostgresql(new URI(url), password);
+            return url.toLowerCase(Locale.ROOT).startsWith(SQLITE_PREFIX)
+                    ? parseSqlite(section, url.substring(SQLITE_PREFIX.length()).strip())
+                    : parsePostgresql(section, new URI(url), password);
+        } catch (UnclearValueException unclear) {
+            section.addMistake("url", unclear.getMessage() + " (expected: " + URL_EXPECTED + ")");
+            return null;
         } catch (IllegalArgumentException | URISyntaxException _) {
             section.addMistake(
                     "url",
@@ -95,9 +115,19 @@ public record StoreSettings(
         }
     }
 
-    private static DatabaseLocation parsePostgresql(URI url, @Nullable SecretText password) {
+    private static DatabaseLocation parseSqlite(ConfigSection section, String path) {
+        if (path.matches("//[^/].*|/+(~|\\.\\.?)/.*")) {
+            throw new UnclearValueException("with these slashes after sqlite: the path can be relative or absolute");
+        }
+        if (path.matches("/*:memory:|file:.*|.*\\?.*")) {
+            throw new UnclearValueException("SQLite's :memory:, file: and parameters are not supported");
+        }
+        return new DatabaseLocation.Sqlite(section.resolvePath(path));
+    }
+
+    private static DatabaseLocation parsePostgresql(ConfigSection section, URI url, @Nullable SecretText password) {
         var scheme = url.getScheme();
-        if (!("postgresql".equals(scheme) || "postgres".equals(scheme))
+        if (!("postgresql".equalsIgnoreCase(scheme) || "postgres".equalsIgnoreCase(scheme))
                 || url.getHost() == null
                 || url.getRawUserInfo() == null
                 || url.getPath() == null
@@ -111,15 +141,15 @@ public record StoreSettings(
         var user = url.getRawUserInfo().split(":", 2);
         var host = url.getHost();
         return new DatabaseLocation.Postgresql(
-                host.startsWith("[") ? host.substring(1, host.length() - 1) : host,
+                host.startsWith("[") ? host.substring(1, host.length() - 1) : TypedText.parseHost(host),
                 port,
                 url.getPath().substring(1),
                 decode(user[0]),
                 user.length < 2 || password != null ? password : new SecretText(decode(user[1])),
-                parseParameters(url.getRawQuery()));
+                parseParameters(section, url.getRawQuery()));
     }
 
-    private static Map<String, String> parseParameters(@Nullable String query) {
+    private static Map<String, String> parseParameters(ConfigSection section, @Nullable String query) {
         var parameters = new TreeMap<String, String>();
         if (query != null) {
             for (var pair : query.split("&", -1)) {
@@ -127,10 +157,23 @@ public record StoreSettings(
                 if (parts.length < 2 || !ALLOWED_PARAMETERS.contains(parts[0])) {
                     throw new IllegalArgumentException("not an allowed parameter");
                 }
-                parameters.put(parts[0], decode(parts[1]));
+                parameters.put(parts[0], parseParameter(section, parts[0], decode(parts[1])));
             }
         }
         return parameters;
+    }
+
+    private static String parseParameter(ConfigSection section, String name, String value) {
+        if (!name.equals("sslmode")) {
+            return name.startsWith("ssl") && value.startsWith("~")
+                    ? section.resolvePath(value).toString()
+                    : value;
+        }
+        var mode = TypedText.keyword(value).replace('_', '-');
+        if (!SSL_MODES.contains(mode)) {
+            throw new UnclearValueException("sslmode is none of " + String.join(", ", SSL_MODES));
+        }
+        return mode;
     }
 
     private static String decode(String text) {

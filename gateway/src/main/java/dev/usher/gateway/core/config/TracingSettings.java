@@ -53,7 +53,9 @@ public record TracingSettings(
     }
 
     private static double parseRatio(String text) {
-        double ratio = Double.parseDouble(text);
+        double ratio = text.endsWith("%")
+                ? Double.parseDouble(text.substring(0, text.length() - 1)) / 100
+                : Double.parseDouble(text);
         if (ratio >= 0 && ratio <= 1) {
             return ratio;
         }
@@ -63,7 +65,7 @@ public record TracingSettings(
     private static Map<String, SecretText> readHeaders(ConfigSection section) {
         var headers = new HashMap<String, SecretText>();
         for (var name : section.keys()) {
-            var value = section.secret(name).orNull();
+            var value = section.textWithSecrets(name).orNull();
             if (!HEADER_NAME.matcher(name).matches()) {
                 section.addMistake(name, "not a header name (expected: letters, digits, '-' or '_')");
             } else if (value != null && !HEADER_VALUE.matcher(value.reveal()).matches()) {

@@ -6,7 +6,7 @@ package dev.usher.gateway.core.net;
 /// covers all of IPv6 and nothing of IPv4, although mapped addresses lie between its ends as numbers.
 /// *Immutable.*
 ///
-/// @param text as the operator wrote it
+/// @param text as it is shown and stored
 /// @param first the lowest address it covers
 /// @param last the highest address it covers
 public record IpRange(String text, IpAddress first, IpAddress last) {

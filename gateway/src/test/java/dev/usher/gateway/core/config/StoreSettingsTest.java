@@ -19,6 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class StoreSettingsTest {
 
+    private static final String KEY = "5e".repeat(32);
+
     @TempDir
     private Path folder = Path.of("");
 
@@ -37,14 +39,14 @@ class StoreSettingsTest {
         var expected = new DatabaseLocation.Postgresql(
                 "db.example.com", 6432, "estate", "ada", new SecretText("p:a@s"), Map.of("sslmode", "verify-full"));
 
-        assertThat(
-                        read(
-                                "{url: 'postgresql://ada:p%3Aa%40s@db.example.com:6432/estate?sslmode=verify-full', secret_key: k}"))
-                .isEqualTo(new StoreSettings(expected, new SecretText("k")));
-        assertThat(read("{url: 'postgresql://ada@db.example.com/estate', secret_key: k}")
+        assertThat(read(
+                        "{url: 'postgresql://ada:p%3Aa%40s@db.example.com:6432/estate?sslmode=verify-full', secret_key: "
+                                + KEY + "}"))
+                .isEqualTo(new StoreSettings(expected, new SecretText(KEY)));
+        assertThat(read("{url: 'postgresql://ada@db.example.com/estate', secret_key: " + KEY + "}")
                         .databaseLocation())
                 .isEqualTo(new DatabaseLocation.Postgresql("db.example.com", 5432, "estate", "ada", null, Map.of()));
-        assertThat(read("{url: 'postgresql://ada@[::1]/estate', password: x, secret_key: k}")
+        assertThat(read("{url: 'postgresql://ada@[::1]/estate', password: x, secret_key: " + KEY + "}")
                         .databaseLocation())
                 .isEqualTo(
                         new DatabaseLocation.Postgresql("::1", 5432, "estate", "ada", new SecretText("x"), Map.of()));
@@ -55,7 +57,7 @@ class StoreSettingsTest {
         Files.writeString(folder.resolve("url"), "postgresql://ada:secret@db/estate\n");
 
         var location = (DatabaseLocation.Postgresql)
-                read("{url: '${file:url}', secret_key: k}").databaseLocation();
+                read("{url: '${file:url}', secret_key: " + KEY + "}").databaseLocation();
 
         assertThat(Objects.requireNonNull(location.password()).reveal()).isEqualTo("secret");
     }
@@ -71,7 +73,7 @@ class StoreSettingsTest {
                 "hunter2 hunter2",
             })
     void anInvalidUrlIsReportedWithoutShowingIt(String url) {
-        assertThat(mistakes("{url: '" + url + "', secret_key: k}"))
+        assertThat(mistakes("{url: '" + url + "', secret_key: " + KEY + "}"))
                 .contains("store.url: (not shown) (expected: sqlite:path or postgresql://user@host:port/database")
                 .doesNotContain("hunter2");
     }

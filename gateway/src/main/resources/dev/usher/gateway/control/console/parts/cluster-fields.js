@@ -147,7 +147,7 @@ function sourceRow(form, sources, index) {
   const pasteList = (event) => {
     const texts = event.clipboardData
       .getData('text')
-      .split(/[\n,]/)
+      .split(/[\n,;]/)
       .map((text) => text.trim())
       .filter(Boolean);
     if (texts.length < 2 || form.readOnly) return;
@@ -200,6 +200,8 @@ export function addressCount(source) {
 }
 
 function describeSource(source) {
+  // Only the gateway reads netmasks and other dashes; once saved, the source has its clean form.
+  if (/\/.*\.|\d\s+\d|[^ -~]/.test(source)) return '';
   const addresses = addressCount(source);
   return addresses && addresses !== '1'
     ? html`${sourceKind(source)}, ${addresses} addresses`

@@ -79,7 +79,7 @@ export const isWithin = (pointer, parent) => pointer === parent || pointer.start
 /** What is not a number is sent as typed, for the API to say what it expects. */
 export function integer(value) {
   const text = String(value ?? '').trim();
-  return /^\d+$/.test(text) ? Number(text) : text || undefined;
+  return /^(0|[1-9]\d*)$/.test(text) ? Number(text) : text || undefined;
 }
 
 /** The API writes `field: value (expected: …)`. Beside the field, its name and value are in sight already. */
@@ -88,8 +88,9 @@ function fieldMessage({ detail }) {
   if (!expected) return sentence(detail.replace(/^\S+: /, ''));
   if (expected.includes('with unit ms'))
     return `Write a duration such as 30s or 5m, from ${expected.split(',')[0].replace('..', ' to ')}.`;
-  const fact = /^[^"].* /.test(found) ? `${sentence(found)} ` : '';
-  return `${fact}Expected ${expected.replace(', without quotes', '').replace(/(\w)\.\.(\d)/g, '$1 to $2')}.`;
+  const cause = found.match(/^".*": (.*)$/s)?.[1] ?? (/^[^"].* /.test(found) ? found : '');
+  const fact = cause ? `${sentence(cause)} ` : '';
+  return `${fact}Expected ${expected.replace(/(\w)\.\.(\d)/g, '$1 to $2')}.`;
 }
 
 export const onSubmit = (form, action) => (event) => {

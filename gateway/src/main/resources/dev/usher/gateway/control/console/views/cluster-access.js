@@ -201,10 +201,11 @@ const askForToken = (path, created) =>
     `,
     confirm: 'Create token',
     async run(form) {
+      // A space separates items too, but not beside the dash of a range or before a mask.
       const items = (pointer) =>
         form
           .text(pointer)
-          ?.split(/[\s,]+/)
+          ?.split(/\s*[,;]\s*|(?<![\s/\p{Pd}])\s+(?![\s/\p{Pd}]|255\.|0\.[\d.]+(?:$|[\s,;]))/u)
           .filter(Boolean);
       const body = {
         name: form.text('/name'),

@@ -12,6 +12,7 @@ const SCHEDULE = {
   cron: ['Schedule', 'Cron: 0 2 * * 0 is Sundays at 02:00'],
   time_zone: ['Time zone', 'Such as UTC or Europe/Berlin', 'UTC'],
 };
+const INTERVAL = { interval: ['Or every', 'Without cron: an interval such as 1h'] };
 const PACE = {
   drain_timeout: ['Drain timeout', 'Requests still open by then are cut', '60s'],
   health_timeout: ['Health timeout', 'A Director that is not healthy by then goes back', '5m'],
@@ -52,6 +53,7 @@ function read({ port, tls, plaintext, update, health, balancing, directors }) {
     '/plaintext': ['Plain text', Boolean(plaintext)],
     '/update/method': ['Start', update?.method],
     '/update/version': ['Version', update?.version],
+    '/update/interval': ['Or every', update?.method === 'schedule' && !update.cron ? update.interval : undefined],
     ...Object.fromEntries(
       Object.entries({ ...SCHEDULE, ...CANARY, ...PACE }).map(([key, [label]]) => [
         `/update/${key}`,
@@ -85,6 +87,8 @@ function write(form, cluster) {
   const texts = (section, keys) => Object.fromEntries(keys.map((key) => [key, form.text(`/${section}/${key}`)]));
   if (form.edited('/update')) {
     const method = form.get('/update/method');
+    // An empty schedule must not fall back to an interval that the form does not show.
+    const byInterval = method === 'schedule' && !form.text('/update/cron');
     body.update = !method
       ? null
       : {
@@ -92,6 +96,7 @@ function write(form, cluster) {
           ...texts('update', ['method', 'version', 'time_zone', ...Object.keys(PACE)]),
           mode: 'auto',
           cron: method === 'schedule' ? form.text('/update/cron') : undefined,
+          interval: byInterval ? form.text('/update/interval') : cluster.update?.interval,
           canary: form.integer('/update/canary'),
         };
   }
@@ -144,7 +149,7 @@ function sections(form, cluster) {
           ${field(form, '/update/method', 'Start', { options: METHODS })}
           ${method ? [version(), updateFields(CANARY)] : nothing}
         </div>
-        ${method === 'schedule' ? html`<div class="fields">${updateFields(SCHEDULE)}</div>` : nothing}
+        ${method === 'schedule' ? html`<div class="fields">${updateFields({ ...SCHEDULE, ...INTERVAL })}</div>` : nothing}
         ${method ? html`<div class="fields">${updateFields(PACE)}</div>` : nothing}
       `,
     )}

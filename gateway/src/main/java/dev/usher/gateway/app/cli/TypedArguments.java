@@ -1,0 +1,40 @@
+package dev.usher.gateway.app.cli;
+
+import dev.usher.membership.configreader.TypedPath;
+import dev.usher.membership.configreader.TypedText;
+import dev.usher.membership.configreader.UnclearValueException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.function.Function;
+import picocli.CommandLine;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/// Lets all commands read numbers and paths as the configuration file does.
+public final class TypedArguments {
+
+    private TypedArguments() {}
+
+    /// Call it after the subcommands were added.
+    public static void register(CommandLine command, Map<String, String> environment) {
+        var integer = converter("a whole number", text -> TypedText.parseInteger(TypedText.strip(text)));
+        command.registerConverter(Integer.class, integer).registerConverter(int.class, integer);
+        // A shell leaves the ~ of --file=~/a.yaml as it is.
+        command.registerConverter(
+                Path.class,
+                converter(
+                        "a path",
+                        text -> Path.of(text.startsWith("~") ? TypedPath.expand(text, environment::get) : text)));
+    }
+
+    private static <T> ITypeConverter<T> converter(String expected, Function<String, T> parser) {
+        return text -> {
+            try {
+                return parser.apply(text);
+            } catch (IllegalArgumentException problem) {
+                var cause = problem instanceof UnclearValueException ? ": " + problem.getMessage() : "";
+                throw new TypeConversionException(text + cause + " (expected: " + expected + ")");
+            }
+        };
+    }
+}

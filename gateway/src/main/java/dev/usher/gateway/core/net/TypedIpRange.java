@@ -1,0 +1,48 @@
+package dev.usher.gateway.core.net;
+
+import java.nio.ByteBuffer;
+import java.util.regex.Pattern;
+
+/// Rewrites a source as people type it into the form of [IpRange#parse], which is the only one that released gateways
+/// read from the store.
+public final class TypedIpRange {
+
+    private static final int LENGTH_MAX = 200;
+    private static final Pattern DASH = Pattern.compile("\\h*\\p{Pd}\\h*");
+    private static final Pattern SLASH = Pattern.compile("\\h*/\\h*");
+    private static final Pattern BRACKETS = Pattern.compile("\\[([0-9A-Fa-f]*:[0-9A-Fa-f:.]*)](?=$|[/-])");
+    private static final Pattern WITH_MASK = Pattern.compile("([\\d.]+)(?:/|\\h+(?=255\\.|0\\.))(\\d+(?:\\.\\d+){3})");
+
+    private TypedIpRange() {}
+
+    /// The range, whose text is the clean form.
+    ///
+    /// @throws IllegalArgumentException with a message that names the text, the mistake and what was expected
+    public static IpRange parse(String text) {
+        if (text.length() > LENGTH_MAX) {
+            throw new IllegalArgumentException(
+                    text.length() + " characters, expected one address, range or CIDR block");
+        }
+        var clean = SLASH.matcher(DASH.matcher(text).replaceAll("-")).replaceAll("/");
+        var masked = WITH_MASK.matcher(clean);
+        return IpRange.parse(
+                masked.matches()
+                        ? masked.group(1) + "/" + prefixLength(text, masked.group(1), masked.group(2))
+                        : BRACKETS.matcher(clean).replaceAll("$1"));
+    }
+
+    private static int prefixLength(String text, String address, String netmask) {
+        int mask = ByteBuffer.wrap(
+                        IpRange.parse(netmask).first().toInetAddress().getAddress())
+                .getInt();
+        int length = Integer.bitCount(mask);
+        // In the access lists of routers, these two masks mean the opposite: any address, and one host.
+        boolean inverted = length == (address.equals("0.0.0.0") ? Integer.SIZE : 0);
+        if (inverted || Integer.numberOfLeadingZeros(~mask) != length) {
+            throw new IllegalArgumentException(
+                    text
+                            + ": a wildcard mask or a mask with gaps, expected a netmask such as 255.255.0.0, or a prefix length");
+        }
+        return length;
+    }
+}
