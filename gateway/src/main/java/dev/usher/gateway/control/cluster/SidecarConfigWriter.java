@@ -4,6 +4,7 @@ import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.config.DirectorSettings;
 import dev.usher.gateway.core.config.HealthSettings;
 import dev.usher.membership.configreader.DurationAndSizeFormat;
+import dev.usher.membership.configreader.YamlDocument;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,7 +110,9 @@ final class SidecarConfigWriter {
     /// Clamps interval and timeout, as sidecars have narrower limits for them than gateways.
     private String probeSection() {
         var health = cluster.policies().health();
-        var path = health.check() == HealthSettings.CheckKind.HTTP ? ", path: " + quoted(health.path()) : "";
+        var path = health.check() == HealthSettings.CheckKind.HTTP
+                ? ", path: " + quoted(YamlDocument.escapeReferences(health.path()))
+                : "";
         return "probe: {check: " + health.check().name().toLowerCase(Locale.ROOT) + ", service: "
                 + quoted(health.service().value()) + path
                 + (cluster.policies().healthCheckUsesTls() ? ", tls: true" : "") + ", interval: "

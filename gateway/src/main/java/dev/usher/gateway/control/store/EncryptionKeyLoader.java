@@ -6,6 +6,7 @@ import dev.usher.membership.files.DurableFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 
 /// Loads the key that encrypts an estate's secrets: `store.secret_key`, else the key file beside the SQLite
 /// file, which is created once. A backup of the database is incomplete without that file.
@@ -22,12 +23,24 @@ public final class EncryptionKeyLoader {
             return SecretEncryptor.of(settings.secretKey().reveal());
         }
         return switch (settings.databaseLocation()) {
-            case DatabaseLocation.Sqlite(var file) ->
-                loadOrCreate(new DurableFile(file.resolveSibling(file.getFileName() + ".key")));
+            case DatabaseLocation.Sqlite(var file) -> loadOrCreate(new DurableFile(keyFile(file)));
             case DatabaseLocation.Postgresql _ ->
                 throw new IllegalArgumentException(
                         "store.secret_key: missing (expected: " + SecretEncryptor.KEY_FORMAT + ")");
         };
+    }
+
+    /// Throws what [#load] would for a key file that this user can read, and creates nothing.
+    public static void check(StoreSettings settings) throws IOException {
+        if (settings.databaseLocation() instanceof DatabaseLocation.Sqlite(var file)
+                && settings.secretKey() == null
+                && Files.isReadable(keyFile(file))) {
+            parse(keyFile(file), Files.readAllBytes(keyFile(file)));
+        }
+    }
+
+    private static Path keyFile(Path database) {
+        return database.resolveSibling(database.getFileName() + ".key");
     }
 
     private static SecretEncryptor loadOrCreate(DurableFile file) throws IOException {
@@ -37,10 +50,14 @@ public final class EncryptionKeyLoader {
             key = (SecretEncryptor.newKey() + "\n").getBytes(StandardCharsets.US_ASCII);
             file.write(key);
         }
+        return parse(file.path(), key);
+    }
+
+    private static SecretEncryptor parse(Path file, byte[] key) throws IOException {
         try {
-            return SecretEncryptor.of(new String(key, StandardCharsets.US_ASCII));
+            return SecretEncryptor.of(new String(key, StandardCharsets.UTF_8));
         } catch (IllegalArgumentException _) {
-            throw new IOException(file.path() + ": not a key (expected: " + SecretEncryptor.KEY_FORMAT + ")");
+            throw new IOException(file + ": not a key (expected: " + SecretEncryptor.KEY_FORMAT + ")");
         }
     }
 }

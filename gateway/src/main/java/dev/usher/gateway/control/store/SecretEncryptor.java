@@ -1,13 +1,12 @@
 package dev.usher.gateway.control.store;
 
+import dev.usher.gateway.core.config.StoreKeyFormat;
 import dev.usher.gateway.core.model.EncryptedSecret;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.HexFormat;
-import java.util.regex.Pattern;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
@@ -21,14 +20,12 @@ import javax.crypto.spec.SecretKeySpec;
 public final class SecretEncryptor {
 
     /// Describes the form of a key, for messages.
-    public static final String KEY_FORMAT = "32 random bytes as 64 hexadecimal digits or in base64";
+    public static final String KEY_FORMAT = StoreKeyFormat.EXPECTED;
 
-    private static final int KEY_BYTES = 32;
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BITS = 128;
     private static final byte VERSION = 1;
     private static final String CIPHER = "AES/GCM/NoPadding";
-    private static final Pattern HEX = Pattern.compile("[0-9A-Fa-f]{64}");
 
     private final SecretKeySpec key;
     private final SecureRandom random = new SecureRandom();
@@ -39,28 +36,16 @@ public final class SecretEncryptor {
 
     /// @throws IllegalArgumentException if the text is not a key; the message does not show it
     public static SecretEncryptor of(String secretKey) {
-        var text = secretKey.strip();
-        byte[] bytes;
         try {
-            bytes = HEX.matcher(text).matches()
-                    ? HexFormat.of().parseHex(text)
-                    : Base64.getDecoder().decode(text);
-        } catch (IllegalArgumentException _) {
-            throw invalidKey(text.length() + " characters that are not a key");
+            return new SecretEncryptor(StoreKeyFormat.parse(secretKey));
+        } catch (IllegalArgumentException problem) {
+            throw new IllegalArgumentException("store.secret_key: " + problem.getMessage(), problem);
         }
-        if (bytes.length != KEY_BYTES) {
-            throw invalidKey(bytes.length + " bytes");
-        }
-        return new SecretEncryptor(bytes);
-    }
-
-    private static IllegalArgumentException invalidKey(String found) {
-        return new IllegalArgumentException("store.secret_key: " + found + " (expected: " + KEY_FORMAT + ")");
     }
 
     /// Returns a new random key, in the form that [#of] reads.
     public static String newKey() {
-        var bytes = new byte[KEY_BYTES];
+        var bytes = new byte[StoreKeyFormat.BYTES];
         new SecureRandom().nextBytes(bytes);
         return HexFormat.of().formatHex(bytes);
     }

@@ -16,6 +16,8 @@ import java.util.TreeMap;
 /// default, or no cluster could be changed beside an older gateway.
 public final class SettingsLevels {
 
+    private static final String SCHEDULE_WITHOUT_CRON = "update.method: schedule without cron";
+
     /// A key, or `key: value` for a key with a fixed set of values. Level 1 comes first.
     private static final List<Set<String>> LEVELS = List.of(
             Set.of(
@@ -69,7 +71,7 @@ public final class SettingsLevels {
                     "update.time_zone",
                     "update.canary",
                     "update.allow_version_skip"),
-            Set.of("balancing.panic_threshold", "health.silence_timeout"));
+            Set.of("balancing.panic_threshold", "health.silence_timeout", SCHEDULE_WITHOUT_CRON));
 
     /// The level that this version reads.
     public static final int CURRENT = LEVELS.size();
@@ -92,6 +94,10 @@ public final class SettingsLevels {
             }
         }
         cluster.policies().storedSections().forEach((section, values) -> add(section, values, levels));
+        var update = cluster.policies().update();
+        if (update != null && update.isScheduledByInterval()) {
+            levels.put(SCHEDULE_WITHOUT_CRON, level(SCHEDULE_WITHOUT_CRON));
+        }
         return levels;
     }
 

@@ -1747,7 +1747,7 @@ components:
         version: {type: string}
         cron: {type: string, description: "With method schedule: five fields, or six with seconds in front; due at least 30 s apart"}
         time_zone: {type: string, default: UTC, description: "Of `cron`, such as Europe/Berlin. A fixed time that summer time skips or repeats fires once"}
-        interval: {type: string, default: 30s, description: "With method immediate: how often the Directors' versions are compared with `version` again, besides at each change"}
+        interval: {type: string, default: 30s, description: "Without `cron`: how often the Directors' versions are compared with `version`. Method immediate also compares them at each change; method schedule needs `cron` or `interval`"}
         drain_timeout: {type: string, default: 60s, description: How long exchanges in flight may take before their Director is updated}
         health_timeout: {type: string, default: 5m, description: A Director that is not healthy at the new version by then is rolled back}
         soak: {type: string, default: 30s, description: How long an updated Director must be healthy before the next one is updated}

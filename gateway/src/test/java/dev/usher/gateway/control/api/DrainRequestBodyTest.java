@@ -28,14 +28,13 @@ class DrainRequestBodyTest {
 
     @Test
     void reportsEveryError() {
-        assertThat(errors("{\"timeout\": 60, \"force\": \"yes\", \"a/b\": 1}"))
+        assertThat(errors("{\"timeout\": 60, \"force\": \"maybe\", \"a/b\": 1}"))
                 .containsExactly(
                         new BodyError(
                                 "/timeout",
                                 "invalid_value",
                                 "timeout: 60 (expected: 0s..1d, with unit ms, s, m, h or d)"),
-                        new BodyError(
-                                "/force", "invalid_value", "force: \"yes\" (expected: true or false, without quotes)"),
+                        new BodyError("/force", "invalid_value", "force: \"maybe\" (expected: true or false)"),
                         new BodyError("/a~1b", "unknown_key", "a/b: unknown key (expected: timeout, force)"));
     }
 

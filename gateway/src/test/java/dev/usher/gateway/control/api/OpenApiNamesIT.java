@@ -32,7 +32,7 @@ class OpenApiNamesIT {
             ".abc",
             "a bc",
             "a/bc",
-            "abc\n",
+            "ab\nc",
             "ab\u00e9");
 
     private final JsonObject document = OpenApiDocument.read();

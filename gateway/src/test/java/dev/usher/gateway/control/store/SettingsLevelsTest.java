@@ -52,6 +52,16 @@ class SettingsLevelsTest {
                 .containsOnly(1);
     }
 
+    @Test
+    void aScheduleWithoutCronIsBeyondTheReleasedLevels() {
+        var policies = ClusterPolicies.parse("""
+                {"update": {"mode": "auto", "method": "schedule", "version": "1.0.0", "interval": "1h"}}""");
+        var cluster = ClusterFixtures.settings(new ClusterName("eu-west"), ManagementMode.MANAGED, List.of());
+
+        assertThat(SettingsLevels.needed(cluster.withPolicies(policies)))
+                .containsEntry("update.method: schedule without cron", 3);
+    }
+
     /// The reader names the keys of a section when it meets an unknown one.
     private static List<String> keysBelow(String path) {
         if (path.equals("services")) {

@@ -78,7 +78,8 @@ public record AutomaticUpdates(
 
     AutomaticUpdates withVersionsOf(ObservedCluster cluster) {
         return !version.isEmpty()
-                        && cluster.isMajority(director -> director.version().equals(version))
+                        && cluster.isMajority(
+                                director -> RollingUpdateSettings.isSameVersion(director.version(), version))
                 ? new AutomaticUpdates(settings, version, sinceMillis, byGateway, replaced, true, suspendedBecause)
                 : this;
     }
@@ -90,21 +91,26 @@ public record AutomaticUpdates(
     /// Why they start no rollout; empty if they may. Once their version was reached they only bring single Directors
     /// back to it: if most have left it, the settings are outdated, as those of a restored backup are.
     String whySuspended(ObservedCluster cluster) {
-        boolean left =
-                reached && !cluster.isMajority(director -> director.version().equals(version));
+        boolean left = reached
+                && !cluster.isMajority(director -> RollingUpdateSettings.isSameVersion(director.version(), version));
         return suspendedBecause.isEmpty() && left ? "most Directors have left this version" : suspendedBecause;
     }
 
     /// The next firing, or one of the last seconds; [Long#MAX_VALUE] for never. Without a schedule, the settings
-    /// fire when they change, when a rollout ends, and every `interval` from then on.
+    /// fire when they change, when a rollout ends, and every `interval` from then on. A schedule without a cron
+    /// expression leaves out the first of these firings.
     long nextFiringMillis(RollingUpdateSettings update, long lastEndMillis, long now) {
-        if (update.method() == RollingUpdateSettings.Method.SCHEDULE) {
+        if (update.schedule() != null) {
             return update.nextFiringAfter(Instant.ofEpochMilli(Math.max(sinceMillis, now - FIRING_MILLIS)))
                     .map(Instant::toEpochMilli)
                     .orElse(Long.MAX_VALUE);
         }
         long interval = update.interval().toMillis();
-        long sinceFiring = Math.floorMod(now - Math.max(sinceMillis, lastEndMillis), interval);
+        long start = Math.max(sinceMillis, lastEndMillis);
+        if (update.isScheduledByInterval() && now - start < interval) {
+            return start + interval;
+        }
+        long sinceFiring = Math.floorMod(now - start, interval);
         return now - sinceFiring + (sinceFiring < FIRING_MILLIS ? 0 : interval);
     }
 }

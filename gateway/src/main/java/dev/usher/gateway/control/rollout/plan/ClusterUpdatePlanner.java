@@ -65,7 +65,9 @@ public final class ClusterUpdatePlanner {
             var reason = ended.reason() + "; the queued rollout of " + queued.version() + " is dropped";
             released = released.withQueued(null).withRollout(ended.end(reason, ended.endedMillis()));
         }
-        return ended.isUpdating() || !ended.to().equals(state.automatic().version())
+        return ended.isUpdating()
+                        || !RollingUpdateSettings.isSameVersion(
+                                ended.to(), state.automatic().version())
                 ? released
                 : released.withAutomatic(state.automatic()
                         .suspended("its last rollout ended as " + ended.state().label()));

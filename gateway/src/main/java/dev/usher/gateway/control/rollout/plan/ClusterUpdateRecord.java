@@ -65,10 +65,11 @@ public record ClusterUpdateRecord(
                 && cluster.count(director -> director.sidecar() != null
                                 && !director.version().isEmpty())
                         == 0;
-        if (update == null || !(versionsUnknown || needsRollout(update.version(), cluster))) {
+        if (update == null || !(versionsUnknown || needsRollout(cluster.spellingOf(update.version()), cluster))) {
             return null;
         }
-        var request = new RolloutRequest(update.version(), update.options(), RolloutRequest.AUTOMATIC);
+        var request =
+                new RolloutRequest(cluster.spellingOf(update.version()), update.options(), RolloutRequest.AUTOMATIC);
         if (!automatic.isInForce(update)) {
             return new UpcomingRollout(request, "the update settings of another gateway are newer", Long.MAX_VALUE);
         }

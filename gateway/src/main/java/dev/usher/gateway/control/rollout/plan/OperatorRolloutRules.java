@@ -4,6 +4,7 @@ import dev.usher.gateway.control.change.ChangeResult;
 import dev.usher.gateway.control.change.RuleViolation;
 import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.rollout.plan.RolloutIntent.Goal;
+import dev.usher.gateway.core.config.RollingUpdateSettings;
 import dev.usher.gateway.core.config.RolloutOptions;
 import dev.usher.gateway.core.model.DirectorName;
 import java.util.HashSet;
@@ -20,12 +21,17 @@ public record OperatorRolloutRules(ClusterUpdateRecord state, ObservedCluster cl
 
     /// Starts a rollout, or queues it behind the one that runs, in place of any that was queued. The last request
     /// counts, so one for the running version empties the queue.
-    public ChangeResult<ClusterUpdateRecord> start(String version, RolloutOptions options) {
+    public ChangeResult<ClusterUpdateRecord> start(String requested, RolloutOptions options) {
+        var version = cluster.spellingOf(requested);
         var request = new RolloutRequest(version, options, user);
         var active = state.active();
         // Otherwise the settings would take this version back at once.
         var next = state.withAutomatic(state.automatic()
-                .suspended(version.equals(state.automatic().version()) ? "" : version + " was started by hand"));
+                .suspended(
+                        RollingUpdateSettings.isSameVersion(
+                                        version, state.automatic().version())
+                                ? ""
+                                : version + " was started by hand"));
         if (active != null) {
             if (active.isUpdating() && active.to().equals(version)) {
                 return options.equals(active.options())

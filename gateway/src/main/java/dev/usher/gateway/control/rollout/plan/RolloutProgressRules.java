@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.rollout.plan;
 
+import dev.usher.gateway.core.config.RollingUpdateSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import dev.usher.gateway.core.status.RolloutProgress;
@@ -21,7 +22,7 @@ final class RolloutProgressRules {
             return active(rollout, cluster);
         }
         boolean otherVersionWanted = automatic.sinceMillis() > rollout.endedMillis()
-                && !automatic.version().equals(rollout.to());
+                && !RollingUpdateSettings.isSameVersion(automatic.version(), rollout.to());
         return rollout.state() != ClusterUpdateStatus.State.FAILED || otherVersionWanted
                 ? null
                 : failed(rollout, cluster);

@@ -1,0 +1,56 @@
+package dev.usher.gateway.control.rollout.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.gateway.core.config.ClusterPolicies;
+import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.membership.protocol.proto.Status;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TypedUpdateSettingsTest {
+
+    private static final long HOUR = 3_600_000;
+
+    @ParameterizedTest
+    @CsvSource({"2.4.0, v2.5.0, 2.5.0", "v2.4.0, 2.5.0, v2.5.0", "v2.4.0, v2.5.0, v2.5.0", "v2.4.0, nightly, nightly"})
+    void aVersionIsSpelledAsTheDirectorsReportTheirs(String running, String wanted, String ordered) {
+        assertThat(upcoming(running, wanted, 0))
+                .isNotNull()
+                .extracting(next -> next.request().version())
+                .isEqualTo(ordered);
+        assertThat(upcoming(ordered, wanted, 0)).isNull();
+    }
+
+    @Test
+    void aScheduleWithoutCronIsDueAfterEachInterval() {
+        assertThat(LongStream.of(0, HOUR - 1, HOUR + 1, HOUR + 60_000)
+                        .map(now -> Objects.requireNonNull(upcoming("2.4.0", "2.5.0", now))
+                                .dueMillis()))
+                .containsExactly(HOUR, HOUR, HOUR, 2 * HOUR);
+    }
+
+    private static @Nullable UpcomingRollout upcoming(String running, String wanted, long now) {
+        var update = ClusterPolicies.parse("""
+                {"update": {"mode": "auto", "method": "schedule", "version": "%s", "interval": "1h"}}""".formatted(wanted)).update();
+        var director = new ObservedDirector(
+                new DirectorName("a"),
+                running,
+                true,
+                ObservedDirector.Health.HEALTHY,
+                false,
+                0,
+                0,
+                TrafficSinceReturn.NONE,
+                Status.newBuilder().setCanUpdate(true).build());
+        return ClusterUpdateRecord.NONE
+                .withSettingsOf("one", update, 0)
+                .upcoming(update, new ObservedCluster(true, List.of(director), Set.of("one")), now);
+    }
+}
