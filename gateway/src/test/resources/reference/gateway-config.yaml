@@ -21,7 +21,7 @@ defaults:
   clusters[].directors: required
   clusters[].directors[].port: the cluster's `port`
   clusters[].services.<name>.tls.enabled: "`true` with `protocol: h2`, else `false`"
-  clusters[].update.cron: "required with `method: schedule`"
+  clusters[].update.cron: "required with `method: schedule`, unless `interval` is given"
 # A key that is not listed here gets its comment from config/gateway.yaml. Those below have a comment that needs the
 # lines around it to be understood.
 keys:

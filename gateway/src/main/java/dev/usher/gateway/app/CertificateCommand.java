@@ -4,6 +4,7 @@ import dev.usher.gateway.app.certificate.CertificateGenerator;
 import dev.usher.gateway.app.certificate.CertificateGenerator.KeyAndChain;
 import dev.usher.gateway.app.cli.OutputCommand;
 import dev.usher.membership.address.HostSyntax;
+import dev.usher.membership.configreader.TypedText;
 import dev.usher.membership.mesh.MeshPem;
 import dev.usher.membership.time.Ticker;
 import java.io.IOException;
@@ -181,7 +182,7 @@ final class CertificateCommand implements Runnable {
         @Override
         public String convert(String value) {
             try {
-                return HostSyntax.parse(value);
+                return TypedText.parseHost(TypedText.strip(value));
             } catch (IllegalArgumentException _) {
                 throw new TypeConversionException(value + " (expected: " + HostSyntax.EXPECTED + ")");
             }

@@ -1,8 +1,9 @@
 package dev.usher.gateway.app;
 
+import dev.usher.membership.configreader.ConfigReader;
+import dev.usher.membership.configreader.TypedPath;
+import dev.usher.membership.configreader.UnclearValueException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -10,9 +11,10 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Collection;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
 
 /// Detects changed content of a configuration file, or of a secret file that it refers to: written in
 /// place, replaced, or reached through a changed symbolic link.
@@ -21,12 +23,8 @@ import java.util.stream.Stream;
 /// file is read, and only when the content differs. *Confined to one thread.*
 final class ConfigurationFileWatcher {
 
-    private static final Pattern SECRET_REFERENCE = Pattern.compile("\\$\\{file:([^}\\x00]+)}");
-    private static final int SECRETS_MAX = 1024;
-    private static final int BYTES_MAX = 1 << 20;
-
     private final Path file;
-    private Map<Path, ByteBuffer> contents;
+    private Map<Path, Long> contents;
     private Map<Path, String> lastFingerprints = Map.of();
     /// Fingerprints that belong to `contents`; empty when the files may have been written while they were
     /// read.
@@ -78,34 +76,31 @@ final class ConfigurationFileWatcher {
         }
     }
 
-    /// Reads the configuration file and all secret files that it refers to.
-    private Map<Path, ByteBuffer> readFiles() {
-        var text = StandardCharsets.UTF_8.decode(read(file));
-        var secrets = SECRET_REFERENCE
-                .matcher(text)
-                .results()
-                .limit(SECRETS_MAX)
-                .flatMap(secret -> secretFile(secret.group(1)));
+    /// The checksums of the configuration file and of all secret files that it refers to.
+    private Map<Path, Long> readFiles() {
+        var secrets = ConfigReader.referencedNames(file, "file").stream().flatMap(this::secretFile);
         return Stream.concat(Stream.of(file), secrets)
                 .distinct()
-                .collect(Collectors.toMap(Function.identity(), ConfigurationFileWatcher::read));
+                .collect(Collectors.toMap(Function.identity(), ConfigurationFileWatcher::checksum));
     }
 
     /// Empty for a name that is no path here, as with other letters than ASCII in a POSIX locale. If it is a real
     /// reference, reading the configuration reports it.
     private Stream<Path> secretFile(String name) {
         try {
-            return Stream.of(file.resolveSibling(name));
-        } catch (InvalidPathException _) {
+            return Stream.of(file.resolveSibling(TypedPath.expand(name, System::getenv)));
+        } catch (InvalidPathException | UnclearValueException _) {
             return Stream.empty();
         }
     }
 
-    private static ByteBuffer read(Path file) {
-        try (var stream = Files.newInputStream(file)) {
-            return ByteBuffer.wrap(stream.readNBytes(BYTES_MAX + 1));
+    /// A file that cannot be read counts as empty.
+    private static long checksum(Path file) {
+        try (var stream = new CheckedInputStream(Files.newInputStream(file), new CRC32C())) {
+            long length = stream.skip(ConfigReader.FILE_BYTES_MAX + 1L);
+            return length << Integer.SIZE | stream.getChecksum().getValue();
         } catch (IOException _) {
-            return ByteBuffer.allocate(0);
+            return 0;
         }
     }
 }

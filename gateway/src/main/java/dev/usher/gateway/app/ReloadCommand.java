@@ -6,6 +6,7 @@ import dev.usher.gateway.app.takeover.CommandSocketClient;
 import dev.usher.gateway.app.takeover.ReloadResult;
 import dev.usher.gateway.app.takeover.SocketHandover;
 import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.membership.configreader.ConfigReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -32,8 +32,6 @@ import picocli.CommandLine.Parameters;
 final class ReloadCommand implements Callable<Integer> {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
-
-    private static final Pattern VARIABLE = Pattern.compile("\\$\\{env:([^}]+)}");
 
     /// The shell ends at once, so the gateway becomes a child of the service manager, which must see it end.
     private static final String START_IN_BACKGROUND = "\"$0\" gateway --takeover \"$1\" & echo $! >\"$2\"";
@@ -87,7 +85,7 @@ final class ReloadCommand implements Callable<Integer> {
             differences.add("another program is installed");
         }
         var own = CommandSocketClient.Status.digests(context.environment());
-        var named = VARIABLE.matcher(Files.readString(file)).results().map(reference -> reference.group(1));
+        var named = ConfigReader.referencedNames(file, "env").stream();
         Stream.concat(named, Stream.of("JAVA_TOOL_OPTIONS"))
                 .distinct()
                 .filter(name ->

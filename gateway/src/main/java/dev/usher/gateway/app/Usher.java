@@ -7,6 +7,7 @@ import dev.usher.gateway.app.cli.CommandEnvironment;
 import dev.usher.gateway.app.cli.CommandErrors;
 import dev.usher.gateway.app.cli.CompletionCandidates;
 import dev.usher.gateway.app.cli.Terminal;
+import dev.usher.gateway.app.cli.TypedArguments;
 import dev.usher.gateway.app.client.AdminApiException;
 import dev.usher.gateway.app.quickstart.ExitWhenQuickstartEnds;
 import dev.usher.gateway.app.quickstart.QuickstartCommand;
@@ -109,6 +110,7 @@ public final class Usher implements Runnable, CommandEnvironment.Provider {
                 .map(verb -> Stream.of(verb))
                 .orElseGet(() -> Stream.concat(all.stream(), Stream.of(help())))
                 .forEach(commandLine::addSubcommand);
+        TypedArguments.register(commandLine, context.environment());
         return commandLine
                 .setOut(terminal.out())
                 .setErr(terminal.err())

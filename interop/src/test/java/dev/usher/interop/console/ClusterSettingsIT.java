@@ -137,7 +137,7 @@ class ClusterSettingsIT extends BrowserTestCase {
         form.click("Create token");
         form.assertError("Only from these sources", "expected an IP address");
         form.assertAccessibleAndFitsAPhone();
-        form.fill("Only from these sources", "127.0.0.1, 10.0.0.0/8");
+        form.fill("Only from these sources", "127.0.0.1 10.0.0.0 / 255.0.0.0");
         form.confirm("Create token");
 
         var token = form.copy("Copy");
