@@ -81,7 +81,7 @@ public final class TokenDigestIndex {
     /// The slot that holds this digest, or the free one where it belongs.
     private int slot(long first, long second, long third, long fourth) {
         int mask = slots.length - 1;
-        int slot = (int) first & mask;
+        int slot = (int) (first ^ fourth) & mask;
         while (slots[slot] != null) {
             int offset = slot * LONGS_PER_DIGEST;
             long difference = (digests[offset] ^ first)
