@@ -1,6 +1,5 @@
 package dev.usher.gateway.upgrade;
 
-import org.junit.jupiter.api.Order;
 import static dev.usher.gateway.upgrade.MixedSidecarEstate.CURRENT;
 import static dev.usher.gateway.upgrade.MixedSidecarEstate.DIRECTORS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +8,7 @@ import dev.usher.gateway.testkit.Release;
 import dev.usher.gateway.upgrade.MixedSidecarEstate.ClusterKind;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

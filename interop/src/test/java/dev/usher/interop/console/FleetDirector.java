@@ -2,6 +2,7 @@ package dev.usher.interop.console;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.usher.interop.ChildJvm;
+import dev.usher.membership.time.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -56,6 +57,7 @@ final class FleetDirector {
     void stopServer() {
         if (server != null) {
             server.stop(0);
+            FreePorts.awaitTcpClosed(port);
             server = null;
         }
     }

@@ -1,9 +1,9 @@
 package dev.usher.membership.mesh;
 
-import dev.usher.membership.time.FreePorts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.membership.time.Eventually;
+import dev.usher.membership.time.FreePorts;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

@@ -24,6 +24,7 @@ import dev.usher.gateway.core.status.DirectorRosterEntry.State;
 import dev.usher.gateway.core.status.DirectorRotationStatus;
 import dev.usher.gateway.core.status.DirectorStatus;
 import dev.usher.membership.time.FakeTicker;
+import dev.usher.membership.time.FreePorts;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
@@ -37,7 +38,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -273,8 +273,8 @@ class AdminCommandsIT {
     }
 
     @Test
-    void printsThatNoGatewayAnswers(Vertx vertx) throws Exception {
-        vertx.close().await(10, TimeUnit.SECONDS);
+    void printsThatNoGatewayAnswers() {
+        environment.put("USHER_ADMIN_URL", "http://127.0.0.1:" + FreePorts.reserveConsecutive(1));
 
         assertThat(usher("get", "directors")).isOne();
         assertThat(err.toString()).contains("no gateway answers");

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -41,6 +42,17 @@ class UdpSourceAddressIT {
 
     UdpSourceAddressIT() {
         run("gw", "ip address add " + SECOND_ADDRESS + "/24 dev eth0");
+    }
+
+    /// The next test binds the same ports.
+    @AfterEach
+    void awaitPortsClosed() {
+        for (var node : List.of("dev", "gw", "dir")) {
+            await(
+                    "no UDP socket is left at " + node,
+                    () -> run(node, "ss -Huan ( sport = :514 or sport = :40000 or sport = :" + PORT + " )")
+                            .isBlank());
+        }
     }
 
     @AfterAll

@@ -1,6 +1,5 @@
 package dev.usher.gateway.estate.rollout;
 
-import org.junit.jupiter.api.function.Executable;
 import static dev.usher.gateway.estate.rollout.RolloutEstate.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 

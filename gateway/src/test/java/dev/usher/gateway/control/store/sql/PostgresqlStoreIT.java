@@ -1,6 +1,5 @@
 package dev.usher.gateway.control.store.sql;
 
-import org.junit.jupiter.api.Order;
 import static dev.usher.gateway.control.store.sql.SampleRows.created;
 import static dev.usher.gateway.control.store.sql.SampleRows.director;
 import static dev.usher.gateway.control.store.sql.SampleRows.withRevision;
@@ -32,6 +31,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
