@@ -53,7 +53,7 @@ probe:
   unhealthy_after: 2                  # failures in a row
 
 # The Director's version: the first line that a command prints, run at the start and whenever the Director is healthy again;
-# or a fixed one, as in `version: "2.5.0"`. Default: unknown.
+# or a fixed one, as in `version: "2.5.0"`. The command runs in the sidecar's working directory. Default: unknown.
 version_of_director: {command: ["/opt/director/bin/director", "--version"]}
 
 # The gateways that the sidecar connects to, at most 15. They send directives such as drain, and the configuration of a

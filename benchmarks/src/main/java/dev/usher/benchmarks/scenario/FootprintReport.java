@@ -85,7 +85,7 @@ record FootprintReport(
                   by the number of connections. The memory of the kernel for sockets is not in PSS. For Usher, the first number includes
                   what the handshakes left on the heap; *after collection* is measured after a full garbage collection, as is the state
                   before the connections. There are fewer than 10,000 if `ulimit -n` does not permit more.
-                - HAProxy and nginx are configured as in [connections](connections.md).
+                - HAProxy and nginx are configured as for `benchmarks/bin/connections`.
                 """.formatted(startCpuSeconds.size());
     }
 
