@@ -77,6 +77,14 @@ final class CountedReader {
         return true;
     }
 
+    /// Passes on the current message if it has no length, as the Device has fallen silent.
+    void endText() {
+        if (isInText()) {
+            message.end(false);
+            expectLength();
+        }
+    }
+
     /// Counts a length that no message has followed, as the connection has ended.
     void end() {
         if (digits > 0 && !message.hasBegun()) {

@@ -108,7 +108,9 @@ public final class SyslogFramer {
         frameUndecided(silent);
         if (silent && unterminated != null) {
             message.end(false);
-        }
+        } else if (silent) {
+ counted.endText();
+}
     }
 
     /// Passes on the incomplete message, if there is one, and will skip the rest of it.

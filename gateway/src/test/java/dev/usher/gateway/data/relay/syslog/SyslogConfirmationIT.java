@@ -76,9 +76,7 @@ class SyslogConfirmationIT {
 
             assertThat(second.readNextConnection()).isEqualTo("next\n");
             assertNothingFailed(gateway);
-            assertThat(gateway.messages(Outcome.POSSIBLY_LOST))
-                    .as("a death would look the same")
-                    .isEqualTo(200);
+            await("all count, as a death would look the same", () -> gateway.messages(Outcome.POSSIBLY_LOST) == 200);
         }
     }
 

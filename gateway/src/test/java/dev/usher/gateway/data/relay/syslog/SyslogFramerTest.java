@@ -90,6 +90,18 @@ class SyslogFramerTest {
     }
 
     @Test
+    void whatAShortLengthLeavesOverIsPassedOnWhenTheDeviceFallsSilent() {
+        var framer = framer(Framing.AUTO);
+        read(framer, "4 <1>a4 <2>bcd");
+
+        framer.flush(true);
+        assertThat(messages).containsExactly("<1>a", "<2>b", "cd");
+        read(framer, "4 <3>e");
+
+        assertThat(messages).containsExactly("<1>a", "<2>b", "cd", "<3>e");
+    }
+
+    @Test
     void aLineThatAResetCutsOffIsTruncated() {
         var framer = framer(Framing.LF);
         read(framer, "half");
