@@ -53,7 +53,8 @@ public final class TestPostgresql implements AutoCloseable {
                 "-U",
                 "usher",
                 "-A",
-                "scram-sha-256",
+                // SCRAM costs each connection much CPU time without the optimising compiler. docker/check uses it.
+                "md5",
                 "--pwfile",
                 password.toString(),
                 "--encoding=UTF8",

@@ -98,6 +98,7 @@ class MixedGatewaysIT {
     }
 
     @Test
+    @Tag("soak")
     void aSettingThatARunningGatewayCannotReadIsRefusedUntilItIsUpgraded() throws Exception {
         var old = install(Release.D903F89, "old");
         var database = restore(old);

@@ -180,6 +180,7 @@ class ClusterWizardIT extends BrowserTestCase {
     }
 
     @Test
+    @Tag("soak")
     void aTokenThatFailedIsTriedAgain() {
         var form = selfManagedAtSecondStep("retry");
         form.field("Enable TLS").uncheck();

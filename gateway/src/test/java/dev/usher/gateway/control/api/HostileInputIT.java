@@ -206,7 +206,9 @@ class HostileInputIT {
 
     @ParameterizedTest
     @MethodSource("hostileTexts")
-    void hostileNamesCannotBeCreated(String text) throws Exception {
+    void hostileNamesCannotBeCreated(String hostile) throws Exception {
+        // Spaces and invisible characters around a value are dropped, so they must stand within the name.
+        var text = hostile.matches("(?s)[\\s\\p{Cf}].*|.*\\p{Z}") ? hostile + hostile : hostile;
         var before = storeContent();
         var device = new JsonObject().put("name", text).put("type", text).put("cluster", text);
         var token = new JsonObject().put("name", text).put("expires", text);
@@ -219,7 +221,7 @@ class HostileInputIT {
                         1,
                         "PATCH",
                         "/devices/fw-1",
-                        new JsonObject().put("type", text + "\n").encode()));
+                        new JsonObject().put("type", "a" + text + "\nb").encode()));
         assertRejected("token", server.call("POST", "/clusters/made/tokens", "all", token.encode()));
         assertRejected("director", server.call("POST", "/directors", "all", director.encode()));
         assertRejected(

@@ -23,8 +23,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("full")
 @Timeout(180)
@@ -37,11 +35,18 @@ class RebalanceIT {
             IntStream.range(0, 5).mapToObj(i -> fleet.director("d-" + i)).toList();
     private final StubDirector first = directors.getFirst();
 
-    @ParameterizedTest
-    @EnumSource(
-            value = BalancingPolicy.class,
-            names = {"LEAST_REQUESTS", "ROUND_ROBIN"})
-    void twoThousandWebSocketsAreEvenAgainAfterADirectorReturns(BalancingPolicy policy) {
+    @Test
+    void twoThousandWebSocketsAreEvenAgainAfterADirectorReturns() {
+        assertEvenAgain(BalancingPolicy.LEAST_REQUESTS);
+    }
+
+    @Test
+    @Tag("soak")
+    void theyAreEvenAgainWithRoundRobinToo() {
+        assertEvenAgain(BalancingPolicy.ROUND_ROBIN);
+    }
+
+    private void assertEvenAgain(BalancingPolicy policy) {
         try (var gateway = options(5).policy(policy).start()) {
             fleet.connect(gateway.port(), 2_000);
             gateway.setHealth(first, DirectorHealth.DOWN);

@@ -109,8 +109,8 @@ public final class SyslogFramer {
         if (silent && unterminated != null) {
             message.end(false);
         } else if (silent) {
- counted.endText();
-}
+            counted.endText();
+        }
     }
 
     /// Passes on the incomplete message, if there is one, and will skip the rest of it.
