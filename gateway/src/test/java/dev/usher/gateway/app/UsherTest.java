@@ -75,8 +75,8 @@ class UsherTest {
 
     @Test
     void argumentsAreReadLikeTheValuesOfAFile() {
-        assertThat(usher("create", "director", "a", "--port", "010")).isEqualTo(2);
-        assertThat(err.toString()).contains("octal");
+        assertThat(usher("create", "director", "a", "--port", "1,000")).isEqualTo(2);
+        assertThat(err.toString()).contains("1,000 (expected: a whole number)");
         assertThat(usher("validate", "~/no-such-usher.yaml")).isEqualTo(78);
         assertThat(err.toString()).doesNotContain("~");
     }

@@ -3,6 +3,7 @@ package dev.usher.membership.config;
 import dev.usher.membership.address.NameSyntax;
 import dev.usher.membership.configreader.ConfigSection;
 import java.time.Duration;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// How a sidecar checks its Director's health, at the Director's own address. *Immutable.*
@@ -32,7 +33,8 @@ public record ProbeSettings(
         var tls = section.bool("tls", false);
         var service = section.optional("service", NameSyntax.EXPECTED, NameSyntax::parse);
         var port = section.hasValue("port") ? section.integer("port", 1, 65_535).orNull() : null;
-        var path = section.value("path", "a path such as /health", ProbeSettings::path, "/health");
+        var path = Objects.requireNonNullElse(
+                section.freeText("path", "a path such as /health", ProbeSettings::path), "/health");
         var interval =
                 section.duration("interval", Duration.ofSeconds(1), Duration.ofMillis(100), Duration.ofMinutes(1));
         var timeout = section.duration("timeout", Duration.ofSeconds(1), Duration.ofMillis(10), Duration.ofMinutes(1));

@@ -17,9 +17,6 @@ public final class ConfigMistakeWording {
     private static final Pattern CONTROL_CHARACTER = Pattern.compile("[\\p{Cntrl}\\p{Cf}\\u00A0]");
     private static final int SHOWN_CHARACTERS_MAX = 60;
 
-    /// A longer value, or one of several lines, is not shown: the reference may lead to a key by mistake.
-    private static final int REFERENCED_LENGTH_MAX = 31;
-
     private ConfigMistakeWording() {}
 
     static String describe(Node node) {
@@ -31,15 +28,10 @@ public final class ConfigMistakeWording {
         };
     }
 
-    /// Also says what the references in a value have given.
-    static String describe(Node node, String expanded) {
-        if (!(node instanceof ScalarNode scalar)
-                || !scalar.getValue().contains("${")
-                || scalar.getValue().equals(expanded)) {
-            return describe(node);
-        }
-        boolean shown = !expanded.isEmpty() && expanded.length() <= REFERENCED_LENGTH_MAX && !expanded.contains("\n");
-        return printable(scalar.getValue()) + (shown ? " is \"" + printable(expanded) + '"' : "");
+    /// Puts `references` in place of all that `problem` says about the value, which may be a secret.
+    static String withoutValue(String problem, String references) {
+        int expectation = problem.lastIndexOf(" (expected: ");
+        return references + (expectation < 0 ? " (expected: another value)" : problem.substring(expectation));
     }
 
     static String printable(String text) {

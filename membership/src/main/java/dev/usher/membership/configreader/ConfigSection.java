@@ -41,6 +41,10 @@ public final class ConfigSection {
     private final Map<String, NodeTuple> entries = new LinkedHashMap<>();
     private final Set<String> knownKeys = new LinkedHashSet<>();
     private final Set<String> unsupportedKeys = new LinkedHashSet<>();
+
+    /// The keys that were read as secrets, whose readers never put a value into a mistake.
+    private final Set<String> secretKeys = new LinkedHashSet<>();
+
     private final ConfigPosition position;
     private final ConfigMistakeCollector mistakes;
     private final SecretResolver secrets;
@@ -87,11 +91,6 @@ public final class ConfigSection {
                 : 0;
     }
 
-    /// Whether a gateway has written the values, and not an operator.
-    public boolean isStored() {
-        return secrets.origin() == SecretResolver.Origin.STORE;
-    }
-
     public boolean hasValue(String key) {
         return valueNode(key) != null;
     }
@@ -107,11 +106,20 @@ public final class ConfigSection {
     }
 
     public int integer(String key, int fallback, int min, int max) {
-        return value(key, ConfigMistakeWording.range(min, max), ScalarParser.integer(min, max), fallback);
+        return value(key, ConfigMistakeWording.range(min, max), integerParser(key, min, max), fallback);
     }
 
     public ValueOrReportedMistake<Integer> integer(String key, int min, int max) {
-        return value(key, ConfigMistakeWording.range(min, max), ScalarParser.integer(min, max));
+        return value(key, ConfigMistakeWording.range(min, max), integerParser(key, min, max));
+    }
+
+    private Function<String, Integer> integerParser(String key, int min, int max) {
+        return text -> {
+            if (secrets.origin() == SecretResolver.Origin.FILE && TypedText.differsInOctal(text)) {
+                addWarning(key, "has a leading zero, but is read as a decimal number and not as an octal one");
+            }
+            return ScalarParser.requireInRange(TypedText.parseInteger(text), min, max);
+        };
     }
 
     public Duration duration(String key, Duration fallback, Duration min, Duration max) {
@@ -157,7 +165,18 @@ public final class ConfigSection {
     /// Null if the value is absent or invalid.
     public <T> @Nullable T optional(String key, String expected, Function<String, T> parser) {
         var node = valueNode(key);
-        return node == null ? null : parse(valuePosition(key), node, expected, secrets::clean, parser);
+        return node == null ? null : parse(valuePosition(key), node, expected, secrets::cleanValue, parser);
+    }
+
+    /// Like [#optional], for URL paths and header values: a `${` that begins no reference is text.
+    public <T> @Nullable T freeText(String key, String expected, Function<String, T> parser) {
+        var node = valueNode(key);
+        return node == null ? null : parse(valuePosition(key), node, expected, secrets::cleanFreeText, parser);
+    }
+
+    /// What to write into a file so that [#freeText] reads `text`.
+    public static String escapeFreeText(String text) {
+        return text.replace("${env:", "$${env:").replace("${file:", "$${file:");
     }
 
     /// Like [#value], but mistakes do not show the value, as it may be a secret in the wrong place.
@@ -195,8 +214,14 @@ public final class ConfigSection {
         return verbatim(key, SECRET_EXPECTED, secrets::resolve);
     }
 
+    /// Like [#optionalSecret], but a byte order mark and the line end of a variable are part of it.
+    public @Nullable SecretText optionalPassword(String key) {
+        return verbatim(key, SECRET_EXPECTED, secrets::resolvePassword);
+    }
+
     /// Text with secrets in it, such as a URL or `Bearer ${env:TOKEN}`.
     public ValueOrReportedMistake<SecretText> textWithSecrets(String key) {
+        secretKeys.add(key);
         return redactedValue(key, SECRET_EXPECTED, text -> new SecretText(ScalarParser.requireNotBlank(text)));
     }
 
@@ -274,7 +299,8 @@ public final class ConfigSection {
 
     /// A list of scalars; empty if absent. Invalid items are left out.
     public <T> List<T> values(String key, String expected, Function<String, T> parser) {
-        return items(key, "a list of " + expected, (node, at) -> parse(at, node, expected, secrets::clean, parser));
+        return items(
+                key, "a list of " + expected, (node, at) -> parse(at, node, expected, secrets::cleanValue, parser));
     }
 
     /// A program and its arguments; empty if absent. They keep their spaces, and what a shell would expand.
@@ -305,7 +331,11 @@ public final class ConfigSection {
 
     /// Adds a mistake at the value of `key`, or at the start of the section if the key is absent.
     public void addMistake(String key, String problem) {
-        mistakes.add(valuePosition(key), problem);
+        var entry = entries.get(key);
+        var references = entry == null || secretKeys.contains(key) ? "" : secrets.referencesIn(entry.getValueNode());
+        mistakes.add(
+                valuePosition(key),
+                references.isEmpty() ? problem : ConfigMistakeWording.withoutValue(problem, references));
     }
 
     /// Adds a warning about a value that is valid but dangerous.
@@ -388,7 +418,8 @@ public final class ConfigSection {
         T read(Node node, ConfigPosition at);
     }
 
-    private <T> ValueOrReportedMistake<T> required(String key, String expected, @Nullable T value) {
+    /// Wraps what was read from an optional key, and adds a mistake if the key is absent.
+    public <T> ValueOrReportedMistake<T> required(String key, String expected, @Nullable T value) {
         if (!hasValue(key)) {
             addMistake(key, "missing (expected: " + expected + ")");
         }
@@ -397,6 +428,7 @@ public final class ConfigSection {
 
     /// Like [#optional], but `parser` gets the text as it was written.
     private <T> @Nullable T verbatim(String key, String expected, Function<String, T> parser) {
+        secretKeys.add(key);
         var node = valueNode(key);
         return node == null ? null : parse(valuePosition(key), node, expected, UnaryOperator.identity(), parser);
     }
@@ -404,22 +436,28 @@ public final class ConfigSection {
     /// Parses one scalar, or adds a mistake and returns null.
     private <T> @Nullable T parse(
             ConfigPosition at, Node node, String expected, UnaryOperator<String> cleaner, Function<String, T> parser) {
-        var text = "";
+        var cleaned = false;
         var cause = "";
         try {
             if (node instanceof ScalarNode scalar) {
-                text = cleaner.apply(scalar.getValue());
+                var text = cleaner.apply(scalar.getValue());
+                cleaned = !text.equals(scalar.getValue());
                 return parser.apply(text);
             }
         } catch (ScalarParser.MistakeException described) {
-            mistakes.add(at, String.valueOf(described.getMessage()));
-            return null;
+            // The message of a parser may show what a reference has given.
+            if (!cleaned || secrets.referencesIn(node).isEmpty()) {
+                mistakes.add(at, String.valueOf(described.getMessage()));
+                return null;
+            }
         } catch (UnclearValueException unclear) {
             cause = ": " + unclear.getMessage();
         } catch (IllegalArgumentException | DateTimeException | ArithmeticException _) {
             // The mistake says what was expected.
         }
-        mistakes.add(at, ConfigMistakeWording.describe(node, text) + cause + " (expected: " + expected + ")");
+        var references = cleaned ? secrets.referencesIn(node) : "";
+        var found = references.isEmpty() ? ConfigMistakeWording.describe(node) : references;
+        mistakes.add(at, found + cause + " (expected: " + expected + ")");
         return null;
     }
 

@@ -4,7 +4,7 @@ import java.time.DateTimeException;
 import java.util.Arrays;
 import java.util.function.Function;
 
-/// Parses booleans, integers, enum constants and text. All methods throw IllegalArgumentException for an
+/// Parses booleans, enum constants and text. All methods throw IllegalArgumentException for an
 /// invalid value; its message is shown only if it is a [MistakeException], as [ConfigSection] describes what
 /// was expected.
 final class ScalarParser {
@@ -26,10 +26,6 @@ final class ScalarParser {
             throw new IllegalArgumentException("not a boolean");
         }
         return value;
-    }
-
-    static Function<String, Integer> integer(int min, int max) {
-        return text -> requireInRange(TypedText.parseInteger(text), min, max);
     }
 
     /// @param unsupported planned values, which cause a mistake of their own

@@ -12,7 +12,8 @@ public final class TypedText {
 
     private static final Pattern INTEGER = Pattern.compile("[+-]?(\\d+|[1-9]\\d{0,2}(_\\d{3}){1,3})");
     private static final Pattern OCTAL = Pattern.compile("[+-]?0+[1-7][0-7]+");
-    private static final Pattern PADDED_OCTET = Pattern.compile("(^|:)0\\d+\\.|\\.0\\d");
+    private static final Pattern OCTET_PADDING = Pattern.compile("(?<=^|:)0+(?=\\d+\\.)|(?<=\\.)0+(?=\\d)");
+    private static final Pattern OCTAL_OCTET = Pattern.compile("(([^%]*:)?0[1-7][0-7]\\.|[^%]*\\.0[1-7][0-7])");
     private static final Pattern HEXADECIMAL_ADDRESS = Pattern.compile("(?i)((0x[0-9a-f]+|\\d+)(\\.|$)){1,4}");
 
     private TypedText() {}
@@ -48,10 +49,13 @@ public final class TypedText {
         };
     }
 
+    /// Whether programs that take a leading zero for octal read another number.
+    static boolean differsInOctal(String text) {
+        return OCTAL.matcher(text).matches();
+    }
+
+    /// A decimal number, also with leading zeros.
     public static int parseInteger(String text) {
-        if (OCTAL.matcher(text).matches()) {
-            throw new UnclearValueException("a leading zero can mean an octal number");
-        }
         if (!INTEGER.matcher(text).matches()) {
             throw new IllegalArgumentException("not an integer");
         }
@@ -62,13 +66,22 @@ public final class TypedText {
     public static String parseHost(String text) {
         var host = HostSyntax.parse(text);
         boolean literal = HostSyntax.parseLiteral(host) != null;
-        if (literal && PADDED_OCTET.matcher(host).find()) {
+        if (literal && OCTAL_OCTET.matcher(host).lookingAt()) {
             throw new UnclearValueException("an octet with a leading zero can mean an octal number");
         }
         if (!literal && HEXADECIMAL_ADDRESS.matcher(host).matches()) {
             throw new UnclearValueException("hexadecimal octets can mean an address or a name");
         }
         return host;
+    }
+
+    /// A stored host, with or without a port, in a form that is accepted here: `10.0.0.010` gives `10.0.0.10`.
+    public static String withoutOctalOctets(String address) {
+        var host = HostAndPort.matchesSyntax(address) ? address.substring(0, address.lastIndexOf(':')) : address;
+        return HostSyntax.parseLiteral(host) != null
+                        && OCTAL_OCTET.matcher(host).lookingAt()
+                ? OCTET_PADDING.matcher(address).replaceAll("")
+                : address;
     }
 
     public static HostAndPort parseHostAndPort(String text) {

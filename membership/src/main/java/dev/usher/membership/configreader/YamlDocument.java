@@ -34,6 +34,9 @@ public final class YamlDocument {
     private final IdentityHashMap<Node, Map<String, NodeTuple>> children = new IdentityHashMap<>();
     private final Map<String, @Nullable Object> values;
 
+    /// Whether the top-level entry that is being read holds values for aliases.
+    private boolean inTemplate;
+
     /// Parses `text`, or throws a [ConfigException].
     ///
     /// @param name stands for the file's name in mistakes
@@ -101,7 +104,11 @@ public final class YamlDocument {
         var map = new LinkedHashMap<String, @Nullable Object>();
         for (var entry : mapping.getValue()) {
             if (entry.getKeyNode() instanceof ScalarNode key && !map.containsKey(key.getValue())) {
-                map.put(key.getValue(), value(entry.getValueNode(), pointer + "/" + key.getValue(), key));
+                if (pointer.isEmpty()) {
+                    inTemplate = YamlMerges.isTemplate(entry, null);
+                }
+                var step = ConfigMistakeWording.printable(key.getValue());
+                map.put(key.getValue(), value(entry.getValueNode(), pointer + "/" + step, key));
             } else {
                 mistakes.add(
                         ConfigPosition.of(path(pointer), entry.getKeyNode()),
@@ -145,10 +152,13 @@ public final class YamlDocument {
 
     private String resolve(String reference, String pointer) {
         if (!PEM_POINTER.matcher(pointer).matches()) {
+            if (inTemplate) {
+                return reference; // It is resolved or refused where an alias uses it.
+            }
             throw new ScalarParser.MistakeException(
                     "a reference (expected: only for the certificates and key of a cluster's tls; $${ is the text ${)");
         }
-        var value = secrets.resolve(reference).reveal();
+        var value = secrets.resolvePem(reference).reveal();
         if (!value.contains("-----BEGIN")) {
             throw new ScalarParser.MistakeException("(not shown) (expected: a reference to PEM text)");
         }

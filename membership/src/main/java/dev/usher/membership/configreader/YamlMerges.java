@@ -42,18 +42,27 @@ final class YamlMerges {
         return merged;
     }
 
-    /// Whether a top-level entry that is no setting may stay: its key begins with `x-`, or aliases use all of it.
+    /// Whether a top-level entry that is no setting may stay: its key begins with `x-`, or all of it has anchors of its
+    /// own that aliases use.
     ///
     /// @param similarKey the setting that its key may be a misspelling of
     static boolean isTemplate(NodeTuple entry, @Nullable String similarKey) {
-        return key(entry).startsWith("x-") || (similarKey == null && isAliased(entry.getValueNode()));
+        return key(entry).startsWith("x-")
+                || (similarKey == null && definesUsedAnchors(entry.getValueNode(), entry.getKeyNode()));
     }
 
-    private static boolean isAliased(Node node) {
+    private static boolean definesUsedAnchors(Node node, Node topKey) {
+        // An alias gives the node of its anchor, which stands earlier in the text.
+        var start = ConfigPosition.of("", node);
+        var keyStart = ConfigPosition.of("", topKey);
+        if (start.line() < keyStart.line() || (start.line() == keyStart.line() && start.column() < keyStart.column())) {
+            return false;
+        }
         return node.getAnchor().isPresent()
                 || (node instanceof MappingNode mapping
                         && !mapping.getValue().isEmpty()
-                        && mapping.getValue().stream().allMatch(entry -> isAliased(entry.getValueNode())));
+                        && mapping.getValue().stream()
+                                .allMatch(entry -> definesUsedAnchors(entry.getValueNode(), topKey)));
     }
 
     private static boolean isMerge(NodeTuple entry) {

@@ -40,6 +40,7 @@ final class YamlNodeParser {
     static final int DEPTH_MAX = 32;
 
     private static final int VALUES_MAX = 2_000_000;
+    private static final int KEY_LENGTH_MAX = 1024;
 
     /// For a node and the settings that are made from it, beside those that are in use.
     private static final int HEAP_BYTES_PER_VALUE = 512;
@@ -187,7 +188,7 @@ final class YamlNodeParser {
         }
         var entries = new ArrayList<NodeTuple>();
         for (var event = next(); event instanceof NodeEvent; event = next()) {
-            entries.add(new NodeTuple(node(event, depth), node(next(), depth)));
+            entries.add(new NodeTuple(key(event, depth), node(next(), depth)));
         }
         return new MappingNode(
                 Tag.MAP,
@@ -196,6 +197,14 @@ final class YamlNodeParser {
                 start.getFlowStyle(),
                 position(start),
                 Optional.empty());
+    }
+
+    private Node key(Event event, int depth) {
+        var key = node(event, depth);
+        if (key instanceof ScalarNode text && text.getValue().length() > KEY_LENGTH_MAX) {
+            throw mistake(event, "a key that is too long (expected: at most " + KEY_LENGTH_MAX + " characters)");
+        }
+        return key;
     }
 
     private void descendTo(Event event, int depth) {

@@ -1,5 +1,6 @@
 package dev.usher.membership.update;
 
+import dev.usher.membership.address.VersionSyntax;
 import dev.usher.membership.config.ArgumentPlaceholders;
 import dev.usher.membership.config.UpdateDriverSettings;
 import dev.usher.membership.configreader.DurationAndSizeFormat;
@@ -43,18 +44,22 @@ final class CommandUpdateDriver implements UpdateDriver {
     @Override
     public void install(Installation installation, BooleanSupplier cancelled) throws IOException, InterruptedException {
         var survivor = DetachedProcess.find(pidFile);
-        if (survivor != null && survivor.version().equals(installation.to())) {
+        if (survivor != null && VersionSyntax.isSame(survivor.version(), installation.to())) {
             // Only its parent could learn its exit code, so the program runs again afterwards.
             awaitEnd(survivor, cancelled);
         } else if (survivor != null) {
             survivor.stop(STOP_TIMEOUT);
         }
-        var arguments = arguments(installation);
-        var process = DetachedProcess.start(new ProcessBuilder(arguments), installation.to(), pidFile, output);
-        awaitEnd(process, cancelled);
-        var exitCode = Objects.requireNonNull(process.child()).exitValue();
+        int exitCode = run(installation, cancelled);
+        var other = VersionSyntax.otherSpelling(installation.to());
+        // The program may know releases only in the spelling of the one that is installed.
+        boolean spelledDifferently = !other.equals(installation.to())
+                && VersionSyntax.hasPrefix(other) == VersionSyntax.hasPrefix(installation.from());
+        if (exitCode != 0 && spelledDifferently && !installation.goesBack() && !cancelled.getAsBoolean()) {
+            exitCode = run(new Installation(installation.from(), other, false), cancelled);
+        }
         if (exitCode != 0) {
-            throw new IOException(arguments.getFirst() + ": exit code " + exitCode + " (expected: 0)");
+            throw new IOException(arguments(installation).getFirst() + ": exit code " + exitCode + " (expected: 0)");
         }
     }
 
@@ -64,6 +69,14 @@ final class CommandUpdateDriver implements UpdateDriver {
         var line = versionLine.get();
         var matcher = VERSION_IN_TEXT.matcher(line);
         return line.contains(" ") && matcher.find() ? matcher.group(1) : line;
+    }
+
+    /// Returns the program's exit code.
+    private int run(Installation installation, BooleanSupplier cancelled) throws IOException, InterruptedException {
+        var process =
+                DetachedProcess.start(new ProcessBuilder(arguments(installation)), installation.to(), pidFile, output);
+        awaitEnd(process, cancelled);
+        return Objects.requireNonNull(process.child()).exitValue();
     }
 
     private void awaitEnd(DetachedProcess process, BooleanSupplier cancelled) throws IOException, InterruptedException {

@@ -1,5 +1,6 @@
 package dev.usher.membership.update;
 
+import dev.usher.membership.address.VersionSyntax;
 import dev.usher.membership.config.UpdateDriverSettings;
 import dev.usher.membership.configreader.DurationAndSizeFormat;
 import dev.usher.membership.files.DurableFile;
@@ -115,7 +116,8 @@ public final class DirectorUpdater implements AutoCloseable {
             LOG.log(Level.ERROR, "the update driver threw an exception", bug);
             problem = bug.toString();
         }
-        var version = problem == null ? installation.to() : driver.version();
+        var found = driver.version();
+        var version = problem != null || VersionSyntax.isSame(found, installation.to()) ? found : installation.to();
         return new SidecarEvent.UpdatePhaseEnded(step, version, output.takeExcerpt(), problem);
     }
 
@@ -150,7 +152,7 @@ public final class DirectorUpdater implements AutoCloseable {
             return result.description();
         }
         var found = driver.version();
-        return found.equals(version) ? null : "its version is " + (found.isEmpty() ? "unknown" : found);
+        return VersionSyntax.isSame(found, version) ? null : "its version is " + (found.isEmpty() ? "unknown" : found);
     }
 
     private void supervise() {

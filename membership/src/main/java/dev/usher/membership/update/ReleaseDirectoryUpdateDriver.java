@@ -1,5 +1,6 @@
 package dev.usher.membership.update;
 
+import dev.usher.membership.address.VersionSyntax;
 import dev.usher.membership.config.ArgumentPlaceholders;
 import dev.usher.membership.config.UpdateDriverSettings;
 import dev.usher.membership.files.DurableFile;
@@ -55,9 +56,10 @@ final class ReleaseDirectoryUpdateDriver implements UpdateDriver {
     @Override
     public synchronized void install(Installation installation, BooleanSupplier cancelled)
             throws IOException, InterruptedException {
-        var command = command(installation.to());
-        link(installation.to());
-        if (!directorEnded() && version().equals(installation.to())) {
+        var release = releaseName(installation.to());
+        var command = command(release);
+        link(release);
+        if (!directorEnded() && version().equals(release)) {
             return;
         }
         stop();
@@ -66,7 +68,7 @@ final class ReleaseDirectoryUpdateDriver implements UpdateDriver {
         if (cancelled.getAsBoolean()) {
             throw new IOException("cancelled");
         }
-        start(command, installation.to());
+        start(command, release);
     }
 
     /// While no Director runs, the version that would be started.
@@ -100,6 +102,13 @@ final class ReleaseDirectoryUpdateDriver implements UpdateDriver {
         stop(); // Its children may still hold its ports.
         var version = linkedVersion();
         start(command(version), version);
+    }
+
+    private String releaseName(String version) {
+        var other = VersionSyntax.otherSpelling(version);
+        return !Files.isDirectory(directory.resolve(version)) && Files.isDirectory(directory.resolve(other))
+                ? other
+                : version;
     }
 
     private void start(ProcessBuilder command, String version) throws IOException {

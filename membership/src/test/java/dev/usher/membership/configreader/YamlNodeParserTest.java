@@ -3,16 +3,67 @@ package dev.usher.membership.configreader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.io.StringReader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class YamlNodeParserTest {
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "x-a: &a [b]\nsources: *a",
+                "{x-a: &a [b], sources: *a}",
+                "x-a: &a [b]\naccess: {sources: *a}",
+                "x-a: &a {b: &b 1}\nx-b: *b\naccess: {<<: *a}"
+            })
+    void aTopLevelKeyThatOnlyUsesAnAliasIsUnknown(String text) {
+        assertThatThrownBy(() -> command(text)).hasMessageContaining("unknown key");
+    }
+
+    @Test
+    void onlyAnArgumentThatBeginsWithAReferenceIsExpanded() {
+        assertThat(command("command: ['${env:HOME}/pwsh', 'install ${env:X} $${file:-a}']"))
+                .containsExactly("/home/ada/pwsh", "install ${env:X} $${file:-a}");
+    }
+
+    @Test
+    void refusesALongKey() {
+        assertThat(values("? " + "k".repeat(1024) + "\n: 1")).hasSize(1);
+        assertThatThrownBy(() -> values("a: &a " + "k".repeat(1025) + "\n*a : 1"))
+                .hasMessageContaining("at most 1024");
+    }
+
+    @Test
+    void aReferenceInATemplateIsJudgedWhereItIsUsed() {
+        var template = "x-tls: &t {ca: '${env:CA}'}\n";
+        var environment = Map.of("CA", "-----BEGIN\na\n");
+
+        assertThat(new YamlDocument("a.yaml", template + "clusters: [{tls: *t}]", Path.of(""), environment).values())
+                .containsEntry("clusters", List.of(Map.of("tls", Map.of("ca", "-----BEGIN\na\n"))));
+        assertThatThrownBy(() -> values(template + "devices: [*t]")).hasMessageContaining("devices[0].ca: a reference");
+    }
+
+    @Test
+    void referencesHaveATotalLimitForWhichASharedCertificateCountsOnce(@TempDir Path folder) throws IOException {
+        var file = Files.writeString(folder.resolve("ca"), "-----BEGIN" + "a".repeat(60_000));
+        var reference = "'${file:" + file + "}',";
+        var manifest = "clusters: [" + ("{tls: {ca: " + reference + "}},").repeat(300) + "]";
+
+        assertThat(values(manifest)).hasSize(1);
+        assertThatThrownBy(() -> command("command: [" + reference.repeat(300) + "]"))
+                .hasMessageContaining("16MiB in all");
+        Files.writeString(file, "-----BEGIN" + "a".repeat(70_000));
+        assertThatThrownBy(() -> values(manifest)).hasMessageContaining("16MiB in all");
+    }
 
     @Test
     void ownKeysWinOverMergedOnesAndEarlierSourcesOverLaterOnes() {

@@ -44,6 +44,31 @@ class DirectorUpdaterIT {
     }
 
     @Test
+    void aProgramGetsTheVersionAsTypedAndThenInTheSpellingOfTheRunningOne() throws IOException {
+        startCommand("echo $1; [ $1 != v2.5.0 ] && " + INSTALL, LIMIT);
+
+        update.setVersion("v2.5.0");
+        assertThat(run(Phase.INSTALLING).join())
+                .extracting("problem", "version", "output")
+                .containsExactly(null, "2.5.0", "v2.5.0\n2.5.0\n");
+        update.setVersion("v2.5.1");
+        assertThat(run(Phase.INSTALLING).join())
+                .extracting("problem", "version", "output")
+                .containsExactly(null, "2.5.1", "v2.5.1\n");
+    }
+
+    @Test
+    void aReleaseFolderIsFoundInTheOtherSpelling() throws IOException {
+        startReleases(UpdateDriverSettings.Restart.NEVER);
+        update.setVersion("v2.5.0");
+
+        assertThat(run(Phase.INSTALLING).join())
+                .extracting("problem", "version")
+                .containsExactly(null, "2.5.0");
+        awaitDirectorStarts(2);
+    }
+
+    @Test
     void aDaemonThatKeepsTheOutputOpenSurvivesThisRunAndTheNext() throws IOException {
         startCommand("sleep 600 & echo $! >>pids; echo $2 $1; " + INSTALL, LIMIT);
 

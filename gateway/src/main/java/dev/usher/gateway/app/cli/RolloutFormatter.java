@@ -1,6 +1,7 @@
 package dev.usher.gateway.app.cli;
 
 import dev.usher.gateway.app.client.ControlCharacterEscaper;
+import dev.usher.membership.address.VersionSyntax;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -111,7 +112,7 @@ record RolloutFormatter(ZoneId zone) {
         if (isSkipped(status, text(director, "name"))) {
             return columns("    ", "skipped", version);
         }
-        if (version.equals(status.getString("to"))) {
+        if (VersionSyntax.isSame(version, String.valueOf(status.getString("to")))) {
             return columns("####", "up to date", version);
         }
         boolean pending = List.of("running", "waiting", "paused").contains(state(status));

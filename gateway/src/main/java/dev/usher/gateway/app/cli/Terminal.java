@@ -64,10 +64,7 @@ public record Terminal(
             if (line.length() == LINE_MAX) {
                 throw new IOException("line of more than " + LINE_MAX + " characters");
             }
-            // A file that was saved on Windows can begin with a byte order mark.
-            if (next != '\uFEFF' || !line.isEmpty()) {
-                line.append((char) next);
-            }
+            line.append((char) next);
         }
         return line.toString().stripTrailing();
     }

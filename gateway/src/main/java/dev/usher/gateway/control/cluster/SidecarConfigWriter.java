@@ -3,8 +3,9 @@ package dev.usher.gateway.control.cluster;
 import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.config.DirectorSettings;
 import dev.usher.gateway.core.config.HealthSettings;
+import dev.usher.membership.configreader.ConfigSection;
 import dev.usher.membership.configreader.DurationAndSizeFormat;
-import dev.usher.membership.configreader.YamlDocument;
+import dev.usher.membership.configreader.TypedText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +26,8 @@ final class SidecarConfigWriter {
 
     private SidecarConfigWriter(ClusterSettings cluster, List<String> gateways) {
         this.cluster = cluster;
-        this.gateways = List.copyOf(gateways);
+        this.gateways =
+                gateways.stream().map(TypedText::withoutOctalOctets).distinct().toList();
     }
 
     static String write(ClusterSettings cluster, List<String> gateways) {
@@ -90,8 +92,9 @@ final class SidecarConfigWriter {
         var serviceMap = services.entrySet().stream()
                 .map(service -> quoted(service.getKey()) + ": " + service.getValue())
                 .collect(Collectors.joining(", ", "{", "}"));
-        return "    - {name: " + quoted(director.name().value()) + ", address: " + quoted(director.address())
-                + ", port: " + director.coordinationPort() + ", services: " + serviceMap + "}\n";
+        return "    - {name: " + quoted(director.name().value()) + ", address: "
+                + quoted(TypedText.withoutOctalOctets(director.address())) + ", port: " + director.coordinationPort()
+                + ", services: " + serviceMap + "}\n";
     }
 
     private String gatewaysSection() {
@@ -111,7 +114,7 @@ final class SidecarConfigWriter {
     private String probeSection() {
         var health = cluster.policies().health();
         var path = health.check() == HealthSettings.CheckKind.HTTP
-                ? ", path: " + quoted(YamlDocument.escapeReferences(health.path()))
+                ? ", path: " + quoted(ConfigSection.escapeFreeText(health.path()))
                 : "";
         return "probe: {check: " + health.check().name().toLowerCase(Locale.ROOT) + ", service: "
                 + quoted(health.service().value()) + path

@@ -5,6 +5,7 @@ import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.membership.address.NameSyntax;
 import dev.usher.membership.configreader.ConfigSection;
 import java.time.Duration;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// How the gateway checks the health of a cluster's Directors.
@@ -53,7 +54,8 @@ public record HealthSettings(
     static HealthSettings read(ConfigSection section, @Nullable ClusterName cluster, ConfigUniquenessChecker registry) {
         var check = section.choice("check", DEFAULT.check);
         var service = section.value("service", NameSyntax.EXPECTED, ServiceName::new, DEFAULT.service);
-        var path = section.value("path", RouteMatch.PATH_EXPECTED, RouteMatch::parsePath, DEFAULT.path);
+        var path = Objects.requireNonNullElse(
+                section.freeText("path", RouteMatch.PATH_EXPECTED, RouteMatch::parsePath), DEFAULT.path);
         var interval = section.duration("interval", DEFAULT.interval, MIN, MAX);
         var timeout = section.duration("timeout", DEFAULT.timeout, MIN, MAX);
         var silenceTimeout = section.duration("silence_timeout", DEFAULT.silenceTimeout, MIN, MAX);

@@ -41,7 +41,7 @@ public record RollingUpdateSettings(
     }
 
     private static final Pattern VERSION = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._+-]{0,63}");
-    private static final Pattern PREFIXED = Pattern.compile("[vV]\\d+\\.\\d");
+
     private static final ZoneId DEFAULT_TIME_ZONE = ZoneId.of("UTC");
     private static final Duration INTERVAL_MIN = Duration.ofSeconds(30);
 
@@ -70,17 +70,7 @@ public record RollingUpdateSettings(
     }
 
     static ValueOrReportedMistake<String> readVersion(ConfigSection section) {
-        return section.value(
-                "version", VERSION_EXPECTED, text -> parseVersion(section.isStored() ? text : withoutPrefix(text)));
-    }
-
-    /// `2.5.0` for `v2.5.0`.
-    public static String withoutPrefix(String version) {
-        return PREFIXED.matcher(version).lookingAt() ? version.substring(1) : version;
-    }
-
-    public static boolean isSameVersion(String one, String other) {
-        return withoutPrefix(one).equals(withoutPrefix(other));
+        return section.value("version", VERSION_EXPECTED, RollingUpdateSettings::parseVersion);
     }
 
     /// Whether it is due every `interval`, for lack of a cron expression.

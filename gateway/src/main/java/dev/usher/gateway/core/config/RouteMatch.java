@@ -21,6 +21,7 @@ public record RouteMatch(
     public static final RouteMatch ALL = new RouteMatch(null, null, List.of());
 
     static final String PATH_EXPECTED = "a path that starts with /, without ?, # or spaces";
+    private static final String VALUE_EXPECTED = "the header's value, in visible ASCII characters";
     private static final int PATH_MAX = 1024;
 
     /// Matches one host name, or all names below a domain.
@@ -50,7 +51,10 @@ public record RouteMatch(
 
     static RouteMatch read(ConfigSection section) {
         var host = section.optional("host", "a host name, or *. and one", HostPattern::parse);
-        var pathPrefix = section.optional("path_prefix", PATH_EXPECTED, RouteMatch::parsePrefix);
+        var pathPrefix = section.freeText("path_prefix", PATH_EXPECTED, RouteMatch::parsePrefix);
+        if (pathPrefix != null && pathPrefix.matches(".*([{|\\[].*|\\.\\+\\)?|\\$)")) {
+            section.addWarning("path_prefix", "looks like a pattern, but is matched as plain text");
+        }
         var headers = section.optionalSection("header", RouteMatch::readHeaders);
         section.rejectUnknownKeys();
         return new RouteMatch(host, pathPrefix, headers == null ? List.of() : headers);
@@ -59,7 +63,8 @@ public record RouteMatch(
     private static List<HeaderValue> readHeaders(ConfigSection section) {
         var headers = new ArrayList<HeaderValue>();
         for (var name : section.keys()) {
-            var value = section.value(name, "the header's value, in visible ASCII characters", RouteMatch::parseValue)
+            var value = section.required(
+                            name, VALUE_EXPECTED, section.freeText(name, VALUE_EXPECTED, RouteMatch::parseValue))
                     .orNull();
             if (name.equalsIgnoreCase("host")) {
                 section.addMistake(name, "not a header to match here (expected: match.host for the host)");
@@ -80,10 +85,10 @@ public record RouteMatch(
         return text;
     }
 
-    /// A wildcard at the end says what a prefix means anyway. Any other pattern would match no request.
+    /// A wildcard at the end says what a prefix means anyway. Any other wildcard would match no request.
     private static String parsePrefix(String text) {
         var prefix = parsePath(text).replaceFirst("(?<![.*])\\*{1,2}$", "");
-        if (prefix.matches(".*([*{|\\[].*|\\.\\+\\)?|\\$)")) {
+        if (prefix.contains("*")) {
             throw new UnclearValueException("a prefix is plain text, with no pattern but a * at its end");
         }
         return UrlPathNormaliser.normalisePrefix(prefix);

@@ -8,6 +8,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -68,7 +69,7 @@ public record StoreSettings(
 
     static StoreSettings read(ConfigSection section) {
         var url = section.hasValue("url") ? section.textWithSecrets("url").orNull() : new SecretText(DEFAULT_URL);
-        var password = section.optionalSecret("password");
+        var password = section.optionalPassword("password");
         var secretKey = readKey(section);
         var location = section.asRequired(url == null ? null : parseLocation(section, url.reveal(), password));
         var validLocation = location.orNull();
@@ -116,13 +117,19 @@ public record StoreSettings(
     }
 
     private static DatabaseLocation parseSqlite(ConfigSection section, String path) {
-        if (path.matches("//[^/].*|/+(~|\\.\\.?)/.*")) {
+        if (path.matches("//[^/].*|/+(~|\\.\\.?)/.*")
+                && !isPrepared(Path.of(path).normalize())) {
             throw new UnclearValueException("with these slashes after sqlite: the path can be relative or absolute");
         }
         if (path.matches("/*:memory:|file:.*|.*\\?.*")) {
             throw new UnclearValueException("SQLite's :memory:, file: and parameters are not supported");
         }
         return new DatabaseLocation.Sqlite(section.resolvePath(path));
+    }
+
+    /// Whether the file or its folder exists. The root folder always does, so it does not count.
+    private static boolean isPrepared(Path file) {
+        return Files.exists(file) || (file.getNameCount() > 1 && Files.isDirectory(file.resolveSibling("")));
     }
 
     private static DatabaseLocation parsePostgresql(ConfigSection section, URI url, @Nullable SecretText password) {

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.membership.configreader.YamlDocument;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +21,13 @@ class TypedCommandInputTest {
     @ValueSource(strings = {"usher_a\n", " usher_a\r\n", "\uFEFFusher_a", "Bearer usher_a"})
     void aPastedTokenWorks(String token) {
         assertThat(AdminApiClient.bearer("USHER_API_TOKEN", token)).containsEntry("Authorization", "Bearer usher_a");
+    }
+
+    @Test
+    void aPipedPasswordKeepsItsByteOrderMark() throws IOException {
+        var out = new PrintWriter(Writer.nullWriter());
+
+        assertThat(Terminal.piped("\uFEFFsecret\r\n", out, out).readSecret("")).isEqualTo("\uFEFFsecret");
     }
 
     @Test

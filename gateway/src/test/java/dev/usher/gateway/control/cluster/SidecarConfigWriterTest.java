@@ -6,6 +6,7 @@ import static dev.usher.gateway.control.cluster.TestClusterEditing.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.control.change.ChangeResult;
+import dev.usher.gateway.core.config.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.membership.config.SidecarSettings;
 import dev.usher.membership.mesh.MeshCredentials;
@@ -15,6 +16,8 @@ import dev.usher.membership.mesh.TestMeshAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -145,6 +148,25 @@ class SidecarConfigWriterTest {
 
         assertThat(Objects.requireNonNull(settings.cluster()).revision()).isEqualTo(2);
         assertThat(Objects.requireNonNull(settings.probe()).path()).isEqualTo("/a\"b\\c");
+    }
+
+    @Test
+    void storedAddressesAreWrittenWithoutOctalOctets() {
+        var director =
+                new DirectorSettings(ClusterFixtures.director(1), "010.000.100.010", 8081, 1, "", Map.of(), true);
+        var cluster = ClusterFixtures.cluster(3).withDirectors(List.of(director));
+
+        assertThat(SidecarConfigWriter.write(cluster, List.of("[::ffff:10.0.0.011]:1", "a.010.example:1")))
+                .contains("\"10.0.100.10\"", "[::ffff:10.0.0.11]:1", "a.010.example:1");
+    }
+
+    @Test
+    void aPathThatHasNoReferenceIsWrittenAsItIs() throws IOException {
+        editors.createCluster("eu-west");
+        done(editors.clusters.update(AUTHOR, EU, null, "{\"health\": {\"path\": \"/${a}\"}}", false));
+
+        assertThat(download("")).contains("/${a}");
+        assertThat(Objects.requireNonNull(read(download("")).probe()).path()).isEqualTo("/${a}");
     }
 
     private void createClusterWithTls(MeshCredentials keys, String more) {

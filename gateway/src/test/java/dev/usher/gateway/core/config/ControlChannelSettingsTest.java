@@ -60,7 +60,7 @@ class ControlChannelSettingsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "${env:WRONG}, ' is \"gateway 0\" (expected: a host that'",
+        "${env:WRONG}, ' (expected: a host that'",
         "${env:LINES}, ' (expected: a host that'",
         "${env:UNSET}, ' (expected: an environment variable that is set'"
     })

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,8 +24,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TypedInputTest {
 
     private static final String KEY = "5e".repeat(32);
-    private static final Map<String, String> ENVIRONMENT =
-            Map.of("HOME", "/home/ada", "STATE", "/state", "PORT", "9000\r\n", "KEY", KEY, "NESTED", "a${env:STATE}");
+    private static final Map<String, String> ENVIRONMENT = Map.of(
+            "HOME",
+            "/home/ada",
+            "STATE",
+            "/state",
+            "PORT",
+            "9000\r\n",
+            "KEY",
+            KEY,
+            "SECRET",
+            "hunter2\u00e9",
+            "WORD",
+            "hunter2",
+            "NESTED",
+            "a${env:STATE}");
 
     /// Each `<name=value>` is a place that a test can fill.
     private static final String FILE = """
@@ -35,6 +49,7 @@ class TypedInputTest {
             store:
               url: <url=sqlite:usher.db>
               secret_key: <key=${env:KEY}>
+              password: <password=null>
             log: {access: {format: <format=text>, file: <log=stdout>}}
             tracing: {endpoint: "http://localhost", sample_ratio: <ratio=1>, headers: {a: <header=b>}}
             listeners:
@@ -45,11 +60,13 @@ class TypedInputTest {
                 trusted_proxies: [<source=10.0.0.1>]
                 timeouts: {idle: <idle=1m>}
                 limits: {body_size: <size=1MiB>, connections: <number=1>}
-                routes: [{match: {path_prefix: <prefix=/>}, target: {cluster: local, service: http}}]
+                routes: [{match: {path_prefix: <prefix=/>, header: {a: <match=b>}}, target: {cluster: local, service: http}}]
             clusters:
               - name: local
                 balancing: {policy: <policy=weighted>}
-                access: {tokens: {list: [{name: t, digest: "sha256:%s", expires: <expires=unlimited>}]}}
+                health: {path: <health=/>}
+                update: <update=null>
+                access: {tokens: {list: [{name: t, sources: [<sources=>], listeners: [<listeners=agents>], digest: "sha256:%s", expires: <expires=unlimited>}]}}
                 directors:
                   - {name: a, address: <host=127.0.0.1>, services: {http: 1}}
                   - {name: b, address: 127.0.0.2, services: {http: 1}}
@@ -95,6 +112,7 @@ class TypedInputTest {
             size | 64 Mi | 64MiB
             size | Unlimited | unlimited
             number | 10_000 | 10000
+            number | 0514 | 514
             number | "${env:PORT}" | 9000
             prefix | /v1/* | /v1/
             prefix | /v1/** | /v1/
@@ -113,7 +131,8 @@ class TypedInputTest {
             data_dir | ~ada/usher | only ~/ stands for
             data_dir | ~ | means no value
             data_dir | !env STATE | an unknown tag
-            url | sqlite://data/usher.db | relative or absolute
+            url | sqlite://no-such-folder/usher.db | relative or absolute
+            url | sqlite://no-such.db | relative or absolute
             url | "sqlite::memory:" | not supported
             url | postgres://u@h/d?sslmode=true | sslmode is none of
             key | 5e5e5e5e | store.secret_key: 8 hexadecimal digits
@@ -131,7 +150,6 @@ class TypedInputTest {
             source | 10.0.0.1/255.0.0.0 | host bits are set
             idle | 1M | minutes or months
             size | 64MB | 1000 or of 1024
-            number | 010 | octal
             number | ${env:PORT} | quotes around a reference
             number | "${env:KEY}" | ${env:KEY} (expected: 1..
             prefix | /v1/*/logs | plain text
@@ -155,6 +173,62 @@ class TypedInputTest {
         assertThat(GatewayConfiguration.load(file).value()).isEqualTo(parse("key", KEY));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "host, 127.168.001.005",
+        "host, 127.0.0.009",
+        "prefix, /a$",
+        "prefix, /a[1]|{b}",
+        "prefix, /${a}",
+        "match, ${a}$${b}",
+        "health, /${a}"
+    })
+    void anUnusualValueWithOneMeaningIsKept(String place, String value) {
+        assertThat(parse(place, '"' + value + '"').toString()).contains(value);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"number, 010, decimal", "prefix, /a|b, plain text"})
+    void aValueThatOtherProgramsReadDifferentlyGetsAWarning(String place, String value, String warning) {
+        assertThat(GatewayConfiguration.parse("gateway.yaml", text(place, value), folder, ENVIRONMENT::get)
+                        .warnings()
+                        .toString())
+                .contains(warning);
+    }
+
+    @Test
+    void twoSlashesBeginAnAbsolutePathWhoseFolderExists() {
+        assertThat(parse("url", "sqlite:/" + folder + "/u.db")).isEqualTo(parse("url", "sqlite:u.db"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"${env:PORT}, 9000\\r\\n", "${file:password}, \\uFEFFa"})
+    void aPasswordKeepsItsInvisibleCharacters(String reference, String escaped) throws IOException {
+        Files.writeString(folder.resolve("password"), "\uFEFFa\n");
+        Function<String, GatewayConfiguration> withPassword = password -> GatewayConfiguration.parse(
+                        "gateway.yaml",
+                        text("password", password).replace("sqlite:usher.db", "postgres://u@h/d"),
+                        folder,
+                        ENVIRONMENT::get)
+                .value();
+
+        assertThat(withPassword.apply(reference)).isEqualTo(withPassword.apply('"' + escaped + '"'));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            sources | "${env:SECRET}"
+            match | "${env:SECRET}"
+            zone | ${env:SECRET}
+            listeners | "${env:WORD}"
+            update | {mode: auto, method: schedule, version: a, cron: "${env:SECRET}"}
+            """)
+    void aMistakeShowsTheReferenceAndNotItsValue(String place, String value) {
+        assertThatThrownBy(() -> parse(place, value))
+                .hasMessageContainingAll(": ${env:", "} (expected: ")
+                .hasMessageNotContaining("hunter2");
+    }
+
     @Test
     void aRequestIsStoredInTheCleanForm() {
         var typed = request("""
@@ -169,7 +243,7 @@ class TypedInputTest {
                 .containsExactly("10.0.0.0/8");
         assertThat(body.policies().storedSections().get("update"))
                 .containsAllEntriesOf(
-                        Map.of("version", "2.5.0", "cron", "0 0 * * *", "soak", "90m", "time_zone", "Europe/Berlin"));
+                        Map.of("version", "v2.5.0", "cron", "0 0 * * *", "soak", "90m", "time_zone", "Europe/Berlin"));
     }
 
     @ParameterizedTest

@@ -1,6 +1,7 @@
 package dev.usher.gateway.control.rollout.plan;
 
 import dev.usher.gateway.core.config.RollingUpdateSettings;
+import dev.usher.membership.address.VersionSyntax;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -77,9 +78,7 @@ public record AutomaticUpdates(
     }
 
     AutomaticUpdates withVersionsOf(ObservedCluster cluster) {
-        return !version.isEmpty()
-                        && cluster.isMajority(
-                                director -> RollingUpdateSettings.isSameVersion(director.version(), version))
+        return !version.isEmpty() && cluster.isMajority(director -> VersionSyntax.isSame(director.version(), version))
                 ? new AutomaticUpdates(settings, version, sinceMillis, byGateway, replaced, true, suspendedBecause)
                 : this;
     }
@@ -91,8 +90,7 @@ public record AutomaticUpdates(
     /// Why they start no rollout; empty if they may. Once their version was reached they only bring single Directors
     /// back to it: if most have left it, the settings are outdated, as those of a restored backup are.
     String whySuspended(ObservedCluster cluster) {
-        boolean left = reached
-                && !cluster.isMajority(director -> RollingUpdateSettings.isSameVersion(director.version(), version));
+        boolean left = reached && !cluster.isMajority(director -> VersionSyntax.isSame(director.version(), version));
         return suspendedBecause.isEmpty() && left ? "most Directors have left this version" : suspendedBecause;
     }
 

@@ -1,6 +1,7 @@
 package dev.usher.gateway.control.rollout.plan;
 
 import dev.usher.gateway.core.config.RollingUpdateSettings;
+import dev.usher.membership.address.VersionSyntax;
 import dev.usher.membership.protocol.proto.Update;
 import org.jspecify.annotations.Nullable;
 
@@ -66,8 +67,7 @@ public final class ClusterUpdatePlanner {
             released = released.withQueued(null).withRollout(ended.end(reason, ended.endedMillis()));
         }
         return ended.isUpdating()
-                        || !RollingUpdateSettings.isSameVersion(
-                                ended.to(), state.automatic().version())
+                        || !VersionSyntax.isSame(ended.to(), state.automatic().version())
                 ? released
                 : released.withAutomatic(state.automatic()
                         .suspended("its last rollout ended as " + ended.state().label()));

@@ -5,6 +5,7 @@ import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.core.config.RollingUpdateSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.ClusterUpdateStatus;
+import dev.usher.membership.address.VersionSyntax;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -65,11 +66,10 @@ public record ClusterUpdateRecord(
                 && cluster.count(director -> director.sidecar() != null
                                 && !director.version().isEmpty())
                         == 0;
-        if (update == null || !(versionsUnknown || needsRollout(cluster.spellingOf(update.version()), cluster))) {
+        if (update == null || !(versionsUnknown || needsRollout(update.version(), cluster))) {
             return null;
         }
-        var request =
-                new RolloutRequest(cluster.spellingOf(update.version()), update.options(), RolloutRequest.AUTOMATIC);
+        var request = new RolloutRequest(update.version(), update.options(), RolloutRequest.AUTOMATIC);
         if (!automatic.isInForce(update)) {
             return new UpcomingRollout(request, "the update settings of another gateway are newer", Long.MAX_VALUE);
         }
@@ -90,9 +90,9 @@ public record ClusterUpdateRecord(
 
     private boolean needsRollout(String version, ObservedCluster cluster) {
         if (rollout != null && !rollout.hasEnded()) {
-            return !rollout.to().equals(version);
+            return !VersionSyntax.isSame(rollout.to(), version);
         }
-        var skipped = rollout != null && rollout.isUpdating() && rollout.to().equals(version)
+        var skipped = rollout != null && rollout.isUpdating() && VersionSyntax.isSame(rollout.to(), version)
                 ? rollout.intent().skipped()
                 : Set.<DirectorName>of();
         return outdated(version, cluster).anyMatch(director -> !skipped.contains(director.name()));
@@ -103,7 +103,7 @@ public record ClusterUpdateRecord(
         return cluster.directors().stream()
                 .filter(director -> director.enabled() && director.sidecar() != null)
                 .filter(director ->
-                        !director.version().isEmpty() && !director.version().equals(version));
+                        !director.version().isEmpty() && !VersionSyntax.isSame(director.version(), version));
     }
 
     /// What would stop a rollout half-way, and does not pass by itself; null if nothing is known.
@@ -148,7 +148,7 @@ public record ClusterUpdateRecord(
     ClusterUpdateRecord start(RolloutRequest request, ObservedCluster cluster, long now) {
         var versions = cluster.directors().stream()
                 .map(ObservedDirector::version)
-                .filter(version -> !version.isEmpty() && !version.equals(request.version()))
+                .filter(version -> !version.isEmpty() && !VersionSyntax.isSame(version, request.version()))
                 .toList();
         var from = versions.stream()
                 .max(Comparator.comparingInt(version -> Collections.frequency(versions, version)))

@@ -1,6 +1,5 @@
 package dev.usher.gateway.control.rollout.plan;
 
-import dev.usher.gateway.core.config.RollingUpdateSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import java.util.List;
 import java.util.Set;
@@ -34,24 +33,6 @@ public record ObservedCluster(boolean enabled, List<ObservedDirector> directors,
             count += condition.test(director) ? 1 : 0;
         }
         return count;
-    }
-
-    /// `version` with or without a leading `v`, as the Directors report theirs: sidecars compare versions as text.
-    String spellingOf(String version) {
-        var known = directors.stream()
-                .map(ObservedDirector::version)
-                .filter(each -> !each.isEmpty())
-                .toList();
-        if (known.isEmpty() || known.contains(version)) {
-            return version;
-        }
-        var model = known.stream()
-                .filter(each -> RollingUpdateSettings.isSameVersion(each, version))
-                .findFirst()
-                .orElse(known.getFirst());
-        var bare = RollingUpdateSettings.withoutPrefix(version);
-        var spelled = RollingUpdateSettings.withoutPrefix(model).equals(model) ? bare : model.charAt(0) + bare;
-        return RollingUpdateSettings.isSameVersion(spelled, version) ? spelled : version;
     }
 
     boolean isMajority(Predicate<ObservedDirector> condition) {

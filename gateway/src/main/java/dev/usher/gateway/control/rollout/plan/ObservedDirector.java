@@ -1,6 +1,7 @@
 package dev.usher.gateway.control.rollout.plan;
 
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.membership.address.VersionSyntax;
 import dev.usher.membership.protocol.UpdateStepRules;
 import dev.usher.membership.protocol.proto.Status;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,6 @@ public record ObservedDirector(
     }
 
     boolean servesVersion(String expected) {
-        return sidecar != null && isAvailable() && version.equals(expected);
+        return sidecar != null && isAvailable() && VersionSyntax.isSame(version, expected);
     }
 }

@@ -3,6 +3,7 @@ package dev.usher.gateway.control.rollout.plan;
 import static dev.usher.gateway.control.rollout.plan.RolloutDecision.withoutOrder;
 
 import dev.usher.gateway.control.rollout.plan.RolloutStep.State;
+import dev.usher.membership.address.VersionSyntax;
 import dev.usher.membership.protocol.UpdateStepRules;
 import dev.usher.membership.protocol.proto.Status;
 import dev.usher.membership.protocol.proto.Update;
@@ -195,7 +196,7 @@ final class OpenStepPlanner {
         var traffic = target.traffic();
         if (!change.rollback()
                 && millis >= Math.min(soakMillis, WARM_UP_MILLIS)
-                && target.version().equals(change.to())
+                && VersionSyntax.isSame(target.version(), change.to())
                 && traffic.isFarWorseThanOthers()) {
             var problem = "failed " + traffic.errors() + " of " + traffic.requests() + " requests at " + change.to()
                     + ", the other Directors " + traffic.otherErrors() + " of " + traffic.otherRequests();
@@ -210,7 +211,7 @@ final class OpenStepPlanner {
         if (target.servesVersion(change.to()) || millis < HEALTH_TIMEOUT_MILLIS_MIN) {
             return rollout;
         }
-        boolean otherVersion = !target.version().isEmpty() && !target.version().equals(change.to());
+        boolean otherVersion = !target.version().isEmpty() && !VersionSyntax.isSame(target.version(), change.to());
         boolean broken = target.enabled() && (otherVersion || target.health() == ObservedDirector.Health.UNHEALTHY);
         long timeoutMillis = Math.max(
                 rollout.options().healthTimeout().toMillis(), traffic.ejected() ? soakMillis + EJECTION_MILLIS_MAX : 0);

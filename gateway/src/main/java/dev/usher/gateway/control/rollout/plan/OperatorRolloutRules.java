@@ -4,9 +4,9 @@ import dev.usher.gateway.control.change.ChangeResult;
 import dev.usher.gateway.control.change.RuleViolation;
 import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.rollout.plan.RolloutIntent.Goal;
-import dev.usher.gateway.core.config.RollingUpdateSettings;
 import dev.usher.gateway.core.config.RolloutOptions;
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.membership.address.VersionSyntax;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -21,19 +21,17 @@ public record OperatorRolloutRules(ClusterUpdateRecord state, ObservedCluster cl
 
     /// Starts a rollout, or queues it behind the one that runs, in place of any that was queued. The last request
     /// counts, so one for the running version empties the queue.
-    public ChangeResult<ClusterUpdateRecord> start(String requested, RolloutOptions options) {
-        var version = cluster.spellingOf(requested);
+    public ChangeResult<ClusterUpdateRecord> start(String version, RolloutOptions options) {
         var request = new RolloutRequest(version, options, user);
         var active = state.active();
         // Otherwise the settings would take this version back at once.
         var next = state.withAutomatic(state.automatic()
                 .suspended(
-                        RollingUpdateSettings.isSameVersion(
-                                        version, state.automatic().version())
+                        VersionSyntax.isSame(version, state.automatic().version())
                                 ? ""
                                 : version + " was started by hand"));
         if (active != null) {
-            if (active.isUpdating() && active.to().equals(version)) {
+            if (active.isUpdating() && VersionSyntax.isSame(active.to(), version)) {
                 return options.equals(active.options())
                         ? done(next.withQueued(null))
                         : rejected(
@@ -50,7 +48,7 @@ public record OperatorRolloutRules(ClusterUpdateRecord state, ObservedCluster cl
                             "version: " + version + " (expected: a minor version next to " + active.to()
                                     + ", which is being rolled out, or allow_version_skip)");
         }
-        if (cluster.count(director -> !director.version().equals(version)) == 0) {
+        if (cluster.count(director -> !VersionSyntax.isSame(director.version(), version)) == 0) {
             return rejected(
                     "/version",
                     Code.NOTHING_TO_UPDATE,

@@ -2,6 +2,7 @@ package dev.usher.gateway.control.rollout.plan;
 
 import dev.usher.gateway.core.config.RolloutOptions;
 import dev.usher.gateway.core.status.ClusterUpdateStatus;
+import dev.usher.membership.address.VersionSyntax;
 import dev.usher.membership.protocol.UpdateStepRules;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,7 +95,7 @@ public record Rollout(
     }
 
     private @Nullable VersionChange updateOf(ObservedDirector director) {
-        boolean updated = director.version().equals(to())
+        boolean updated = VersionSyntax.isSame(director.version(), to())
                 || steps.stream()
                         .anyMatch(step ->
                                 step.director().equals(director.name()) && step.state() == RolloutStep.State.DONE);

@@ -4,6 +4,7 @@ import dev.usher.gateway.control.rollout.plan.RolloutStep.State;
 import dev.usher.gateway.core.config.RollingUpdateSettings;
 import dev.usher.gateway.core.config.RolloutOptions;
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.membership.address.VersionSyntax;
 import dev.usher.membership.protocol.proto.Status;
 import dev.usher.membership.protocol.proto.Update;
 import java.util.ArrayList;
@@ -189,7 +190,7 @@ final class RolloutPlanner {
         }
         var changed = cluster.names(director -> !leftOut.contains(director.name())
                 && !director.version().isEmpty()
-                && !director.version().equals(rollout.to()));
+                && !VersionSyntax.isSame(director.version(), rollout.to()));
         if (rollout.isUpdating() && !changed.isEmpty()) {
             parts.add("at another version since their step: " + changed);
         }

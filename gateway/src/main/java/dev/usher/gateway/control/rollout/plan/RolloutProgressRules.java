@@ -1,9 +1,9 @@
 package dev.usher.gateway.control.rollout.plan;
 
-import dev.usher.gateway.core.config.RollingUpdateSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import dev.usher.gateway.core.status.RolloutProgress;
+import dev.usher.membership.address.VersionSyntax;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.function.Predicate;
@@ -22,7 +22,7 @@ final class RolloutProgressRules {
             return active(rollout, cluster);
         }
         boolean otherVersionWanted = automatic.sinceMillis() > rollout.endedMillis()
-                && !RollingUpdateSettings.isSameVersion(automatic.version(), rollout.to());
+                && !VersionSyntax.isSame(automatic.version(), rollout.to());
         return rollout.state() != ClusterUpdateStatus.State.FAILED || otherVersionWanted
                 ? null
                 : failed(rollout, cluster);
@@ -73,7 +73,7 @@ final class RolloutProgressRules {
             // All were updated in another way.
             return null;
         }
-        int done = cluster.count(director -> director.version().equals(rollout.to()));
+        int done = cluster.count(director -> VersionSyntax.isSame(director.version(), rollout.to()));
         var takenBack = rollout.steps().reversed().stream()
                 .filter(step ->
                         step.state() == RolloutStep.State.FAILED || step.state() == RolloutStep.State.ROLLED_BACK)
@@ -96,6 +96,6 @@ final class RolloutProgressRules {
         var director = cluster.director(step.director());
         return director != null
                 && !step.change().rollback()
-                && director.version().equals(step.change().from());
+                && VersionSyntax.isSame(director.version(), step.change().from());
     }
 }

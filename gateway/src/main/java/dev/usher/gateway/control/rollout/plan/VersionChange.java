@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 ///
 /// @param rollback whether it takes an earlier step back
 public record VersionChange(DirectorName director, String from, String to, boolean rollback) {
-    private static final Pattern MAJOR_AND_MINOR = Pattern.compile("v?(\\d{1,9})\\.(\\d{1,9})(\\D.*)?");
+    private static final Pattern MAJOR_AND_MINOR = Pattern.compile("[vV]?(\\d{1,9})\\.(\\d{1,9})(\\D.*)?");
 
     VersionChange reversed() {
         return new VersionChange(director, to, from, true);

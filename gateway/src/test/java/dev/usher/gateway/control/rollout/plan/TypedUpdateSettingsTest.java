@@ -19,13 +19,24 @@ class TypedUpdateSettingsTest {
     private static final long HOUR = 3_600_000;
 
     @ParameterizedTest
-    @CsvSource({"2.4.0, v2.5.0, 2.5.0", "v2.4.0, 2.5.0, v2.5.0", "v2.4.0, v2.5.0, v2.5.0", "v2.4.0, nightly, nightly"})
-    void aVersionIsSpelledAsTheDirectorsReportTheirs(String running, String wanted, String ordered) {
-        assertThat(upcoming(running, wanted, 0))
-                .isNotNull()
-                .extracting(next -> next.request().version())
-                .isEqualTo(ordered);
-        assertThat(upcoming(ordered, wanted, 0)).isNull();
+    @CsvSource({"2.4.0, v2.5.0, 2.5.0", "2.4.0, v2.5.0, v2.5.0", "v2.4.0, 2.5.0, 2.5.0", "v2.4.0, 2.5.0, v2.5.0"})
+    void aVersionIsOrderedAsTypedAndReachedInEitherSpelling(String running, String typed, String reported) {
+        var cluster = new ScriptedRollout(3);
+        cluster.machines.forEach(machine -> machine.version = running);
+
+        cluster.start(typed);
+        for (int second = 0; second < 200; second++) {
+            cluster.run(1);
+            cluster.machines.stream()
+                    .filter(machine -> !machine.version.equals(running))
+                    .forEach(machine -> machine.version = reported);
+        }
+
+        assertThat(cluster.steps()).hasSize(3).allMatch(step -> step.endsWith(" " + typed + " done"));
+        assertThat(cluster.start(typed)).contains("all Directors run it");
+        assertThat(Objects.requireNonNull(upcoming(running, typed, 0)).request().version())
+                .isEqualTo(typed);
+        assertThat(upcoming(reported, typed, 0)).isNull();
     }
 
     @Test
