@@ -5,6 +5,7 @@ import dev.usher.gateway.core.config.PemCertificates;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.membership.address.HostAndPort;
 import dev.usher.membership.address.HostSyntax;
+import dev.usher.membership.configreader.TypedText;
 import dev.usher.membership.mesh.PemBlocks;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
@@ -61,6 +62,7 @@ record SidecarSetup(
     /// @param known the same of all gateways that the store knows
     static SidecarSetup of(String own, List<String> known, Path certificateFile) {
         var gateways = Stream.concat(Stream.of(own), known.stream())
+                .map(TypedText::withoutOctalOctets)
                 .distinct()
                 .limit(GATEWAYS_MAX)
                 .toList();

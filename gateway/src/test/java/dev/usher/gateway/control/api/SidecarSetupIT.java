@@ -38,6 +38,12 @@ class SidecarSetupIT {
     }
 
     @Test
+    void aStoredAddressIsGivenWithoutOctalOctets() throws Exception {
+        assertThat(setup("[::1]:8482", server.chainPem(), "127.0.0.010:1").gateways())
+                .contains("127.0.0.10:1");
+    }
+
+    @Test
     void theCommandsWriteAPrivateFolderAndStartTheSidecarThere() throws Exception {
         var setup = setup("[::1]:8482", server.keyPem() + server.chainPem(), "b.example.com:1", "[::1]:8482");
 
