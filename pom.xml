@@ -67,6 +67,7 @@
     <tests.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</tests.compiler>
     <!-- Every buffer is tracked. A report says where it was made; to see its last uses too, raise targetRecords in tests.jvm. -->
     <tests.leaks>-Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=0</tests.leaks>
+    <tests.unit.forks>1</tests.unit.forks>
     <tests.integration.parallelism>3</tests.integration.parallelism>
   </properties>
 
@@ -355,7 +356,7 @@
             <groups>${tests.included}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
             <argLine>@${maven.multiModuleProjectDirectory}/gateway/bin/jvm.options ${tests.leaks} ${tests.compiler} ${tests.jvm}</argLine>
-            <forkCount>2</forkCount>
+            <forkCount>${tests.unit.forks}</forkCount>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
@@ -518,6 +519,16 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- With several forks Maven's own JVM loads the test classes, which an older Java cannot do. -->
+      <id>two-forks</id>
+      <activation>
+        <jdk>[25,)</jdk>
+      </activation>
+      <properties>
+        <tests.unit.forks>2</tests.unit.forks>
+      </properties>
     </profile>
     <profile>
       <!-- For benchmarks/bin. -->
