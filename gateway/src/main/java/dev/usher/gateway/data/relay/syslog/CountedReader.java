@@ -7,8 +7,8 @@ import io.netty.buffer.Unpooled;
 /// Reads messages that follow their lengths.
 ///
 /// If it is tolerant, text in the place of a length is a message too, as it is for rsyslog: a line, or what a wrong
-/// length has left over. That ends at a line end, or where a length and a priority follow. *Confined to one event
-/// loop.*
+/// length has left over. Both end at a line end, and the latter also where a length and a priority follow. *Confined to
+/// one event loop.*
 final class CountedReader {
     /// rsyslog does not believe a greater length either.
     private static final int PLAUSIBLE_LENGTH_MAX = 200_000;
@@ -30,12 +30,17 @@ final class CountedReader {
     private int digits;
     private int longest;
 
+    /// Whether the last frame ended with a space. A priority after that has lost its length, and begins no line.
+    private boolean afterSpace;
+
     private enum State {
         LENGTH,
         MESSAGE,
         /// A message whose length is not plausible. It ends early where a length and a priority follow.
         OVERSIZED,
-        /// A message without a length.
+        /// A message that begins with a priority in the place of a length.
+        LINE,
+        /// Any other text without a length.
         TEXT
     }
 
@@ -47,10 +52,10 @@ final class CountedReader {
 
     /// Whether the current message has no length.
     boolean isInText() {
-        return state == State.TEXT;
+        return state == State.TEXT || state == State.LINE;
     }
 
-    /// Reads `in`, except for a few last bytes of text that may be a length.
+    /// Reads `in`, except for a few last bytes of text that may be a length or a priority.
     ///
     /// @param all whether those are read too
     /// @return false if it is not tolerant and a length is malformed; the rest of `in` is discarded then
@@ -66,7 +71,11 @@ final class CountedReader {
             } else if (readLength(in.getByte(in.readerIndex()))) {
                 in.skipBytes(1);
             } else if (tolerant) {
-                beginText();
+                boolean mayBeLine = digits == 0 && !afterSpace;
+                if (mayBeLine && !all && FramingDetector.endsWithinPriority(in, in.readerIndex(), in.writerIndex())) {
+                    break;
+                }
+                beginText(mayBeLine && SyslogSyntax.skipPriority(in, in.readerIndex(), in.writerIndex()) >= 0);
             } else {
                 sink.onDiscarded((long) digits + in.readableBytes(), 1);
                 in.skipBytes(in.readableBytes());
@@ -105,19 +114,21 @@ final class CountedReader {
         } else if (next == ' ' && tolerant) {
             sink.onDiscarded(digits + 1L, 0);
             expectLength();
+            afterSpace = true;
         } else {
+            afterSpace &= !SyslogSyntax.isLineEnd(next);
             return digits == 0 && SyslogSyntax.isLineEnd(next);
         }
         return true;
     }
 
     /// The digits that were read are no length after all, but the beginning of the text.
-    private void beginText() {
+    private void beginText(boolean line) {
         var text = new byte[digits];
         for (; digits > 0; length /= 10) {
             text[--digits] = (byte) ('0' + length % 10);
         }
-        state = State.TEXT;
+        state = line ? State.LINE : State.TEXT;
         message.add(Unpooled.wrappedBuffer(text), text.length);
     }
 
@@ -125,7 +136,9 @@ final class CountedReader {
         if (in.readableBytes() < length) {
             add(in, in.readableBytes());
         } else {
+            boolean endsWithSpace = in.getByte(in.readerIndex() + length - 1) == ' ';
             complete(in, length);
+            afterSpace = endsWithSpace;
         }
     }
 
@@ -138,7 +151,7 @@ final class CountedReader {
                 longest == 0 ? PLAUSIBLE_LENGTH_MAX : Math.max(TWO_DIGITS_MAX, (long) LENGTH_GROWTH_MAX * longest);
         for (int i = start; i < end; i++) {
             byte next = in.getByte(i);
-            int found = next >= '1' && next <= '9'
+            int found = state != State.LINE && next >= '1' && next <= '9'
                     ? FramingDetector.lengthBeforePriority(in, i, end)
                     : FramingDetector.NONE;
             if (found > 0 && found <= lengthMax || isInText() && (next == '\n' || next == 0)) {
@@ -172,5 +185,6 @@ final class CountedReader {
         state = State.LENGTH;
         length = 0;
         digits = 0;
+        afterSpace = false;
     }
 }

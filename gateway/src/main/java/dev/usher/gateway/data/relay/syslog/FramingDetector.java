@@ -69,7 +69,7 @@ final class FramingDetector {
         return SyslogSyntax.skipPriority(in, space + 1, end) < 0 ? NONE : length(in, start);
     }
 
-    private static boolean endsWithinPriority(ByteBuf in, int start, int end) {
+    static boolean endsWithinPriority(ByteBuf in, int start, int end) {
         return start == end
                 || in.getByte(start) == '<'
                         && end - start < "<191>".length()

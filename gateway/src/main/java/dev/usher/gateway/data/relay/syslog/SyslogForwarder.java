@@ -391,7 +391,6 @@ final class SyslogForwarder implements DirectorConnection.Owner {
     }
 
     private void onFalseConfirmation() {
-
         queue.resendDoubted();
         endCheck();
         advance();
