@@ -2,7 +2,7 @@ package dev.usher.interop;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.usher.membership.time.AotCacheFlags;
+import dev.usher.foundation.time.AotCacheFlags;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

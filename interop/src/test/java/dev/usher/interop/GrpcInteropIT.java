@@ -2,7 +2,7 @@ package dev.usher.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.membership.time.FreePorts;
+import dev.usher.foundation.time.FreePorts;
 import io.grpc.Server;
 import io.grpc.ServerInterceptors;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;

@@ -1,7 +1,7 @@
 package dev.usher.interop;
 
 import com.google.protobuf.ByteString;
-import dev.usher.membership.time.Eventually;
+import dev.usher.foundation.time.Eventually;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;

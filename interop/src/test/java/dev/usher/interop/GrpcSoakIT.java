@@ -2,7 +2,7 @@ package dev.usher.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.membership.time.FreePorts;
+import dev.usher.foundation.time.FreePorts;
 import io.grpc.Status;
 import io.grpc.testing.integration.TestServiceClient;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package dev.usher.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.membership.time.Eventually;
-import dev.usher.membership.time.FreePorts;
-import dev.usher.membership.time.Ticker;
+import dev.usher.foundation.time.Eventually;
+import dev.usher.foundation.time.FreePorts;
+import dev.usher.foundation.time.Ticker;
 import io.opentelemetry.exporter.otlp.http.logs.OtlpHttpLogRecordExporter;
 import io.opentelemetry.exporter.otlp.logs.OtlpGrpcLogRecordExporter;
 import io.opentelemetry.sdk.logs.SdkLoggerProvider;

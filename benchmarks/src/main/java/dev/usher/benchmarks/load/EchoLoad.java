@@ -1,7 +1,7 @@
 package dev.usher.benchmarks.load;
 
 import dev.usher.benchmarks.wire.Http2Frames;
-import dev.usher.membership.time.Ticker;
+import dev.usher.foundation.time.Ticker;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.MultiThreadIoEventLoopGroup;

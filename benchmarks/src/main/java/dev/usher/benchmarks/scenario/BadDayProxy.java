@@ -3,7 +3,7 @@ package dev.usher.benchmarks.scenario;
 import dev.usher.benchmarks.director.TroubledDirector;
 import dev.usher.benchmarks.load.NumberedLoad;
 import dev.usher.benchmarks.scenario.BadDayRow.Traffic;
-import dev.usher.membership.time.Ticker;
+import dev.usher.foundation.time.Ticker;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -5,7 +5,7 @@ import dev.usher.benchmarks.load.NewConnections;
 import dev.usher.benchmarks.load.NewConnections.Handshakes;
 import dev.usher.benchmarks.load.WebSocketEcho;
 import dev.usher.benchmarks.wire.WebSocketUpgrade;
-import dev.usher.membership.time.Ticker;
+import dev.usher.foundation.time.Ticker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -5,7 +5,7 @@ import dev.usher.benchmarks.load.DatagramLoad;
 import dev.usher.benchmarks.load.StreamLoad;
 import dev.usher.benchmarks.report.Estimate;
 import dev.usher.benchmarks.scenario.DeviceProxy.Listener;
-import dev.usher.membership.time.Ticker;
+import dev.usher.foundation.time.Ticker;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.usher.benchmarks.scenario;
 
 import dev.usher.benchmarks.report.Machine;
-import dev.usher.membership.time.Ticker;
+import dev.usher.foundation.time.Ticker;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -2,7 +2,7 @@ package dev.usher.benchmarks.scenario;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.usher.membership.time.Ticker;
+import dev.usher.foundation.time.Ticker;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

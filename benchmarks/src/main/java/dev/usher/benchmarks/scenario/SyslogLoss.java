@@ -5,7 +5,7 @@ import static dev.usher.benchmarks.scenario.DeviceDirectors.pause;
 import dev.usher.benchmarks.director.DeviceTally;
 import dev.usher.benchmarks.director.DeviceTally.Counter;
 import dev.usher.benchmarks.scenario.DeviceDirectors.Delivery;
-import dev.usher.membership.time.Ticker;
+import dev.usher.foundation.time.Ticker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.usher.benchmarks.scenario;
 
 import dev.usher.benchmarks.scenario.DeviceDirectorProcess.Service;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.model.TokenValue;
-import dev.usher.membership.time.Ticker;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.ConnectException;

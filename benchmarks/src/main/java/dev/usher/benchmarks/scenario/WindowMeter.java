@@ -1,6 +1,6 @@
 package dev.usher.benchmarks.scenario;
 
-import dev.usher.membership.time.Ticker;
+import dev.usher.foundation.time.Ticker;
 import org.jspecify.annotations.Nullable;
 
 /// Measures the load of both cores and the CPU time of the proxy during one window. *Confined to one

@@ -1,5 +1,6 @@
 package dev.usher.gateway.app;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.authentication.ApiTokenAuthenticator;
 import dev.usher.gateway.control.authentication.AuthenticationDependencies;
 import dev.usher.gateway.control.authentication.DatabaseLoginSessions;
@@ -12,7 +13,6 @@ import dev.usher.gateway.core.config.StoreSettings;
 import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.config.UserSettings;
 import dev.usher.gateway.core.net.IpAllowList;
-import dev.usher.membership.time.Ticker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;

@@ -1,5 +1,6 @@
 package dev.usher.gateway.app;
 
+import dev.usher.foundation.address.HostAndPort;
 import dev.usher.gateway.control.api.AdminApiDependencies;
 import dev.usher.gateway.control.api.AdminServer;
 import dev.usher.gateway.control.api.AdminServerBinding;
@@ -9,7 +10,6 @@ import dev.usher.gateway.core.config.ListenerTlsSettings.MinVersion;
 import dev.usher.gateway.data.ingress.ServerSockets;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
-import dev.usher.membership.address.HostAndPort;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.time.Duration;

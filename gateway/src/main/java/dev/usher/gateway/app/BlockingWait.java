@@ -1,6 +1,6 @@
 package dev.usher.gateway.app;
 
-import dev.usher.membership.time.Timers;
+import dev.usher.foundation.time.Timers;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

@@ -1,12 +1,12 @@
 package dev.usher.gateway.app;
 
+import dev.usher.foundation.address.HostSyntax;
+import dev.usher.foundation.configreader.TypedText;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.app.certificate.CertificateGenerator;
 import dev.usher.gateway.app.certificate.CertificateGenerator.KeyAndChain;
 import dev.usher.gateway.app.cli.OutputCommand;
-import dev.usher.membership.address.HostSyntax;
-import dev.usher.membership.configreader.TypedText;
 import dev.usher.membership.mesh.MeshPem;
-import dev.usher.membership.time.Ticker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

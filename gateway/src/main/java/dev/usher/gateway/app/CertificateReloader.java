@@ -1,10 +1,10 @@
 package dev.usher.gateway.app;
 
+import dev.usher.foundation.log.ProblemMemory;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.data.observability.GatewayMeters;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import dev.usher.gateway.data.tls.CertificatesFromFiles;
-import dev.usher.membership.log.ProblemMemory;
-import dev.usher.membership.time.Timers;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;

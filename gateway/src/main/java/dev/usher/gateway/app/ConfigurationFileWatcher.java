@@ -1,8 +1,8 @@
 package dev.usher.gateway.app;
 
-import dev.usher.membership.configreader.ConfigReader;
-import dev.usher.membership.configreader.TypedPath;
-import dev.usher.membership.configreader.UnclearValueException;
+import dev.usher.foundation.configreader.ConfigReader;
+import dev.usher.foundation.configreader.TypedPath;
+import dev.usher.foundation.configreader.UnclearValueException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

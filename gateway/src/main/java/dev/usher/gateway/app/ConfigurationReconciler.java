@@ -1,5 +1,7 @@
 package dev.usher.gateway.app;
 
+import dev.usher.foundation.log.ProblemMemory;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.control.channel.ServedClusters;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.DirectorHolds;
@@ -12,8 +14,6 @@ import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.model.ClusterName;
-import dev.usher.membership.log.ProblemMemory;
-import dev.usher.membership.time.Timers;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

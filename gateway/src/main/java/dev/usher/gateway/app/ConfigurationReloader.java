@@ -1,15 +1,15 @@
 package dev.usher.gateway.app;
 
+import dev.usher.foundation.configreader.ConfigException;
+import dev.usher.foundation.configreader.ConfigMistake;
+import dev.usher.foundation.configreader.LoadedConfig;
+import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.app.takeover.ReloadResult;
 import dev.usher.gateway.app.takeover.ReloadResult.Outcome;
 import dev.usher.gateway.control.api.ConfigurationLoadStatus;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.data.observability.GatewayMeters;
-import dev.usher.membership.configreader.ConfigException;
-import dev.usher.membership.configreader.ConfigMistake;
-import dev.usher.membership.configreader.LoadedConfig;
-import dev.usher.membership.time.Ticker;
-import dev.usher.membership.time.Timers;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

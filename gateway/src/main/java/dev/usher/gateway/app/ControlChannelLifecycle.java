@@ -1,5 +1,8 @@
 package dev.usher.gateway.app;
 
+import dev.usher.foundation.log.ProblemMemory;
+import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.control.certificate.CertificateAuthority;
 import dev.usher.gateway.control.channel.ControlChannelDependencies;
 import dev.usher.gateway.control.channel.ControlChannelServer;
@@ -19,10 +22,7 @@ import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.DataPlaneDirectorStatuses;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
-import dev.usher.membership.log.ProblemMemory;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
-import dev.usher.membership.time.Ticker;
-import dev.usher.membership.time.Timers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;

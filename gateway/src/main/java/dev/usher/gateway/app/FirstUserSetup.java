@@ -1,5 +1,6 @@
 package dev.usher.gateway.app;
 
+import dev.usher.foundation.files.DurableFile;
 import dev.usher.gateway.control.authentication.Argon2;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.Store;
@@ -7,7 +8,6 @@ import dev.usher.gateway.core.config.AdminSettings;
 import dev.usher.gateway.core.config.UserSettings;
 import dev.usher.gateway.core.model.PasswordHash;
 import dev.usher.gateway.core.model.Permission;
-import dev.usher.membership.files.DurableFile;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

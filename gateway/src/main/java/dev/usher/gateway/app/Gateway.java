@@ -1,5 +1,8 @@
 package dev.usher.gateway.app;
 
+import dev.usher.foundation.address.HostAndPort;
+import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.app.takeover.LostMessages;
 import dev.usher.gateway.app.takeover.ReloadResult;
 import dev.usher.gateway.control.api.AdminApiDependencies;
@@ -38,9 +41,6 @@ import dev.usher.gateway.data.state.DirectorStateRegistry;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import dev.usher.gateway.data.tls.ReloadableClientCertificate;
 import dev.usher.gateway.data.tracing.RequestTracer;
-import dev.usher.membership.address.HostAndPort;
-import dev.usher.membership.time.Ticker;
-import dev.usher.membership.time.Timers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package dev.usher.gateway.app;
 
+import dev.usher.foundation.systemd.SystemdNotifier;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.app.cli.Terminal;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.data.tls.CertificateLoadException;
-import dev.usher.membership.systemd.SystemdNotifier;
-import dev.usher.membership.time.Ticker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;

@@ -1,9 +1,9 @@
 package dev.usher.gateway.app;
 
+import dev.usher.foundation.systemd.SystemdNotifier;
 import dev.usher.gateway.app.takeover.CommandSocket;
 import dev.usher.gateway.app.takeover.CommandSocketClient;
 import dev.usher.gateway.app.takeover.SocketHandover;
-import dev.usher.membership.systemd.SystemdNotifier;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

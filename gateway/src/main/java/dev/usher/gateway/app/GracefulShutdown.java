@@ -1,13 +1,13 @@
 package dev.usher.gateway.app;
 
+import dev.usher.foundation.configreader.DurationAndSizeFormat;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.app.takeover.LostMessages;
 import dev.usher.gateway.core.config.GatewayProcessSettings;
 import dev.usher.gateway.data.ingress.ServerSockets;
 import dev.usher.gateway.data.observability.GatewayMeters;
 import dev.usher.gateway.data.pipeline.DataPlane;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
-import dev.usher.membership.configreader.DurationAndSizeFormat;
-import dev.usher.membership.time.Timers;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

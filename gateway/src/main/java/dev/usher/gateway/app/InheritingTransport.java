@@ -1,7 +1,7 @@
 package dev.usher.gateway.app;
 
+import dev.usher.foundation.address.HostAndPort;
 import dev.usher.gateway.data.ingress.ServerSockets;
-import dev.usher.membership.address.HostAndPort;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;

@@ -1,5 +1,6 @@
 package dev.usher.gateway.app;
 
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.config.ListenerSettings;
 import dev.usher.gateway.core.config.SourceAddressMode;
 import dev.usher.gateway.core.config.UdpListenerSettings;
@@ -7,7 +8,6 @@ import dev.usher.gateway.data.pipeline.BoundListener;
 import dev.usher.gateway.data.pipeline.DataPlane;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
-import dev.usher.membership.time.Timers;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

@@ -1,12 +1,12 @@
 package dev.usher.gateway.app;
 
+import dev.usher.foundation.configreader.ConfigReader;
 import dev.usher.gateway.app.cli.CommandEnvironment;
 import dev.usher.gateway.app.takeover.CommandSocket;
 import dev.usher.gateway.app.takeover.CommandSocketClient;
 import dev.usher.gateway.app.takeover.ReloadResult;
 import dev.usher.gateway.app.takeover.SocketHandover;
 import dev.usher.gateway.core.config.GatewayConfiguration;
-import dev.usher.membership.configreader.ConfigReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

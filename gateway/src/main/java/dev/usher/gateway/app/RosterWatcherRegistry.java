@@ -1,5 +1,6 @@
 package dev.usher.gateway.app;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.roster.HazelcastRosterWatcher;
 import dev.usher.gateway.control.roster.RosterWatchTarget;
 import dev.usher.gateway.core.config.ClusterSettings;
@@ -8,7 +9,6 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.status.LastReadClusterRoster;
 import dev.usher.membership.mesh.SidecarMeshAddress;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
-import dev.usher.membership.time.Ticker;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

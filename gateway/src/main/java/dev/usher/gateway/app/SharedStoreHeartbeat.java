@@ -1,5 +1,7 @@
 package dev.usher.gateway.app;
 
+import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.token.TokenConnectionCounts;
@@ -8,8 +10,6 @@ import dev.usher.gateway.control.token.TokenRevocationReporter;
 import dev.usher.gateway.control.token.TokenUseRecorder;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.status.TokenUsageProvider;
-import dev.usher.membership.time.Ticker;
-import dev.usher.membership.time.Timers;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.usher.gateway.app;
 
+import dev.usher.foundation.systemd.SystemdNotifier;
 import dev.usher.gateway.app.takeover.CommandSocket;
 import dev.usher.gateway.app.takeover.CommandSocketClient;
 import dev.usher.gateway.app.takeover.InheritedSocketMatcher;
@@ -8,7 +9,6 @@ import dev.usher.gateway.app.takeover.Predecessor;
 import dev.usher.gateway.app.takeover.SocketActivation;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.data.ingress.ServerSockets;
-import dev.usher.membership.systemd.SystemdNotifier;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
 package dev.usher.gateway.app;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.api.StoreApiDependencies;
 import dev.usher.gateway.control.cluster.ClusterEditor;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
@@ -17,7 +18,6 @@ import dev.usher.gateway.control.token.AccessTokenLifecycle.DeclaredConfiguratio
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.DirectorName;
-import dev.usher.membership.time.Ticker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.SecureRandom;

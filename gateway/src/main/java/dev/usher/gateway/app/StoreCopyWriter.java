@@ -1,9 +1,9 @@
 package dev.usher.gateway.app;
 
+import dev.usher.foundation.log.ProblemMemory;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.store.StoreCopyCache;
 import dev.usher.gateway.control.store.StoreCopyFile;
-import dev.usher.membership.log.ProblemMemory;
-import dev.usher.membership.time.Ticker;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;

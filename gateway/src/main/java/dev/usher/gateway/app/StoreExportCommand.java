@@ -1,13 +1,13 @@
 package dev.usher.gateway.app;
 
+import dev.usher.foundation.configreader.ConfigException;
+import dev.usher.foundation.files.DurableFile;
 import dev.usher.gateway.control.store.EncryptionKeyLoader;
 import dev.usher.gateway.control.store.SecretDecryptionException;
 import dev.usher.gateway.control.store.sql.SqliteExport;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.StoreSettings;
 import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
-import dev.usher.membership.configreader.ConfigException;
-import dev.usher.membership.files.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.usher.gateway.app;
 
-import dev.usher.membership.time.Ticker;
+import dev.usher.foundation.time.Ticker;
 import java.time.Instant;
 import java.time.InstantSource;
 

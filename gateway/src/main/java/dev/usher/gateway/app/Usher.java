@@ -2,6 +2,8 @@ package dev.usher.gateway.app;
 
 import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeText;
 
+import dev.usher.foundation.configreader.ConfigException;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.app.cli.ApiCommand;
 import dev.usher.gateway.app.cli.CommandEnvironment;
 import dev.usher.gateway.app.cli.CommandErrors;
@@ -12,8 +14,6 @@ import dev.usher.gateway.app.client.AdminApiException;
 import dev.usher.gateway.app.quickstart.ExitWhenQuickstartEnds;
 import dev.usher.gateway.app.quickstart.QuickstartCommand;
 import dev.usher.gateway.app.quickstart.StartupCacheTrainingCommand;
-import dev.usher.membership.configreader.ConfigException;
-import dev.usher.membership.time.Ticker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.SecureRandom;

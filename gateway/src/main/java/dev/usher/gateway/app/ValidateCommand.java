@@ -1,5 +1,7 @@
 package dev.usher.gateway.app;
 
+import dev.usher.foundation.configreader.ConfigException;
+import dev.usher.foundation.configreader.ConfigMistake;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.ListenerSettings;
 import dev.usher.gateway.core.config.ListenerTlsSettings;
@@ -7,8 +9,6 @@ import dev.usher.gateway.core.config.ListenerTlsSettings.MinVersion;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
 import dev.usher.membership.config.SidecarSettings;
-import dev.usher.membership.configreader.ConfigException;
-import dev.usher.membership.configreader.ConfigMistake;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

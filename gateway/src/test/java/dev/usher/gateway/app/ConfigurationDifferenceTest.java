@@ -2,9 +2,9 @@ package dev.usher.gateway.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.configreader.ConfigException;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.ReferenceConfigFiles;
-import dev.usher.membership.configreader.ConfigException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

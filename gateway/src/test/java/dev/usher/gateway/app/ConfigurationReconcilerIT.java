@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.change.ChangeResult;
 import dev.usher.gateway.control.channel.ServedClusters;
@@ -30,8 +32,6 @@ import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
-import dev.usher.membership.time.Ticker;
-import dev.usher.membership.time.Timers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;

@@ -2,6 +2,8 @@ package dev.usher.gateway.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.FakeTicker;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.channel.ServedClusters;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.DirectorHolds;
@@ -13,8 +15,6 @@ import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.data.ingress.ServerSockets;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.TestCertificates;
-import dev.usher.membership.time.FakeTicker;
-import dev.usher.membership.time.Ticker;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

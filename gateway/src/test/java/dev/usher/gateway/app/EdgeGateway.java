@@ -2,6 +2,7 @@ package dev.usher.gateway.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.testkit.GatewayProcess;
 import dev.usher.gateway.testkit.LocalPorts;
@@ -9,7 +10,6 @@ import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.RecordingDirector;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.UdpPeer;
-import dev.usher.membership.time.Eventually;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;

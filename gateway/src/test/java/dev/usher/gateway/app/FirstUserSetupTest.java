@@ -3,6 +3,7 @@ package dev.usher.gateway.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.usher.foundation.address.HostAndPort;
 import dev.usher.gateway.core.config.AdminSettings;
 import dev.usher.gateway.core.config.ApiTokenSettings;
 import dev.usher.gateway.core.config.LoginSessionSettings;
@@ -11,7 +12,6 @@ import dev.usher.gateway.core.model.PasswordHash;
 import dev.usher.gateway.core.model.Permission;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
-import dev.usher.membership.address.HostAndPort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

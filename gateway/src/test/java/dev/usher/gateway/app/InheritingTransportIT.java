@@ -3,10 +3,10 @@ package dev.usher.gateway.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usher.foundation.address.HostAndPort;
+import dev.usher.foundation.time.FreePorts;
 import dev.usher.gateway.data.ingress.ServerSockets;
 import dev.usher.gateway.testkit.RawClient;
-import dev.usher.membership.address.HostAndPort;
-import dev.usher.membership.time.FreePorts;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import java.net.SocketTimeoutException;

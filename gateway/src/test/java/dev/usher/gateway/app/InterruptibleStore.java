@@ -1,11 +1,11 @@
 package dev.usher.gateway.app;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.control.store.StoreUnavailableException.Reason;
 import dev.usher.gateway.control.store.sql.SqlStore;
 import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation.Sqlite;
-import dev.usher.membership.time.Ticker;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;

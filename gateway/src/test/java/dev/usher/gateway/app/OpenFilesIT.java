@@ -3,6 +3,7 @@ package dev.usher.gateway.app;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.testkit.AdminApi;
 import dev.usher.gateway.testkit.ExternalProgram;
 import dev.usher.gateway.testkit.JavaProcess;
@@ -10,7 +11,6 @@ import dev.usher.gateway.testkit.LocalPorts;
 import dev.usher.gateway.testkit.RawHttp2Connection;
 import dev.usher.gateway.testkit.Sockets;
 import dev.usher.gateway.testkit.UdpPeer;
-import dev.usher.membership.time.Eventually;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

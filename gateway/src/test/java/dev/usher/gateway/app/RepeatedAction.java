@@ -1,6 +1,6 @@
 package dev.usher.gateway.app;
 
-import dev.usher.membership.time.Eventually;
+import dev.usher.foundation.time.Eventually;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;

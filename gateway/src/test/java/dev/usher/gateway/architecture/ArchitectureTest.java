@@ -26,14 +26,14 @@ class ArchitectureTest {
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .withImportOption(location -> !location.contains("-tests.jar"))
-            .importPackages("dev.usher.gateway", "dev.usher.membership");
+            .importPackages("dev.usher.foundation", "dev.usher.gateway", "dev.usher.membership");
     private static final JavaClasses BAD_CLASSES =
             new ClassFileImporter().importPackages("dev.usher.gateway.architecture.bad");
 
     @Test
     void allModulesAreChecked() {
         assertThat(CLASSES.size()).isGreaterThan(100);
-        assertThat(CLASSES.containPackage("dev.usher.membership.time")).isTrue();
+        assertThat(CLASSES.containPackage("dev.usher.foundation.time")).isTrue();
         assertThat(CLASSES.containPackage("dev.usher.gateway.architecture")).isFalse();
     }
 
@@ -105,7 +105,7 @@ class ArchitectureTest {
     private static ArchRule clockAccess() {
         return noClasses()
                 .that()
-                .resideOutsideOfPackage("dev.usher.membership.time..")
+                .resideOutsideOfPackage("dev.usher.foundation.time..")
                 .should()
                 .accessTargetWhere(new ClockAccessRule());
     }

@@ -38,32 +38,32 @@ record PackageRules(String root) {
                             "gateway.core.net",
                             "membership.protocol",
                             "membership.mesh",
-                            "membership.configreader")),
-            Map.entry("gateway.data.state", List.of("gateway.core", "membership.time")),
+                            "foundation.configreader")),
+            Map.entry("gateway.data.state", List.of("gateway.core", "foundation.time")),
             Map.entry("gateway.data.ingress", List.of("gateway.core")),
             Map.entry("gateway.data.acl", List.of("gateway.core")),
             Map.entry("gateway.data.auth", List.of("gateway.core")),
             Map.entry("gateway.data.route", List.of("gateway.core")),
             Map.entry("gateway.data.balance", List.of("gateway.core", "gateway.data.state")),
-            Map.entry("gateway.data.limit", List.of("gateway.core", "membership.time")),
+            Map.entry("gateway.data.limit", List.of("gateway.core", "foundation.time")),
             Map.entry("gateway.data.explain", List.of("gateway.core", "gateway.data.state", "gateway.data.relay.http")),
-            Map.entry("gateway.data.tracing", List.of("gateway.core", "membership.configreader")),
+            Map.entry("gateway.data.tracing", List.of("gateway.core", "foundation.configreader")),
             Map.entry("gateway.data.tls", List.of("gateway.core")),
             Map.entry(
                     "gateway.data.relay",
-                    List.of("gateway.core", "gateway.data.state", "membership.probe", "membership.time")),
+                    List.of("gateway.core", "gateway.data.state", "foundation.probe", "foundation.time")),
             Map.entry(
                     "gateway.data.health",
-                    List.of("gateway.core", "gateway.data.state", "membership.probe", "membership.time")),
-            Map.entry("gateway.data.drain", List.of("gateway.core", "gateway.data.state", "membership.time")),
-            Map.entry("gateway.data.observability", List.of("gateway.core", "gateway.data.state", "membership.time")),
-            Map.entry("gateway.data.pipeline", List.of("gateway.core", "gateway.data", "membership.time")),
+                    List.of("gateway.core", "gateway.data.state", "foundation.probe", "foundation.time")),
+            Map.entry("gateway.data.drain", List.of("gateway.core", "gateway.data.state", "foundation.time")),
+            Map.entry("gateway.data.observability", List.of("gateway.core", "gateway.data.state", "foundation.time")),
+            Map.entry("gateway.data.pipeline", List.of("gateway.core", "gateway.data", "foundation.time")),
             Map.entry(
                     "gateway.control.store",
-                    List.of("gateway.core", "membership.files", "membership.configreader", "membership.time")),
+                    List.of("gateway.core", "foundation.files", "foundation.configreader", "foundation.time")),
             Map.entry(
                     "gateway.control.change",
-                    List.of("gateway.core", "gateway.control.store", "membership.configreader", "membership.time")),
+                    List.of("gateway.core", "gateway.control.store", "foundation.configreader", "foundation.time")),
             Map.entry(
                     "gateway.control.cluster",
                     List.of(
@@ -72,16 +72,16 @@ record PackageRules(String root) {
                             "gateway.control.change",
                             "membership.protocol",
                             "membership.mesh",
-                            "membership.configreader",
-                            "membership.time")),
+                            "foundation.configreader",
+                            "foundation.time")),
             Map.entry(
                     "gateway.control.token",
                     List.of(
                             "gateway.core",
                             "gateway.control.store",
                             "gateway.control.change",
-                            "membership.configreader",
-                            "membership.time")),
+                            "foundation.configreader",
+                            "foundation.time")),
             Map.entry("gateway.control.authentication", storeUserImports("authentication")),
             Map.entry(
                     "gateway.control.roster",
@@ -90,10 +90,10 @@ record PackageRules(String root) {
                             "membership.protocol",
                             "membership.discovery",
                             "membership.mesh",
-                            "membership.time")),
+                            "foundation.time")),
             Map.entry(
                     "gateway.control.certificate",
-                    List.of("gateway.core", "gateway.control.store", "membership.mesh", "membership.time")),
+                    List.of("gateway.core", "gateway.control.store", "membership.mesh", "foundation.time")),
             Map.entry(
                     "gateway.control.channel",
                     List.of(
@@ -103,7 +103,7 @@ record PackageRules(String root) {
                             "gateway.control.store",
                             "membership.protocol",
                             "membership.mesh",
-                            "membership.time")),
+                            "foundation.time")),
             Map.entry(
                     "gateway.control.condition",
                     List.of("gateway.core", "gateway.control.cluster", "gateway.control.store")),
@@ -115,8 +115,8 @@ record PackageRules(String root) {
                             "gateway.control.cluster",
                             "gateway.control.condition",
                             "gateway.control.store",
-                            "membership.probe",
-                            "membership.time")),
+                            "foundation.probe",
+                            "foundation.time")),
             Map.entry(
                     "gateway.control.rollout",
                     List.of(
@@ -125,9 +125,9 @@ record PackageRules(String root) {
                             "gateway.control.change",
                             "gateway.control.cluster",
                             "gateway.control.channel",
-                            "membership.configreader",
+                            "foundation.configreader",
                             "membership.protocol",
-                            "membership.time")),
+                            "foundation.time")),
             Map.entry(
                     "gateway.control.publish",
                     List.of(
@@ -135,33 +135,33 @@ record PackageRules(String root) {
                             "gateway.control.cluster",
                             "gateway.control.token",
                             "gateway.control.roster",
-                            "membership.time")),
+                            "foundation.time")),
             Map.entry(
                     "gateway.control.api",
                     List.of(
                             "gateway.core",
                             "gateway.control",
                             "membership.mesh",
-                            "membership.configreader",
-                            "membership.time")),
+                            "foundation.configreader",
+                            "foundation.time")),
             Map.entry("gateway.control.console", List.of()),
-            Map.entry("gateway.app", List.of("gateway", "membership")),
-            Map.entry("membership.address", List.of("membership.time")),
-            Map.entry("membership.log", List.of("membership.time")),
+            Map.entry("gateway.app", List.of("gateway", "membership", "foundation")),
+            Map.entry("foundation.address", List.of("foundation.time")),
+            Map.entry("foundation.log", List.of("foundation.time")),
             Map.entry("membership.protocol", List.of()),
-            Map.entry("membership.time", List.of()),
-            Map.entry("membership.configreader", List.of()),
-            Map.entry("membership.probe", List.of("membership.time")),
-            Map.entry("membership.files", List.of()),
-            Map.entry("membership.systemd", List.of()),
+            Map.entry("foundation.time", List.of()),
+            Map.entry("foundation.configreader", List.of()),
+            Map.entry("foundation.probe", List.of("foundation.time")),
+            Map.entry("foundation.files", List.of()),
+            Map.entry("foundation.systemd", List.of()),
             Map.entry(
                     "membership.config",
-                    List.of("membership.protocol", "membership.mesh", "membership.channel", "membership.configreader")),
-            Map.entry("membership.mesh", List.of("membership.protocol", "membership.time")),
-            Map.entry("membership.discovery", List.of("membership.protocol", "membership.mesh", "membership.time")),
+                    List.of("membership.protocol", "membership.mesh", "membership.channel", "foundation.configreader")),
+            Map.entry("membership.mesh", List.of("membership.protocol", "foundation.time")),
+            Map.entry("membership.discovery", List.of("membership.protocol", "membership.mesh", "foundation.time")),
             Map.entry(
                     "membership.channel",
-                    List.of("membership.protocol", "membership.files", "membership.mesh", "membership.time")),
+                    List.of("membership.protocol", "foundation.files", "membership.mesh", "foundation.time")),
             Map.entry(
                     "membership.hazelcast",
                     List.of(
@@ -169,22 +169,22 @@ record PackageRules(String root) {
                             "membership.config",
                             "membership.discovery",
                             "membership.mesh",
-                            "membership.time")),
+                            "foundation.time")),
             Map.entry("membership.statemachine", List.of("membership.protocol")),
             Map.entry(
                     "membership.update",
                     List.of(
-                            "membership.configreader",
+                            "foundation.configreader",
                             "membership.config",
-                            "membership.files",
-                            "membership.probe",
+                            "foundation.files",
+                            "foundation.probe",
                             "membership.protocol",
                             "membership.statemachine",
-                            "membership.time")),
-            Map.entry("membership.app", List.of("membership")));
+                            "foundation.time")),
+            Map.entry("membership.app", List.of("membership", "foundation")));
 
     /// Packages that every other one may import.
-    private static final List<String> IMPORTED_EVERYWHERE = List.of("membership.address", "membership.log");
+    private static final List<String> IMPORTED_EVERYWHERE = List.of("foundation.address", "foundation.log");
 
     private static final Map<String, List<String>> LIBRARY_IMPORTERS = Map.ofEntries(
             Map.entry("com.cronutils", List.of("gateway.core.config")),
@@ -195,8 +195,8 @@ record PackageRules(String root) {
             Map.entry("org.flywaydb", List.of("gateway.control.store.sql")),
             Map.entry("org.sqlite", List.of("gateway.control.store.sql")),
             Map.entry("org.postgresql", List.of("gateway.control.store.sql")),
-            Map.entry("com.fasterxml.jackson", List.of("membership.configreader")),
-            Map.entry("org.snakeyaml", List.of("membership.configreader")),
+            Map.entry("com.fasterxml.jackson", List.of("foundation.configreader")),
+            Map.entry("org.snakeyaml", List.of("foundation.configreader")),
             Map.entry("io.micrometer", List.of("gateway.data.observability", "gateway.app")),
             Map.entry("io.prometheus", List.of("gateway.data.observability", "gateway.app")),
             Map.entry("io.opentelemetry", List.of("gateway.data.tracing")),
@@ -216,7 +216,7 @@ record PackageRules(String root) {
                 "gateway.control.store",
                 "gateway.control.change",
                 "gateway.control." + packageName,
-                "membership.time");
+                "foundation.time");
     }
 
     /// A class must be in a package of the table, and import only what that package may.
@@ -268,7 +268,7 @@ record PackageRules(String root) {
 
     private static boolean mayImport(String importer, String target) {
         return within(target, importer)
-                || !importer.equals("membership.time") && IMPORTED_EVERYWHERE.contains(target)
+                || !importer.equals("foundation.time") && IMPORTED_EVERYWHERE.contains(target)
                 || ALLOWED_IMPORTS.getOrDefault(importer, List.of()).stream()
                         .anyMatch(allowed -> within(target, allowed));
     }

@@ -61,7 +61,7 @@ class TidyTest {
     @Test
     void allModulesAreChecked() {
         assertThat(sources).hasSizeGreaterThan(100);
-        assertThat(sources).anyMatch(file -> file.endsWith("membership/time/Ticker.java"));
+        assertThat(sources).anyMatch(file -> file.endsWith("foundation/time/Ticker.java"));
         assertThat(sources).anyMatch(file -> file.endsWith("gateway/architecture/TidyTest.java"));
     }
 

@@ -2,9 +2,9 @@ package dev.usher.gateway.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.address.HostAndPort;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.testkit.TestCertificates;
-import dev.usher.membership.address.HostAndPort;
 import dev.usher.membership.config.SidecarSettings;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

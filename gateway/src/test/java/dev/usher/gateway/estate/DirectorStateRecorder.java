@@ -1,7 +1,7 @@
 package dev.usher.gateway.estate;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.testkit.AdminApi;
-import dev.usher.membership.time.Ticker;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

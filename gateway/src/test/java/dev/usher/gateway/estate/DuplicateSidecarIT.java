@@ -2,11 +2,11 @@ package dev.usher.gateway.estate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.testkit.JavaProcess;
 import dev.usher.gateway.testkit.LocalPorts;
 import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.membership.app.SidecarMain;
-import dev.usher.membership.time.Eventually;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;

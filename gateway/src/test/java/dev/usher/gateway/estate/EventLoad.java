@@ -1,6 +1,6 @@
 package dev.usher.gateway.estate;
 
-import dev.usher.membership.time.Ticker;
+import dev.usher.foundation.time.Ticker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.usher.gateway.estate;
 
-import dev.usher.membership.time.Eventually;
-import dev.usher.membership.time.Ticker;
+import dev.usher.foundation.time.Eventually;
+import dev.usher.foundation.time.Ticker;
 import java.time.Duration;
 
 /// Kills, stops and drains Directors and kills a sidecar, one after the other, while events are sent. Each

@@ -2,11 +2,11 @@ package dev.usher.gateway.estate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Eventually;
+import dev.usher.foundation.time.FreePorts;
 import dev.usher.gateway.testkit.GatewayProcess;
 import dev.usher.gateway.testkit.LocalPorts;
 import dev.usher.membership.protocol.RosterConstants;
-import dev.usher.membership.time.Eventually;
-import dev.usher.membership.time.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

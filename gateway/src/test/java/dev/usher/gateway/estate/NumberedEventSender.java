@@ -1,7 +1,7 @@
 package dev.usher.gateway.estate;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.testkit.SimpleHttpHead;
-import dev.usher.membership.time.Ticker;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;

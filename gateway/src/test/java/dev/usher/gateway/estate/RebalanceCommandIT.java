@@ -2,13 +2,13 @@ package dev.usher.gateway.estate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.testkit.AdminApi;
 import dev.usher.gateway.testkit.GatewayProcess;
 import dev.usher.gateway.testkit.LocalPorts;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestPostgresql;
 import dev.usher.gateway.testkit.WebSocketFleet;
-import dev.usher.membership.time.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package dev.usher.gateway.estate;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.app.Usher;
 import dev.usher.gateway.app.takeover.CommandSocketClient;
 import dev.usher.gateway.core.model.TokenValue;
@@ -14,7 +15,6 @@ import dev.usher.gateway.testkit.Release;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.gateway.testkit.UdpPeer;
-import dev.usher.membership.time.Eventually;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -2,12 +2,12 @@ package dev.usher.gateway.estate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.testkit.GatewayProcess;
 import dev.usher.gateway.testkit.LocalPorts;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.RawHttp2Connection;
 import dev.usher.gateway.testkit.RecordingDirector;
-import dev.usher.membership.time.Eventually;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.io.IOException;
 import java.net.InetAddress;

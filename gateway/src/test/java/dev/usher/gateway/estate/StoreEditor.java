@@ -1,5 +1,7 @@
 package dev.usher.gateway.estate;
 
+import dev.usher.foundation.time.FreePorts;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.change.ChangeResult;
 import dev.usher.gateway.control.cluster.ClusterEditor;
@@ -14,8 +16,6 @@ import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.testkit.StubDirector;
-import dev.usher.membership.time.FreePorts;
-import dev.usher.membership.time.Ticker;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;

@@ -2,13 +2,13 @@ package dev.usher.gateway.estate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.testkit.GatewayProcess;
 import dev.usher.gateway.testkit.LocalPorts;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.gateway.testkit.TestPostgresql;
-import dev.usher.membership.time.Eventually;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;

@@ -5,9 +5,9 @@ import static dev.usher.gateway.testkit.Sockets.readToEnd;
 import static dev.usher.gateway.testkit.Sockets.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.FreePorts;
 import dev.usher.gateway.testkit.GatewayProcess;
 import dev.usher.gateway.testkit.LocalPorts;
-import dev.usher.membership.time.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.IntStream;

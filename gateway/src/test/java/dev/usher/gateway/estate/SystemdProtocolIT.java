@@ -3,9 +3,9 @@ package dev.usher.gateway.estate;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.UdpPeer;
-import dev.usher.membership.time.Eventually;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.unix.DomainSocketAddress;
 import io.netty.channel.unix.Socket;

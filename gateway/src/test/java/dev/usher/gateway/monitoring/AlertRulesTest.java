@@ -4,11 +4,11 @@ import static dev.usher.gateway.monitoring.MonitoringFiles.objects;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.app.Usher;
 import dev.usher.gateway.app.cli.CommandEnvironment;
 import dev.usher.gateway.app.cli.Terminal;
 import dev.usher.gateway.testkit.ExternalProgram;
-import dev.usher.membership.time.FakeTicker;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.security.SecureRandom;

@@ -3,10 +3,10 @@ package dev.usher.gateway.monitoring;
 import static dev.usher.gateway.monitoring.MonitoringFiles.objects;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.testkit.ExternalProgram;
 import dev.usher.gateway.testkit.LocalPorts;
 import dev.usher.gateway.testkit.TestCertificates;
-import dev.usher.membership.time.Eventually;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.app.Usher;
 import dev.usher.gateway.core.model.TokenValue;
 import dev.usher.gateway.testkit.AdminApi;
@@ -14,7 +15,6 @@ import dev.usher.gateway.testkit.LocalPorts;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestCertificates;
-import dev.usher.membership.time.Ticker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramPacket;

@@ -3,10 +3,10 @@ package dev.usher.gateway.monitoring;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.testkit.AdminApi;
 import dev.usher.gateway.testkit.ExternalProgram;
 import dev.usher.gateway.testkit.TestCertificates;
-import dev.usher.membership.time.Eventually;
 import io.vertx.core.json.JsonObject;
 import java.net.URLEncoder;
 import java.nio.file.Path;

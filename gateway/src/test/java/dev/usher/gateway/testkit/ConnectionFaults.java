@@ -1,7 +1,7 @@
 package dev.usher.gateway.testkit;
 
-import dev.usher.membership.time.FreePorts;
-import dev.usher.membership.time.Ticker;
+import dev.usher.foundation.time.FreePorts;
+import dev.usher.foundation.time.Ticker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;

@@ -1,9 +1,9 @@
 package dev.usher.gateway.testkit;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.app.Usher;
 import dev.usher.gateway.core.model.Permission;
 import dev.usher.gateway.core.model.TokenValue;
-import dev.usher.membership.time.Eventually;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.usher.gateway.testkit;
 
+import dev.usher.foundation.time.AotCacheFlags;
 import dev.usher.gateway.app.Usher;
 import dev.usher.membership.app.SidecarMain;
-import dev.usher.membership.time.AotCacheFlags;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

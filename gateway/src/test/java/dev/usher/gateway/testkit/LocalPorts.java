@@ -1,6 +1,6 @@
 package dev.usher.gateway.testkit;
 
-import dev.usher.membership.time.FreePorts;
+import dev.usher.foundation.time.FreePorts;
 
 /// Reserves ports for processes whose port must be known before they start, or stay the same after a restart.
 /// [FreePorts] holds them until this JVM ends.

@@ -1,6 +1,6 @@
 package dev.usher.gateway.testkit;
 
-import dev.usher.membership.time.Ticker;
+import dev.usher.foundation.time.Ticker;
 import java.io.BufferedInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;

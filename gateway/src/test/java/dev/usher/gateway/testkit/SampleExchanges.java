@@ -1,5 +1,6 @@
 package dev.usher.gateway.testkit;
 
+import dev.usher.foundation.address.HostAndPort;
 import dev.usher.gateway.core.config.ClusterPolicies;
 import dev.usher.gateway.core.config.HealthSettings;
 import dev.usher.gateway.core.config.HttpListenerSettings;
@@ -22,7 +23,6 @@ import dev.usher.gateway.core.net.IpRange;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
-import dev.usher.membership.address.HostAndPort;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;

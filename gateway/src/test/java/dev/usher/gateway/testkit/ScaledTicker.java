@@ -1,6 +1,6 @@
 package dev.usher.gateway.testkit;
 
-import dev.usher.membership.time.Ticker;
+import dev.usher.foundation.time.Ticker;
 import java.time.Duration;
 
 /// A monotonic clock that a test can stop or speed up, while the gateway's timers go on. *Thread-safe:* synchronized.

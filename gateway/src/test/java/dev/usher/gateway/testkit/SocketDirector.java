@@ -1,6 +1,6 @@
 package dev.usher.gateway.testkit;
 
-import dev.usher.membership.time.FreePorts;
+import dev.usher.foundation.time.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

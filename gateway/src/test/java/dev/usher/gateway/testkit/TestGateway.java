@@ -2,6 +2,8 @@ package dev.usher.gateway.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.config.UdpListenerSettings;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.RejectionCause;
@@ -32,8 +34,6 @@ import dev.usher.gateway.data.state.EndpointFailureListener;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.MessageCounters;
 import dev.usher.gateway.data.tls.CertificateLoadException;
-import dev.usher.membership.time.Ticker;
-import dev.usher.membership.time.Timers;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;

@@ -1,5 +1,6 @@
 package dev.usher.gateway.testkit;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.BalancingSettings;
 import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
 import dev.usher.gateway.core.config.GatewayConfiguration;
@@ -30,7 +31,6 @@ import dev.usher.gateway.core.snapshot.TokenDigestIndex;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
 import dev.usher.gateway.data.tracing.RequestTracer;
-import dev.usher.membership.time.Ticker;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;

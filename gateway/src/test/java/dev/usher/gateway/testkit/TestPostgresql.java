@@ -1,8 +1,8 @@
 package dev.usher.gateway.testkit;
 
+import dev.usher.foundation.configreader.SecretText;
+import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
-import dev.usher.membership.configreader.SecretText;
-import dev.usher.membership.time.Eventually;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

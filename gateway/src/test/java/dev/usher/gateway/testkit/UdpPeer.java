@@ -2,7 +2,7 @@ package dev.usher.gateway.testkit;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.usher.membership.time.FreePorts;
+import dev.usher.foundation.time.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramPacket;

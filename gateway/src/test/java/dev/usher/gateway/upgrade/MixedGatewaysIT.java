@@ -4,13 +4,13 @@ import static dev.usher.gateway.upgrade.RecordedInstallation.LIMIT;
 import static dev.usher.gateway.upgrade.RecordedInstallation.POSTGRESQL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.testkit.AdminApi;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.Release;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestPostgresql;
-import dev.usher.membership.time.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;

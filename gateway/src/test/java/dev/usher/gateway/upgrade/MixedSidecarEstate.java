@@ -2,6 +2,7 @@ package dev.usher.gateway.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.app.Usher;
 import dev.usher.gateway.core.model.TokenValue;
 import dev.usher.gateway.testkit.AdminApi;
@@ -11,7 +12,6 @@ import dev.usher.gateway.testkit.Release;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.membership.mesh.TestMeshAuthority;
-import dev.usher.membership.time.Eventually;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.security.SecureRandom;

@@ -3,10 +3,10 @@ package dev.usher.gateway.upgrade;
 import static dev.usher.gateway.upgrade.RecordedInstallation.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.testkit.JavaProcess;
 import dev.usher.gateway.testkit.Release;
 import dev.usher.gateway.testkit.StubDirector;
-import dev.usher.membership.time.Eventually;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -2,6 +2,7 @@ package dev.usher.gateway.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.app.Usher;
 import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.testkit.AdminApi;
@@ -11,7 +12,6 @@ import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.Release;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestPostgresql;
-import dev.usher.membership.time.Eventually;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -5,6 +5,8 @@ import static dev.usher.gateway.upgrade.RecordedInstallation.POSTGRESQL;
 import static dev.usher.gateway.upgrade.RecordedInstallation.SQLITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Eventually;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.certificate.CertificateAuthority;
 import dev.usher.gateway.control.certificate.SidecarAccessDecision;
 import dev.usher.gateway.control.store.EncryptionKeyLoader;
@@ -16,8 +18,6 @@ import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.testkit.Release;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestPostgresql;
-import dev.usher.membership.time.Eventually;
-import dev.usher.membership.time.Ticker;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;

@@ -2,13 +2,13 @@ package dev.usher.interop.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Eventually;
+import dev.usher.foundation.time.FreePorts;
 import dev.usher.gateway.control.authentication.Argon2;
 import dev.usher.gateway.core.model.PasswordHash;
 import dev.usher.gateway.core.model.TokenValue;
 import dev.usher.interop.ChildJvm;
 import dev.usher.membership.mesh.TestMeshAuthority;
-import dev.usher.membership.time.Eventually;
-import dev.usher.membership.time.FreePorts;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;

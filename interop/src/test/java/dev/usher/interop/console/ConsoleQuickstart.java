@@ -2,9 +2,9 @@ package dev.usher.interop.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Eventually;
+import dev.usher.foundation.time.QuickstartOffsets;
 import dev.usher.interop.ChildJvm;
-import dev.usher.membership.time.Eventually;
-import dev.usher.membership.time.QuickstartOffsets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

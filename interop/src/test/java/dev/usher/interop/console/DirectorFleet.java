@@ -1,8 +1,8 @@
 package dev.usher.interop.console;
 
+import dev.usher.foundation.time.FreePorts;
 import dev.usher.interop.ChildJvm;
 import dev.usher.membership.app.ManySidecarsProcess;
-import dev.usher.membership.time.FreePorts;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;

@@ -1,8 +1,8 @@
 package dev.usher.interop.console;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.usher.foundation.time.FreePorts;
 import dev.usher.interop.ChildJvm;
-import dev.usher.membership.time.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -1,5 +1,6 @@
 package dev.usher.membership.app;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.membership.channel.ControlChannelClientListener;
 import dev.usher.membership.channel.SidecarIdentity;
 import dev.usher.membership.protocol.proto.Directive;
@@ -7,7 +8,6 @@ import dev.usher.membership.protocol.proto.Goodbye;
 import dev.usher.membership.protocol.proto.Heartbeat;
 import dev.usher.membership.protocol.proto.Welcome;
 import dev.usher.membership.statemachine.SidecarEvent;
-import dev.usher.membership.time.Ticker;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -1,5 +1,7 @@
 package dev.usher.membership.app;
 
+import dev.usher.foundation.time.Backoff;
+import dev.usher.foundation.time.Timers.ScheduledTask;
 import dev.usher.membership.config.SidecarClusterSettings;
 import dev.usher.membership.config.SidecarConfigDirectorEntry;
 import dev.usher.membership.hazelcast.HazelcastMember;
@@ -7,8 +9,6 @@ import dev.usher.membership.hazelcast.HazelcastMemberListener;
 import dev.usher.membership.protocol.proto.DirectorReport;
 import dev.usher.membership.statemachine.RosterPublishSchedule;
 import dev.usher.membership.statemachine.SidecarEvent;
-import dev.usher.membership.time.Backoff;
-import dev.usher.membership.time.Timers.ScheduledTask;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;

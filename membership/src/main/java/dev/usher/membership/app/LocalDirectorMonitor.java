@@ -1,17 +1,17 @@
 package dev.usher.membership.app;
 
+import dev.usher.foundation.probe.PeriodicProbe;
+import dev.usher.foundation.probe.Probe;
+import dev.usher.foundation.probe.ProbeIntervalAndThresholds;
+import dev.usher.foundation.probe.ProbeResult;
+import dev.usher.foundation.probe.ProbeTarget;
+import dev.usher.foundation.probe.ProbeTimeouts;
+import dev.usher.foundation.probe.ProbedHealth;
+import dev.usher.foundation.probe.UnverifiedTls;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.membership.config.ProbeSettings;
 import dev.usher.membership.config.SidecarConfigDirectorEntry;
-import dev.usher.membership.probe.PeriodicProbe;
-import dev.usher.membership.probe.Probe;
-import dev.usher.membership.probe.ProbeIntervalAndThresholds;
-import dev.usher.membership.probe.ProbeResult;
-import dev.usher.membership.probe.ProbeTarget;
-import dev.usher.membership.probe.ProbeTimeouts;
-import dev.usher.membership.probe.ProbedHealth;
-import dev.usher.membership.probe.UnverifiedTls;
 import dev.usher.membership.statemachine.SidecarEvent;
-import dev.usher.membership.time.Ticker;
 import dev.usher.membership.update.DirectorUpdater;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

@@ -1,10 +1,10 @@
 package dev.usher.membership.app;
 
+import dev.usher.foundation.configreader.ConfigException;
+import dev.usher.foundation.systemd.SystemdNotifier;
 import dev.usher.membership.channel.GrpcControlChannelClient;
 import dev.usher.membership.config.SidecarSettings;
-import dev.usher.membership.configreader.ConfigException;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
-import dev.usher.membership.systemd.SystemdNotifier;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.System.Logger.Level;

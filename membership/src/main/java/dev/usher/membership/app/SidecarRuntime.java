@@ -1,5 +1,6 @@
 package dev.usher.membership.app;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.membership.channel.ControlChannelClient;
 import dev.usher.membership.channel.ControlChannelClientSettings;
 import dev.usher.membership.config.ClusterSettingsFromGateway;
@@ -20,7 +21,6 @@ import dev.usher.membership.protocol.proto.UpdateStep.Phase;
 import dev.usher.membership.statemachine.SidecarAction;
 import dev.usher.membership.statemachine.SidecarEvent;
 import dev.usher.membership.statemachine.SidecarStateMachine;
-import dev.usher.membership.time.Ticker;
 import dev.usher.membership.update.DirectorUpdater;
 import java.io.IOException;
 import java.lang.System.Logger;

@@ -1,8 +1,8 @@
 package dev.usher.membership.app;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.usher.foundation.files.DurableFile;
 import dev.usher.membership.channel.SidecarIdentity;
-import dev.usher.membership.files.DurableFile;
 import dev.usher.membership.protocol.proto.SidecarState;
 import java.io.IOException;
 import java.lang.System.Logger;

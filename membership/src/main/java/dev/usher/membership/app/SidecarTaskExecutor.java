@@ -1,6 +1,6 @@
 package dev.usher.membership.app;
 
-import dev.usher.membership.time.Timers;
+import dev.usher.foundation.time.Timers;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.Executors;

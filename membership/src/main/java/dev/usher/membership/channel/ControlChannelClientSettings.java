@@ -1,6 +1,6 @@
 package dev.usher.membership.channel;
 
-import dev.usher.membership.address.HostAndPort;
+import dev.usher.foundation.address.HostAndPort;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

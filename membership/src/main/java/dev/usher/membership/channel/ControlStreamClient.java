@@ -1,14 +1,14 @@
 package dev.usher.membership.channel;
 
+import dev.usher.foundation.log.ProblemMemory;
+import dev.usher.foundation.time.Backoff;
+import dev.usher.foundation.time.Timers.ScheduledTask;
 import dev.usher.membership.channel.SidecarIdentityFile.StoredIdentity;
-import dev.usher.membership.log.ProblemMemory;
 import dev.usher.membership.mesh.PemBlocks;
 import dev.usher.membership.protocol.proto.Ack;
 import dev.usher.membership.protocol.proto.FromGateway;
 import dev.usher.membership.protocol.proto.FromSidecar;
 import dev.usher.membership.protocol.proto.ShutdownNotice;
-import dev.usher.membership.time.Backoff;
-import dev.usher.membership.time.Timers.ScheduledTask;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;

@@ -1,6 +1,6 @@
 package dev.usher.membership.channel;
 
-import dev.usher.membership.address.HostLookup;
+import dev.usher.foundation.address.HostLookup;
 import dev.usher.membership.channel.ControlChannelClientSettings.GatewayAddress;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

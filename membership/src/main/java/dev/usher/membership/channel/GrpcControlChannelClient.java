@@ -1,10 +1,10 @@
 package dev.usher.membership.channel;
 
+import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import dev.usher.membership.channel.SidecarIdentityFile.StoredIdentity;
 import dev.usher.membership.protocol.proto.Ack;
 import dev.usher.membership.protocol.proto.Hello;
-import dev.usher.membership.time.Ticker;
-import dev.usher.membership.time.Timers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

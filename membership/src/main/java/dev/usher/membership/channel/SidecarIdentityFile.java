@@ -1,6 +1,6 @@
 package dev.usher.membership.channel;
 
-import dev.usher.membership.files.DurableFile;
+import dev.usher.foundation.files.DurableFile;
 import dev.usher.membership.mesh.PemBlocks;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

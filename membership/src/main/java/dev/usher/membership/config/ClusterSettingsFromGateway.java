@@ -1,7 +1,7 @@
 package dev.usher.membership.config;
 
-import dev.usher.membership.address.HostSyntax;
-import dev.usher.membership.address.NameSyntax;
+import dev.usher.foundation.address.HostSyntax;
+import dev.usher.foundation.address.NameSyntax;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
 import dev.usher.membership.protocol.DirectorQuorum;
 import dev.usher.membership.protocol.proto.ClusterConfiguration;

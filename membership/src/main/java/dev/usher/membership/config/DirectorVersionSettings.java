@@ -1,6 +1,6 @@
 package dev.usher.membership.config;
 
-import dev.usher.membership.configreader.ConfigSection;
+import dev.usher.foundation.configreader.ConfigSection;
 import java.util.List;
 
 /// Where the Director's version comes from. *Immutable.*

@@ -1,9 +1,9 @@
 package dev.usher.membership.config;
 
-import dev.usher.membership.address.HostSyntax;
-import dev.usher.membership.address.NameSyntax;
-import dev.usher.membership.configreader.ConfigSection;
-import dev.usher.membership.configreader.TypedText;
+import dev.usher.foundation.address.HostSyntax;
+import dev.usher.foundation.address.NameSyntax;
+import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.foundation.configreader.TypedText;
 import dev.usher.membership.protocol.RosterConstants;
 import java.util.LinkedHashMap;
 import java.util.Map;

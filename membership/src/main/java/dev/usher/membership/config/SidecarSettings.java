@@ -1,14 +1,14 @@
 package dev.usher.membership.config;
 
-import dev.usher.membership.address.HostAndPort;
-import dev.usher.membership.address.NameSyntax;
+import dev.usher.foundation.address.HostAndPort;
+import dev.usher.foundation.address.NameSyntax;
+import dev.usher.foundation.configreader.ConfigException;
+import dev.usher.foundation.configreader.ConfigReader;
+import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.foundation.configreader.LoadedConfig;
+import dev.usher.foundation.configreader.SecretText;
+import dev.usher.foundation.configreader.TypedText;
 import dev.usher.membership.channel.ControlChannelClientSettings.GatewayAddress;
-import dev.usher.membership.configreader.ConfigException;
-import dev.usher.membership.configreader.ConfigReader;
-import dev.usher.membership.configreader.ConfigSection;
-import dev.usher.membership.configreader.LoadedConfig;
-import dev.usher.membership.configreader.SecretText;
-import dev.usher.membership.configreader.TypedText;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.usher.membership.config;
 
-import dev.usher.membership.configreader.ConfigSection;
+import dev.usher.foundation.configreader.ConfigSection;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.usher.membership.discovery;
 
-import dev.usher.membership.address.HostLookup;
-import dev.usher.membership.address.HostSockets;
+import dev.usher.foundation.address.HostLookup;
+import dev.usher.foundation.address.HostSockets;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.membership.mesh.SidecarMeshAddress;
 import dev.usher.membership.mesh.SidecarMeshNode;
 import dev.usher.membership.protocol.RosterConstants;
 import dev.usher.membership.protocol.RosterProtocol;
-import dev.usher.membership.time.Ticker;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

@@ -1,7 +1,7 @@
 package dev.usher.membership.hazelcast;
 
+import dev.usher.foundation.time.Timers;
 import dev.usher.membership.mesh.MeshCredentials;
-import dev.usher.membership.time.Timers;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;

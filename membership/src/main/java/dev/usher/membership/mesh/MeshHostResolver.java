@@ -1,6 +1,6 @@
 package dev.usher.membership.mesh;
 
-import dev.usher.membership.address.HostLookup;
+import dev.usher.foundation.address.HostLookup;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

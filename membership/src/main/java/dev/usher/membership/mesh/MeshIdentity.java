@@ -1,6 +1,6 @@
 package dev.usher.membership.mesh;
 
-import dev.usher.membership.address.NameSyntax;
+import dev.usher.foundation.address.NameSyntax;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.usher.membership.mesh;
 
-import dev.usher.membership.log.LogThrottle;
-import dev.usher.membership.time.Ticker;
+import dev.usher.foundation.log.LogThrottle;
+import dev.usher.foundation.time.Ticker;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.EnumMap;

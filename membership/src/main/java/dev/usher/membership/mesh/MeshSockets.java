@@ -1,10 +1,10 @@
 package dev.usher.membership.mesh;
 
-import dev.usher.membership.address.HostLookup;
-import dev.usher.membership.address.HostSockets;
+import dev.usher.foundation.address.HostLookup;
+import dev.usher.foundation.address.HostSockets;
+import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import dev.usher.membership.mesh.MeshTlsHandshaker.AuthenticatedSocket;
-import dev.usher.membership.time.Ticker;
-import dev.usher.membership.time.Timers;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

@@ -1,6 +1,6 @@
 package dev.usher.membership.mesh;
 
-import dev.usher.membership.address.HostLookup;
+import dev.usher.foundation.address.HostLookup;
 import dev.usher.membership.mesh.MeshTlsHandshaker.AuthenticatedSocket;
 import java.io.IOException;
 import java.lang.System.Logger;

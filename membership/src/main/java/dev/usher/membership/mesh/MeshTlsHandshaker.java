@@ -1,6 +1,6 @@
 package dev.usher.membership.mesh;
 
-import dev.usher.membership.time.Timers;
+import dev.usher.foundation.time.Timers;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.usher.membership.mesh;
 
-import dev.usher.membership.time.Ticker;
-import dev.usher.membership.time.Timers;
+import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

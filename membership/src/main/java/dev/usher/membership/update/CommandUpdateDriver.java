@@ -1,10 +1,10 @@
 package dev.usher.membership.update;
 
-import dev.usher.membership.address.VersionSyntax;
+import dev.usher.foundation.address.VersionSyntax;
+import dev.usher.foundation.configreader.DurationAndSizeFormat;
+import dev.usher.foundation.files.DurableFile;
 import dev.usher.membership.config.ArgumentPlaceholders;
 import dev.usher.membership.config.UpdateDriverSettings;
-import dev.usher.membership.configreader.DurationAndSizeFormat;
-import dev.usher.membership.files.DurableFile;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.usher.membership.update;
 
-import dev.usher.membership.files.DurableFile;
-import dev.usher.membership.time.Ticker;
+import dev.usher.foundation.files.DurableFile;
+import dev.usher.foundation.time.Ticker;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

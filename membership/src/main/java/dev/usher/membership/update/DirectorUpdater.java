@@ -1,16 +1,16 @@
 package dev.usher.membership.update;
 
-import dev.usher.membership.address.VersionSyntax;
+import dev.usher.foundation.address.VersionSyntax;
+import dev.usher.foundation.configreader.DurationAndSizeFormat;
+import dev.usher.foundation.files.DurableFile;
+import dev.usher.foundation.log.ProblemMemory;
+import dev.usher.foundation.probe.ProbeResult;
+import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import dev.usher.membership.config.UpdateDriverSettings;
-import dev.usher.membership.configreader.DurationAndSizeFormat;
-import dev.usher.membership.files.DurableFile;
-import dev.usher.membership.log.ProblemMemory;
-import dev.usher.membership.probe.ProbeResult;
 import dev.usher.membership.protocol.proto.UpdateStep;
 import dev.usher.membership.protocol.proto.UpdateStep.Phase;
 import dev.usher.membership.statemachine.SidecarEvent;
-import dev.usher.membership.time.Ticker;
-import dev.usher.membership.time.Timers;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

@@ -1,6 +1,6 @@
 package dev.usher.membership.update;
 
-import dev.usher.membership.time.Ticker;
+import dev.usher.foundation.time.Ticker;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;

@@ -1,6 +1,6 @@
 package dev.usher.membership.update;
 
-import dev.usher.membership.log.ProblemMemory;
+import dev.usher.foundation.log.ProblemMemory;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.lang.System.Logger;

@@ -1,11 +1,11 @@
 package dev.usher.membership.update;
 
-import dev.usher.membership.address.VersionSyntax;
+import dev.usher.foundation.address.VersionSyntax;
+import dev.usher.foundation.files.DurableFile;
+import dev.usher.foundation.time.Backoff;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.membership.config.ArgumentPlaceholders;
 import dev.usher.membership.config.UpdateDriverSettings;
-import dev.usher.membership.files.DurableFile;
-import dev.usher.membership.time.Backoff;
-import dev.usher.membership.time.Ticker;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

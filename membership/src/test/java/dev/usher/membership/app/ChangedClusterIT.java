@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.sun.net.httpserver.HttpServer;
+import dev.usher.foundation.time.Eventually;
+import dev.usher.foundation.time.FreePorts;
 import dev.usher.membership.mesh.MeshCredentials;
 import dev.usher.membership.mesh.TestMeshAuthority;
 import dev.usher.membership.protocol.proto.ClusterConfiguration;
@@ -16,8 +18,6 @@ import dev.usher.membership.protocol.proto.MeshConfiguration;
 import dev.usher.membership.protocol.proto.ProbeConfiguration;
 import dev.usher.membership.protocol.proto.ProbeConfiguration.Check;
 import dev.usher.membership.protocol.proto.Release;
-import dev.usher.membership.time.Eventually;
-import dev.usher.membership.time.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -2,8 +2,8 @@ package dev.usher.membership.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.membership.config.DirectorVersionSettings;
-import dev.usher.membership.time.Eventually;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,10 +2,10 @@ package dev.usher.membership.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.membership.protocol.proto.Directive;
 import dev.usher.membership.protocol.proto.Heartbeat;
 import dev.usher.membership.statemachine.SidecarEvent;
-import dev.usher.membership.time.FakeTicker;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

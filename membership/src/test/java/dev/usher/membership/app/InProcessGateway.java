@@ -1,5 +1,6 @@
 package dev.usher.membership.app;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.membership.channel.ControlChannelClient;
 import dev.usher.membership.channel.ControlChannelClientListener;
 import dev.usher.membership.channel.ControlChannelClientSettings;
@@ -12,7 +13,6 @@ import dev.usher.membership.protocol.proto.Goodbye;
 import dev.usher.membership.protocol.proto.Hello;
 import dev.usher.membership.protocol.proto.Outcome;
 import dev.usher.membership.protocol.proto.Welcome;
-import dev.usher.membership.time.Eventually;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

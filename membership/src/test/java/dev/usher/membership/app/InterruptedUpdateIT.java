@@ -2,12 +2,12 @@ package dev.usher.membership.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Eventually;
+import dev.usher.foundation.time.FreePorts;
 import dev.usher.membership.protocol.proto.SidecarState;
 import dev.usher.membership.protocol.proto.Update;
 import dev.usher.membership.protocol.proto.UpdateStep;
 import dev.usher.membership.protocol.proto.UpdateStep.Phase;
-import dev.usher.membership.time.Eventually;
-import dev.usher.membership.time.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

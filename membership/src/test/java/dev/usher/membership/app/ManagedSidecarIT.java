@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.core.Hazelcast;
 import com.sun.net.httpserver.HttpServer;
+import dev.usher.foundation.time.Eventually;
+import dev.usher.foundation.time.FreePorts;
 import dev.usher.membership.channel.ControlChannelClientSettings.GatewayAddress;
 import dev.usher.membership.config.DirectorVersionSettings;
 import dev.usher.membership.config.SidecarSettings;
@@ -20,8 +22,6 @@ import dev.usher.membership.protocol.proto.ProbeConfiguration;
 import dev.usher.membership.protocol.proto.ProbeConfiguration.Check;
 import dev.usher.membership.protocol.proto.Release;
 import dev.usher.membership.protocol.proto.Undrain;
-import dev.usher.membership.time.Eventually;
-import dev.usher.membership.time.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

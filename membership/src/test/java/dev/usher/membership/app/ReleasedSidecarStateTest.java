@@ -2,8 +2,8 @@ package dev.usher.membership.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.ReleasedSidecarFolders;
 import dev.usher.membership.protocol.proto.DirectorConfiguration;
-import dev.usher.membership.time.ReleasedSidecarFolders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ReleasedSidecarStateTest {
 
     @ParameterizedTest
-    @MethodSource("dev.usher.membership.time.ReleasedSidecarFolders#all")
+    @MethodSource("dev.usher.foundation.time.ReleasedSidecarFolders#all")
     void theStateThatAReleaseWroteIsAllThere(Path recorded, @TempDir Path folder) throws IOException {
         ReleasedSidecarFolders.copy(recorded, folder);
 

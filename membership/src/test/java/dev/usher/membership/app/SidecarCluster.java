@@ -1,11 +1,11 @@
 package dev.usher.membership.app;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.usher.foundation.time.FreePorts;
 import dev.usher.membership.mesh.MeshCredentials;
 import dev.usher.membership.mesh.SidecarMeshAddress;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
 import dev.usher.membership.mesh.TestMeshAuthority;
-import dev.usher.membership.time.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

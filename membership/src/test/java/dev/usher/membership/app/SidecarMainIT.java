@@ -2,7 +2,7 @@ package dev.usher.membership.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.membership.time.FreePorts;
+import dev.usher.foundation.time.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -1,12 +1,12 @@
 package dev.usher.membership.app;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.membership.mesh.MeshCredentials;
 import dev.usher.membership.mesh.TestMeshAuthority;
 import dev.usher.membership.protocol.proto.Ack;
 import dev.usher.membership.protocol.proto.Directive;
 import dev.usher.membership.protocol.proto.Hello;
 import dev.usher.membership.protocol.proto.Outcome;
-import dev.usher.membership.time.Eventually;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -3,6 +3,8 @@ package dev.usher.membership.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.usher.foundation.time.Eventually;
+import dev.usher.foundation.time.FreePorts;
 import dev.usher.membership.channel.ControlChannelClientSettings.GatewayAddress;
 import dev.usher.membership.config.DirectorVersionSettings;
 import dev.usher.membership.config.SidecarSettings;
@@ -12,8 +14,6 @@ import dev.usher.membership.protocol.proto.ClusterConfiguration;
 import dev.usher.membership.protocol.proto.DirectorConfiguration;
 import dev.usher.membership.protocol.proto.MeshConfiguration;
 import dev.usher.membership.protocol.proto.SidecarState;
-import dev.usher.membership.time.Eventually;
-import dev.usher.membership.time.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

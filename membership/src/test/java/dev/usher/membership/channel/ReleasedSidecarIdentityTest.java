@@ -2,7 +2,7 @@ package dev.usher.membership.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.membership.time.ReleasedSidecarFolders;
+import dev.usher.foundation.time.ReleasedSidecarFolders;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.junit.jupiter.api.io.TempDir;
@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ReleasedSidecarIdentityTest {
 
     @ParameterizedTest
-    @MethodSource("dev.usher.membership.time.ReleasedSidecarFolders#all")
+    @MethodSource("dev.usher.foundation.time.ReleasedSidecarFolders#all")
     void theIdentityThatAReleaseWroteIsAllThere(Path recorded, @TempDir Path folder) throws Exception {
         ReleasedSidecarFolders.copy(recorded, folder);
 

@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usher.foundation.configreader.ConfigException;
+import dev.usher.foundation.configreader.ConfigReader;
+import dev.usher.foundation.configreader.LoadedConfig;
+import dev.usher.foundation.configreader.SecretText;
 import dev.usher.membership.channel.ControlChannelClientSettings.GatewayAddress;
-import dev.usher.membership.configreader.ConfigException;
-import dev.usher.membership.configreader.ConfigReader;
-import dev.usher.membership.configreader.LoadedConfig;
-import dev.usher.membership.configreader.SecretText;
 import dev.usher.membership.mesh.MeshCredentials;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
 import dev.usher.membership.mesh.TestMeshAuthority;

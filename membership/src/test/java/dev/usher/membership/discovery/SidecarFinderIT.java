@@ -2,8 +2,8 @@ package dev.usher.membership.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.membership.mesh.SidecarMeshAddress;
-import dev.usher.membership.time.Ticker;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.HexFormat;

@@ -2,9 +2,9 @@ package dev.usher.membership.hazelcast;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.membership.mesh.MeshCredentials;
 import dev.usher.membership.mesh.TestMeshAuthority;
-import dev.usher.membership.time.FakeTicker;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

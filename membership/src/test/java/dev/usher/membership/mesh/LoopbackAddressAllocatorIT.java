@@ -2,7 +2,7 @@ package dev.usher.membership.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.membership.time.ProcessStarts;
+import dev.usher.foundation.time.ProcessStarts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,7 @@ package dev.usher.membership.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.membership.time.Ticker;
+import dev.usher.foundation.time.Ticker;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package dev.usher.membership.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.membership.time.FakeTicker;
+import dev.usher.foundation.time.FakeTicker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.usher.membership.mesh;
 
-import dev.usher.membership.time.Eventually;
-import dev.usher.membership.time.FreePorts;
-import dev.usher.membership.time.Ticker;
+import dev.usher.foundation.time.Eventually;
+import dev.usher.foundation.time.FreePorts;
+import dev.usher.foundation.time.Ticker;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

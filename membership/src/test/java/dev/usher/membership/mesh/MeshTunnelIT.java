@@ -2,8 +2,8 @@ package dev.usher.membership.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.membership.time.Eventually;
-import dev.usher.membership.time.FakeTicker;
+import dev.usher.foundation.time.Eventually;
+import dev.usher.foundation.time.FakeTicker;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -3,7 +3,7 @@ package dev.usher.membership.mesh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.usher.membership.time.FakeTicker;
+import dev.usher.foundation.time.FakeTicker;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;

@@ -3,7 +3,7 @@ package dev.usher.membership.mesh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.usher.membership.time.Eventually;
+import dev.usher.foundation.time.Eventually;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;

@@ -2,7 +2,7 @@ package dev.usher.membership.statemachine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.membership.time.FakeTicker;
+import dev.usher.foundation.time.FakeTicker;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;

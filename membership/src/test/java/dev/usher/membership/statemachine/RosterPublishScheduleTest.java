@@ -2,9 +2,9 @@ package dev.usher.membership.statemachine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.membership.protocol.proto.DirectorReport;
 import dev.usher.membership.protocol.proto.DirectorState;
-import dev.usher.membership.time.FakeTicker;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -2,6 +2,7 @@ package dev.usher.membership.statemachine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.membership.protocol.proto.Ack;
 import dev.usher.membership.protocol.proto.ClusterConfiguration;
 import dev.usher.membership.protocol.proto.Configure;
@@ -21,7 +22,6 @@ import dev.usher.membership.statemachine.SidecarEvent.MembersChanged;
 import dev.usher.membership.statemachine.SidecarEvent.StopRequested;
 import dev.usher.membership.statemachine.SidecarEvent.Tick;
 import dev.usher.membership.statemachine.SidecarEvent.VersionRead;
-import dev.usher.membership.time.FakeTicker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

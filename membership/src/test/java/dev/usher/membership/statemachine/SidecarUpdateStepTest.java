@@ -2,6 +2,7 @@ package dev.usher.membership.statemachine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.membership.protocol.proto.Directive;
 import dev.usher.membership.protocol.proto.DirectorState;
 import dev.usher.membership.protocol.proto.GatewayDrain;
@@ -13,7 +14,6 @@ import dev.usher.membership.protocol.proto.Update;
 import dev.usher.membership.protocol.proto.Update.Order;
 import dev.usher.membership.protocol.proto.UpdateStep;
 import dev.usher.membership.protocol.proto.UpdateStep.Phase;
-import dev.usher.membership.time.FakeTicker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,14 +2,14 @@ package dev.usher.membership.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.files.DurableFile;
+import dev.usher.foundation.probe.ProbeResult;
+import dev.usher.foundation.time.Eventually;
 import dev.usher.membership.config.UpdateDriverSettings;
-import dev.usher.membership.files.DurableFile;
-import dev.usher.membership.probe.ProbeResult;
 import dev.usher.membership.protocol.proto.Update;
 import dev.usher.membership.protocol.proto.UpdateStep;
 import dev.usher.membership.protocol.proto.UpdateStep.Phase;
 import dev.usher.membership.statemachine.SidecarEvent;
-import dev.usher.membership.time.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

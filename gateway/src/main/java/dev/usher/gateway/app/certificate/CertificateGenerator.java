@@ -1,7 +1,7 @@
 package dev.usher.gateway.app.certificate;
 
+import dev.usher.foundation.address.HostSyntax;
 import dev.usher.gateway.core.config.PemCertificates;
-import dev.usher.membership.address.HostSyntax;
 import dev.usher.membership.mesh.PemBlocks;
 import java.io.IOException;
 import java.math.BigInteger;

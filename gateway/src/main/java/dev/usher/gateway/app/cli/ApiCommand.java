@@ -1,9 +1,9 @@
 package dev.usher.gateway.app.cli;
 
+import dev.usher.foundation.configreader.TypedPath;
+import dev.usher.foundation.configreader.TypedText;
 import dev.usher.gateway.app.cli.SavedContexts.Login;
 import dev.usher.gateway.app.client.AdminApiClient;
-import dev.usher.membership.configreader.TypedPath;
-import dev.usher.membership.configreader.TypedText;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;

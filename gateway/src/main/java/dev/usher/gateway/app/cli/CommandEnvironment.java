@@ -1,6 +1,6 @@
 package dev.usher.gateway.app.cli;
 
-import dev.usher.membership.time.Ticker;
+import dev.usher.foundation.time.Ticker;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.Map;

@@ -2,8 +2,8 @@ package dev.usher.gateway.app.cli;
 
 import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
 
+import dev.usher.foundation.configreader.ConfigMistakeWording;
 import dev.usher.gateway.app.client.AdminApiException;
-import dev.usher.membership.configreader.ConfigMistakeWording;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;

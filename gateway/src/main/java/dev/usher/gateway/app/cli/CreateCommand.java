@@ -2,9 +2,9 @@ package dev.usher.gateway.app.cli;
 
 import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
 
+import dev.usher.foundation.configreader.ConfigReader;
+import dev.usher.foundation.configreader.TypedText;
 import dev.usher.gateway.app.client.AdminApiClient;
-import dev.usher.membership.configreader.ConfigReader;
-import dev.usher.membership.configreader.TypedText;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

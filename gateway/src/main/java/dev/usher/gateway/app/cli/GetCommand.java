@@ -2,9 +2,9 @@ package dev.usher.gateway.app.cli;
 
 import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeText;
 
+import dev.usher.foundation.address.NameSyntax;
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.core.config.LogSettings.Format;
-import dev.usher.membership.address.NameSyntax;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.time.Duration;

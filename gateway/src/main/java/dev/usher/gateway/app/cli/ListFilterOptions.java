@@ -2,7 +2,7 @@ package dev.usher.gateway.app.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.usher.membership.time.Ticker;
+import dev.usher.foundation.time.Ticker;
 import io.vertx.core.json.JsonObject;
 import java.net.URLEncoder;
 import java.time.Duration;

@@ -2,10 +2,10 @@ package dev.usher.gateway.app.cli;
 
 import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
 
+import dev.usher.foundation.configreader.ConfigReader;
+import dev.usher.foundation.configreader.YamlDocument;
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.app.client.AdminApiException;
-import dev.usher.membership.configreader.ConfigReader;
-import dev.usher.membership.configreader.YamlDocument;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -2,13 +2,13 @@ package dev.usher.gateway.app.cli;
 
 import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
 
+import dev.usher.foundation.address.NameSyntax;
+import dev.usher.foundation.configreader.ConfigException;
+import dev.usher.foundation.configreader.ConfigMistake;
+import dev.usher.foundation.configreader.TypedText;
+import dev.usher.foundation.configreader.YamlDocument;
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.core.net.TypedIpRange;
-import dev.usher.membership.address.NameSyntax;
-import dev.usher.membership.configreader.ConfigException;
-import dev.usher.membership.configreader.ConfigMistake;
-import dev.usher.membership.configreader.TypedText;
-import dev.usher.membership.configreader.YamlDocument;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package dev.usher.gateway.app.cli;
 
+import dev.usher.foundation.configreader.ConfigException;
+import dev.usher.foundation.configreader.ConfigMistake;
+import dev.usher.foundation.configreader.ConfigReader;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.app.client.AdminApiException;
 import dev.usher.gateway.core.config.AccessTokenRequestBody;
-import dev.usher.membership.configreader.ConfigException;
-import dev.usher.membership.configreader.ConfigMistake;
-import dev.usher.membership.configreader.ConfigReader;
-import dev.usher.membership.time.Ticker;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.pointer.JsonPointer;
 import java.io.IOException;

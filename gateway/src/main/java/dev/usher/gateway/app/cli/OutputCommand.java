@@ -3,10 +3,10 @@ package dev.usher.gateway.app.cli;
 import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
 import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeText;
 
-import dev.usher.membership.address.NameSyntax;
-import dev.usher.membership.configreader.DurationAndSizeFormat;
-import dev.usher.membership.configreader.TypedText;
-import dev.usher.membership.configreader.UnclearValueException;
+import dev.usher.foundation.address.NameSyntax;
+import dev.usher.foundation.configreader.DurationAndSizeFormat;
+import dev.usher.foundation.configreader.TypedText;
+import dev.usher.foundation.configreader.UnclearValueException;
 import io.vertx.core.json.JsonObject;
 import java.time.DateTimeException;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package dev.usher.gateway.app.cli;
 
 import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
 
+import dev.usher.foundation.address.NameSyntax;
 import dev.usher.gateway.app.client.AdminApiClient;
-import dev.usher.membership.address.NameSyntax;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

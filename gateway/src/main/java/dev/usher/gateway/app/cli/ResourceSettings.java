@@ -1,8 +1,8 @@
 package dev.usher.gateway.app.cli;
 
+import dev.usher.foundation.configreader.YamlDocument;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.app.client.AdminApiClient;
-import dev.usher.membership.configreader.YamlDocument;
-import dev.usher.membership.time.Ticker;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;

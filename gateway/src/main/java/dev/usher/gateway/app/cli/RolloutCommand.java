@@ -1,6 +1,6 @@
 package dev.usher.gateway.app.cli;
 
-import dev.usher.membership.configreader.DurationAndSizeFormat;
+import dev.usher.foundation.configreader.DurationAndSizeFormat;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.usher.gateway.app.cli;
 
+import dev.usher.foundation.address.VersionSyntax;
 import dev.usher.gateway.app.client.ControlCharacterEscaper;
-import dev.usher.membership.address.VersionSyntax;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package dev.usher.gateway.app.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.usher.foundation.files.DurableFile;
 import dev.usher.gateway.app.client.AdminApiClient;
-import dev.usher.membership.files.DurableFile;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

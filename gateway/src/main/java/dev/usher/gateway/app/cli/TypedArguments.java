@@ -1,8 +1,8 @@
 package dev.usher.gateway.app.cli;
 
-import dev.usher.membership.configreader.TypedPath;
-import dev.usher.membership.configreader.TypedText;
-import dev.usher.membership.configreader.UnclearValueException;
+import dev.usher.foundation.configreader.TypedPath;
+import dev.usher.foundation.configreader.TypedText;
+import dev.usher.foundation.configreader.UnclearValueException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Function;

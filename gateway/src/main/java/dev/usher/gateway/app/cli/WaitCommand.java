@@ -1,8 +1,8 @@
 package dev.usher.gateway.app.cli;
 
+import dev.usher.foundation.configreader.DurationAndSizeFormat;
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.app.client.AdminApiException;
-import dev.usher.membership.configreader.DurationAndSizeFormat;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.time.Duration;

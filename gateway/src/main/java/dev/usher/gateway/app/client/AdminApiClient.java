@@ -2,8 +2,8 @@ package dev.usher.gateway.app.client;
 
 import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
 
-import dev.usher.membership.configreader.TypedText;
-import dev.usher.membership.time.Ticker;
+import dev.usher.foundation.configreader.TypedText;
+import dev.usher.foundation.time.Ticker;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -3,8 +3,8 @@ package dev.usher.gateway.app.client;
 import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.app.client.HttpResponseReader.Response;
-import dev.usher.membership.time.Ticker;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.net.Socket;

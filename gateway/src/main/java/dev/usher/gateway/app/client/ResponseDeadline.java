@@ -1,6 +1,6 @@
 package dev.usher.gateway.app.client;
 
-import dev.usher.membership.time.Ticker;
+import dev.usher.foundation.time.Ticker;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;

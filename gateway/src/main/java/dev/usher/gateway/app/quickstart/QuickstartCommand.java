@@ -1,6 +1,6 @@
 package dev.usher.gateway.app.quickstart;
 
-import dev.usher.membership.time.Ticker;
+import dev.usher.foundation.time.Ticker;
 import java.io.IOException;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package dev.usher.gateway.app.quickstart;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.core.model.TokenValue;
-import dev.usher.membership.time.Ticker;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;

@@ -1,7 +1,7 @@
 package dev.usher.gateway.app.takeover;
 
-import dev.usher.membership.address.HostLookup;
-import dev.usher.membership.systemd.SystemdNotifier;
+import dev.usher.foundation.address.HostLookup;
+import dev.usher.foundation.systemd.SystemdNotifier;
 import io.netty.channel.unix.DomainSocketAddress;
 import io.netty.channel.unix.Socket;
 import io.vertx.core.json.JsonObject;

@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.api;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.api.events.EventBroadcaster;
 import dev.usher.gateway.control.authentication.AuthenticationDependencies;
 import dev.usher.gateway.control.channel.ControlChannelServer;
@@ -12,7 +13,6 @@ import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.DataPlaneDirectorStatuses;
 import dev.usher.gateway.core.status.ListenerDevices;
 import dev.usher.gateway.core.status.TrafficHistory;
-import dev.usher.membership.time.Ticker;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;

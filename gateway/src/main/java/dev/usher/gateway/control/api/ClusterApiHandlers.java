@@ -10,6 +10,7 @@ import static dev.usher.gateway.core.model.Permission.CLUSTER_DELETE;
 import static dev.usher.gateway.core.model.Permission.CLUSTER_READ;
 import static dev.usher.gateway.core.model.Permission.CLUSTER_UPDATE;
 
+import dev.usher.foundation.address.NameSyntax;
 import dev.usher.gateway.control.api.ApiResponse.JsonResponse;
 import dev.usher.gateway.control.api.ApiResponse.Problem;
 import dev.usher.gateway.control.api.ApiResponse.TextResponse;
@@ -19,7 +20,6 @@ import dev.usher.gateway.control.cluster.ClusterEditor;
 import dev.usher.gateway.control.cluster.DirectorInventory.InventoryCluster;
 import dev.usher.gateway.control.store.ClusterRow;
 import dev.usher.gateway.core.model.ClusterName;
-import dev.usher.membership.address.NameSyntax;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

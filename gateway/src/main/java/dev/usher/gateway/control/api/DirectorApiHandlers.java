@@ -10,6 +10,7 @@ import static dev.usher.gateway.core.model.Permission.DIRECTOR_DELETE;
 import static dev.usher.gateway.core.model.Permission.DIRECTOR_READ;
 import static dev.usher.gateway.core.model.Permission.DIRECTOR_UPDATE;
 
+import dev.usher.foundation.address.NameSyntax;
 import dev.usher.gateway.control.api.ApiResponse.JsonResponse;
 import dev.usher.gateway.control.api.ApiResponse.Problem;
 import dev.usher.gateway.control.api.InventoryReader.InventoryView;
@@ -21,7 +22,6 @@ import dev.usher.gateway.control.cluster.rules.NewClusterDirectorCandidates;
 import dev.usher.gateway.control.cluster.rules.NewClusterDirectorCandidates.Candidate;
 import dev.usher.gateway.control.store.DirectorRow;
 import dev.usher.gateway.core.model.DirectorName;
-import dev.usher.membership.address.NameSyntax;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.api;
 
+import dev.usher.foundation.address.NameSyntax;
 import dev.usher.gateway.control.api.ApiResponse.JsonResponse;
 import dev.usher.gateway.control.api.ApiResponse.Problem;
 import dev.usher.gateway.control.authentication.ApiUser;
@@ -16,7 +17,6 @@ import dev.usher.gateway.core.config.RoutingRule;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.Permission;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
-import dev.usher.membership.address.NameSyntax;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;

@@ -1,10 +1,10 @@
 package dev.usher.gateway.control.api;
 
+import dev.usher.foundation.configreader.ConfigReader;
+import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.gateway.control.api.ApiResponse.BodyError;
 import dev.usher.gateway.control.api.ApiResponse.Problem;
 import dev.usher.gateway.control.change.RuleViolationCollector;
-import dev.usher.membership.configreader.ConfigReader;
-import dev.usher.membership.configreader.ConfigSection;
 import io.vertx.core.buffer.Buffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

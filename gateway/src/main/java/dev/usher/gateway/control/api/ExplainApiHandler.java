@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.api;
 
+import dev.usher.foundation.address.NameSyntax;
 import dev.usher.gateway.control.api.ApiResponse.JsonResponse;
 import dev.usher.gateway.control.api.ApiResponse.Problem;
 import dev.usher.gateway.control.api.CursorPagination.InvalidQueryParameter;
@@ -14,7 +15,6 @@ import dev.usher.gateway.core.model.Permission;
 import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.model.TokenValue;
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.membership.address.NameSyntax;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;

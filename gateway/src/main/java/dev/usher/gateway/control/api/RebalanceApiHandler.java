@@ -1,9 +1,9 @@
 package dev.usher.gateway.control.api;
 
+import dev.usher.foundation.address.NameSyntax;
 import dev.usher.gateway.control.api.ApiResponse.JsonResponse;
 import dev.usher.gateway.control.cluster.RebalanceRequestBroadcaster;
 import dev.usher.gateway.core.model.ClusterName;
-import dev.usher.membership.address.NameSyntax;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;

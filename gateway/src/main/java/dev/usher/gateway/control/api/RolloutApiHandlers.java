@@ -1,12 +1,12 @@
 package dev.usher.gateway.control.api;
 
+import dev.usher.foundation.address.NameSyntax;
 import dev.usher.gateway.control.api.ApiResponse.JsonResponse;
 import dev.usher.gateway.control.change.ChangeResult;
 import dev.usher.gateway.control.rollout.RolloutEditor;
 import dev.usher.gateway.control.rollout.RolloutView;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.Permission;
-import dev.usher.membership.address.NameSyntax;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

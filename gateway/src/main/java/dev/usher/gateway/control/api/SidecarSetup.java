@@ -1,11 +1,11 @@
 package dev.usher.gateway.control.api;
 
+import dev.usher.foundation.address.HostAndPort;
+import dev.usher.foundation.address.HostSyntax;
+import dev.usher.foundation.configreader.TypedText;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.core.config.PemCertificates;
 import dev.usher.gateway.core.model.DirectorName;
-import dev.usher.membership.address.HostAndPort;
-import dev.usher.membership.address.HostSyntax;
-import dev.usher.membership.configreader.TypedText;
 import dev.usher.membership.mesh.PemBlocks;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;

@@ -6,6 +6,7 @@ import static dev.usher.gateway.control.api.ApiOperation.post;
 import static dev.usher.gateway.core.model.Permission.CLUSTER_READ;
 import static dev.usher.gateway.core.model.Permission.CLUSTER_UPDATE;
 
+import dev.usher.foundation.address.NameSyntax;
 import dev.usher.gateway.control.api.ApiResponse.JsonResponse;
 import dev.usher.gateway.control.api.ApiResponse.Problem;
 import dev.usher.gateway.control.api.InventoryReader.InventoryView;
@@ -17,7 +18,6 @@ import dev.usher.gateway.control.token.TokenListItem;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.TokenDigest;
-import dev.usher.membership.address.NameSyntax;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -1,10 +1,10 @@
 package dev.usher.gateway.control.authentication;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.store.LoginSessionRow;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.core.config.LoginSessionSettings;
-import dev.usher.membership.time.Ticker;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Collections;

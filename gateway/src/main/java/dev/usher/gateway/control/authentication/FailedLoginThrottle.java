@@ -1,6 +1,6 @@
 package dev.usher.gateway.control.authentication;
 
-import dev.usher.membership.time.Ticker;
+import dev.usher.foundation.time.Ticker;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.usher.gateway.control.authentication;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.store.LoginSessionRow;
 import dev.usher.gateway.core.config.LoginSessionSettings;
-import dev.usher.membership.time.Ticker;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.certificate;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.certificate.SidecarAccessDecision.Allowed;
 import dev.usher.gateway.control.certificate.SidecarAccessDecision.Denied;
 import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows;
@@ -15,7 +16,6 @@ import dev.usher.gateway.core.model.EnrolmentKeyGenerator;
 import dev.usher.gateway.core.model.ManagementMode;
 import dev.usher.membership.mesh.MeshCredentials;
 import dev.usher.membership.mesh.MeshIdentity;
-import dev.usher.membership.time.Ticker;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;

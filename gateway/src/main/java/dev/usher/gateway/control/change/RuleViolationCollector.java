@@ -1,8 +1,8 @@
 package dev.usher.gateway.control.change;
 
+import dev.usher.foundation.configreader.ConfigMistake;
+import dev.usher.foundation.configreader.ParsedJsonBody;
 import dev.usher.gateway.control.change.RuleViolation.Code;
-import dev.usher.membership.configreader.ConfigMistake;
-import dev.usher.membership.configreader.ParsedJsonBody;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,10 +1,10 @@
 package dev.usher.gateway.control.channel;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.certificate.CertificateAuthority;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.SidecarDrainTargets;
 import dev.usher.gateway.core.model.DirectorName;
-import dev.usher.membership.time.Ticker;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.channel;
 
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.config.ControlChannelSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.membership.protocol.proto.Directive;
@@ -7,7 +8,6 @@ import dev.usher.membership.protocol.proto.EnrolReply;
 import dev.usher.membership.protocol.proto.EnrolRequest;
 import dev.usher.membership.protocol.proto.FromGateway;
 import dev.usher.membership.protocol.proto.FromSidecar;
-import dev.usher.membership.time.Timers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

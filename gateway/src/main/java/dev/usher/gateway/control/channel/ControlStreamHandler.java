@@ -1,13 +1,13 @@
 package dev.usher.gateway.control.channel;
 
+import dev.usher.foundation.address.NameSyntax;
+import dev.usher.foundation.log.LogThrottle;
 import dev.usher.gateway.control.certificate.SidecarAccessDecision;
 import dev.usher.gateway.control.cluster.DrainResult;
 import dev.usher.gateway.control.cluster.HoldReason;
 import dev.usher.gateway.control.cluster.SidecarStatusReport;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.DirectorRosterEntry;
-import dev.usher.membership.address.NameSyntax;
-import dev.usher.membership.log.LogThrottle;
 import dev.usher.membership.protocol.UpdateStepRules;
 import dev.usher.membership.protocol.proto.Ack;
 import dev.usher.membership.protocol.proto.Directive;

@@ -1,13 +1,13 @@
 package dev.usher.gateway.control.channel;
 
 import com.google.protobuf.ByteString;
+import dev.usher.foundation.address.NameSyntax;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.certificate.CertificateAuthority;
 import dev.usher.gateway.control.certificate.SidecarAccessDecision;
 import dev.usher.gateway.core.model.DirectorName;
-import dev.usher.membership.address.NameSyntax;
 import dev.usher.membership.protocol.proto.EnrolReply;
 import dev.usher.membership.protocol.proto.EnrolRequest;
-import dev.usher.membership.time.Ticker;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.server.GrpcServerRequest;

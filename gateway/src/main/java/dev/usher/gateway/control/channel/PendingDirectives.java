@@ -1,9 +1,9 @@
 package dev.usher.gateway.control.channel;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.membership.protocol.proto.Ack;
 import dev.usher.membership.protocol.proto.Directive;
-import dev.usher.membership.time.Ticker;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.LinkedHashMap;

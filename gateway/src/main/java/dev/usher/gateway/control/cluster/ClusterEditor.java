@@ -1,5 +1,7 @@
 package dev.usher.gateway.control.cluster;
 
+import dev.usher.foundation.configreader.ConfigReader;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.change.ChangeDescription;
 import dev.usher.gateway.control.change.ChangePlan;
@@ -27,8 +29,6 @@ import dev.usher.gateway.core.config.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;
-import dev.usher.membership.configreader.ConfigReader;
-import dev.usher.membership.time.Ticker;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

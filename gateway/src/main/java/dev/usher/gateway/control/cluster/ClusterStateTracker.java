@@ -1,11 +1,11 @@
 package dev.usher.gateway.control.cluster;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import dev.usher.gateway.core.status.LastReadClusterRoster;
-import dev.usher.membership.time.Ticker;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.cluster;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.control.store.SecretEncryptor;
@@ -11,7 +12,6 @@ import dev.usher.gateway.core.model.EncryptedSecret;
 import dev.usher.gateway.core.model.ManagementMode;
 import dev.usher.membership.mesh.MeshCredentials;
 import dev.usher.membership.mesh.MeshPem;
-import dev.usher.membership.time.Ticker;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Objects;

@@ -1,9 +1,9 @@
 package dev.usher.gateway.control.cluster;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
-import dev.usher.membership.time.Ticker;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

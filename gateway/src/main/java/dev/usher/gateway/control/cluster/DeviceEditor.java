@@ -1,5 +1,7 @@
 package dev.usher.gateway.control.cluster;
 
+import dev.usher.foundation.configreader.ConfigReader;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.change.ChangeDescription;
 import dev.usher.gateway.control.change.ChangePlan;
@@ -12,8 +14,6 @@ import dev.usher.gateway.control.store.DeviceRow;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.core.config.DeviceRequestBody;
-import dev.usher.membership.configreader.ConfigReader;
-import dev.usher.membership.time.Ticker;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;

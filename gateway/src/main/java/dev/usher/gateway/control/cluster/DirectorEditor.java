@@ -1,5 +1,7 @@
 package dev.usher.gateway.control.cluster;
 
+import dev.usher.foundation.configreader.ConfigReader;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.change.ChangePlan;
 import dev.usher.gateway.control.change.ChangeResult;
@@ -14,8 +16,6 @@ import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.core.config.DirectorRequestBody;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.EnrolmentKeyGenerator;
-import dev.usher.membership.configreader.ConfigReader;
-import dev.usher.membership.time.Ticker;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;

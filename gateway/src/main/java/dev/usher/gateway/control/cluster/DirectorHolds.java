@@ -1,12 +1,12 @@
 package dev.usher.gateway.control.cluster;
 
+import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.store.ChangeTransaction;
 import dev.usher.gateway.control.store.DrainRow;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.core.model.DirectorName;
-import dev.usher.membership.time.Ticker;
-import dev.usher.membership.time.Timers;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;

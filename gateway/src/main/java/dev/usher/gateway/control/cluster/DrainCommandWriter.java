@@ -1,9 +1,9 @@
 package dev.usher.gateway.control.cluster;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.store.ChangeTransaction;
 import dev.usher.gateway.control.store.DrainRow;
-import dev.usher.membership.time.Ticker;
 import java.time.Instant;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;

@@ -1,11 +1,11 @@
 package dev.usher.gateway.control.cluster;
 
+import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.store.ActivityLogEntry;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.core.model.ClusterName;
-import dev.usher.membership.time.Ticker;
-import dev.usher.membership.time.Timers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -1,11 +1,11 @@
 package dev.usher.gateway.control.cluster;
 
+import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.foundation.configreader.DurationAndSizeFormat;
+import dev.usher.foundation.configreader.TypedText;
 import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.config.DirectorSettings;
 import dev.usher.gateway.core.config.HealthSettings;
-import dev.usher.membership.configreader.ConfigSection;
-import dev.usher.membership.configreader.DurationAndSizeFormat;
-import dev.usher.membership.configreader.TypedText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.usher.gateway.control.cluster;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.store.DrainRow;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.core.model.DirectorName;
-import dev.usher.membership.time.Ticker;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

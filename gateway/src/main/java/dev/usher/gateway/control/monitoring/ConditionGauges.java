@@ -1,11 +1,11 @@
 package dev.usher.gateway.control.monitoring;
 
+import dev.usher.foundation.probe.ProbeResult;
 import dev.usher.gateway.control.condition.Condition;
 import dev.usher.gateway.control.condition.InventoryConditions;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.DirectorStatus;
 import dev.usher.gateway.core.status.GaugeWriter;
-import dev.usher.membership.probe.ProbeResult;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Locale;

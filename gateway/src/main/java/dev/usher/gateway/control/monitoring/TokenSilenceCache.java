@@ -1,9 +1,9 @@
 package dev.usher.gateway.control.monitoring;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.TokenSilence;
 import dev.usher.gateway.core.model.ClusterName;
-import dev.usher.membership.time.Ticker;
 import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

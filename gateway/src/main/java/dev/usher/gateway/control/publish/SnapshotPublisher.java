@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.publish;
 
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.ClusterWithCurrentState;
 import dev.usher.gateway.control.cluster.DirectorWithCurrentState;
@@ -9,7 +10,6 @@ import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
-import dev.usher.membership.time.Timers;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.HashMap;

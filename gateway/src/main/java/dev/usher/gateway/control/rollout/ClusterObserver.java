@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.rollout;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.DirectorWithCurrentState;
 import dev.usher.gateway.control.rollout.plan.ObservedCluster;
@@ -14,7 +15,6 @@ import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.core.status.DataPlaneDirectorStatuses;
 import dev.usher.gateway.core.status.DirectorRosterEntry;
 import dev.usher.gateway.core.status.DirectorStatus;
-import dev.usher.membership.time.Ticker;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;

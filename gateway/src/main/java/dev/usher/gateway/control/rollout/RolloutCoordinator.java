@@ -1,5 +1,7 @@
 package dev.usher.gateway.control.rollout;
 
+import dev.usher.foundation.log.ProblemMemory;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.channel.DirectiveResult;
 import dev.usher.gateway.control.rollout.plan.ClusterUpdatePlanner;
 import dev.usher.gateway.control.rollout.plan.ClusterUpdateRecord;
@@ -13,12 +15,10 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.DirectorStatus;
 import dev.usher.gateway.core.status.TrafficLedger;
-import dev.usher.membership.log.ProblemMemory;
 import dev.usher.membership.protocol.UpdateStepRules;
 import dev.usher.membership.protocol.proto.Directive;
 import dev.usher.membership.protocol.proto.Outcome;
 import dev.usher.membership.protocol.proto.Update;
-import dev.usher.membership.time.Ticker;
 import java.lang.System.Logger.Level;
 import java.util.Locale;
 import java.util.Map;

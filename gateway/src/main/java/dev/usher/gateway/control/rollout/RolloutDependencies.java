@@ -1,12 +1,12 @@
 package dev.usher.gateway.control.rollout;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.channel.ControlChannelServer;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.status.TrafficLedger;
-import dev.usher.membership.time.Ticker;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,8 @@
 package dev.usher.gateway.control.rollout;
 
+import dev.usher.foundation.configreader.ConfigReader;
+import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.change.ChangePlan;
 import dev.usher.gateway.control.change.ChangeResult;
@@ -13,9 +16,6 @@ import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.config.RolloutStartRequestBody;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
-import dev.usher.membership.configreader.ConfigReader;
-import dev.usher.membership.configreader.ConfigSection;
-import dev.usher.membership.time.Ticker;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,7 @@
 package dev.usher.gateway.control.rollout;
 
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.model.ClusterName;
-import dev.usher.membership.time.Timers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.rollout;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.control.rollout.plan.Rollout;
@@ -9,7 +10,6 @@ import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.status.TrafficLedger;
-import dev.usher.membership.time.Ticker;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package dev.usher.gateway.control.rollout;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.rollout.plan.ClusterUpdateRecord;
 import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.RolloutRowWriter;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.status.TrafficLedger;
-import dev.usher.membership.time.Ticker;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;

@@ -1,16 +1,16 @@
 package dev.usher.gateway.control.roster;
 
+import dev.usher.foundation.log.ProblemMemory;
+import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.status.LastReadClusterRoster;
-import dev.usher.membership.log.ProblemMemory;
 import dev.usher.membership.mesh.MeshCredentials;
 import dev.usher.membership.mesh.MeshRejectionCounter;
 import dev.usher.membership.mesh.MeshRejectionReason;
 import dev.usher.membership.mesh.RosterEntryVerifier;
 import dev.usher.membership.mesh.SidecarMeshNode;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
-import dev.usher.membership.time.Ticker;
-import dev.usher.membership.time.Timers;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;

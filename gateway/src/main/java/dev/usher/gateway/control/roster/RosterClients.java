@@ -1,11 +1,11 @@
 package dev.usher.gateway.control.roster;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.membership.discovery.RunningSidecar;
 import dev.usher.membership.discovery.SidecarFinder;
 import dev.usher.membership.mesh.SidecarMeshNode;
 import dev.usher.membership.protocol.RosterProtocol;
-import dev.usher.membership.time.Ticker;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.EnumMap;

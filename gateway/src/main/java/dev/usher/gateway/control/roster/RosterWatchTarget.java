@@ -1,10 +1,10 @@
 package dev.usher.gateway.control.roster;
 
+import dev.usher.foundation.address.HostAndPort;
 import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.config.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
-import dev.usher.membership.address.HostAndPort;
 import dev.usher.membership.mesh.MeshTrafficType;
 import dev.usher.membership.mesh.SidecarMeshAddress;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;

@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.store;
 
+import dev.usher.foundation.configreader.ConfigMistake;
 import dev.usher.gateway.core.config.ClusterAccessSettings;
 import dev.usher.gateway.core.config.ClusterPolicies;
 import dev.usher.gateway.core.config.ClusterSettings;
@@ -7,7 +8,6 @@ import dev.usher.gateway.core.config.ClusterTls;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.EncryptedSecret;
 import dev.usher.gateway.core.net.IpRange;
-import dev.usher.membership.configreader.ConfigMistake;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.usher.gateway.control.store;
 
+import dev.usher.foundation.files.DurableFile;
 import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.DirectorName;
-import dev.usher.membership.files.DurableFile;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

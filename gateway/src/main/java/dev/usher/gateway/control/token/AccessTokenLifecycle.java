@@ -1,5 +1,7 @@
 package dev.usher.gateway.control.token;
 
+import dev.usher.foundation.configreader.ConfigReader;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.change.ChangePlan;
 import dev.usher.gateway.control.change.ChangeResult;
@@ -16,8 +18,6 @@ import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenValue;
 import dev.usher.gateway.core.net.IpRange;
-import dev.usher.membership.configreader.ConfigReader;
-import dev.usher.membership.time.Ticker;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.usher.gateway.control.token;
 
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.status.TokenUsageProvider;
-import dev.usher.membership.time.Timers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package dev.usher.gateway.control.token;
 
+import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.control.store.ReadTransaction.GatewayClosedConnections;
 import dev.usher.gateway.control.store.Store;
-import dev.usher.membership.time.Ticker;
-import dev.usher.membership.time.Timers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

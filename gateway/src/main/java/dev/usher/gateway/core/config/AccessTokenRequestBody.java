@@ -1,11 +1,11 @@
 package dev.usher.gateway.core.config;
 
+import dev.usher.foundation.address.NameSyntax;
+import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.foundation.configreader.TypedText;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.net.IpRange;
-import dev.usher.membership.address.NameSyntax;
-import dev.usher.membership.configreader.ConfigSection;
-import dev.usher.membership.configreader.TypedText;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;

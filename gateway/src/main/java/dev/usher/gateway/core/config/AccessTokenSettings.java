@@ -1,12 +1,12 @@
 package dev.usher.gateway.core.config;
 
+import dev.usher.foundation.address.NameSyntax;
+import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.foundation.configreader.DurationAndSizeFormat;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.net.IpRange;
-import dev.usher.membership.address.NameSyntax;
-import dev.usher.membership.configreader.ConfigSection;
-import dev.usher.membership.configreader.DurationAndSizeFormat;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;

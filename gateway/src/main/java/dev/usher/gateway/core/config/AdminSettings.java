@@ -1,10 +1,10 @@
 package dev.usher.gateway.core.config;
 
+import dev.usher.foundation.address.HostAndPort;
+import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.foundation.configreader.TypedText;
 import dev.usher.gateway.core.net.IpRange;
 import dev.usher.gateway.core.net.TypedIpRange;
-import dev.usher.membership.address.HostAndPort;
-import dev.usher.membership.configreader.ConfigSection;
-import dev.usher.membership.configreader.TypedText;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

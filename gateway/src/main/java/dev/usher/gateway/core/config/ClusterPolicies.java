@@ -1,12 +1,12 @@
 package dev.usher.gateway.core.config;
 
+import dev.usher.foundation.configreader.ConfigReader;
+import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.foundation.configreader.DurationAndSizeFormat;
+import dev.usher.foundation.configreader.ParsedJsonBody;
 import dev.usher.gateway.core.config.HealthSettings.CheckKind;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ServiceName;
-import dev.usher.membership.configreader.ConfigReader;
-import dev.usher.membership.configreader.ConfigSection;
-import dev.usher.membership.configreader.DurationAndSizeFormat;
-import dev.usher.membership.configreader.ParsedJsonBody;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;

@@ -1,15 +1,15 @@
 package dev.usher.gateway.core.config;
 
+import dev.usher.foundation.address.HostSyntax;
+import dev.usher.foundation.address.NameSyntax;
+import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.foundation.configreader.SecretText;
+import dev.usher.foundation.configreader.TypedText;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.net.IpRange;
-import dev.usher.membership.address.HostSyntax;
-import dev.usher.membership.address.NameSyntax;
-import dev.usher.membership.configreader.ConfigSection;
-import dev.usher.membership.configreader.SecretText;
-import dev.usher.membership.configreader.TypedText;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;

@@ -1,9 +1,9 @@
 package dev.usher.gateway.core.config;
 
+import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.foundation.configreader.SecretText;
 import dev.usher.gateway.core.model.EncryptedSecret;
 import dev.usher.gateway.core.model.ManagementMode;
-import dev.usher.membership.configreader.ConfigSection;
-import dev.usher.membership.configreader.SecretText;
 import dev.usher.membership.mesh.MeshCredentials;
 import dev.usher.membership.mesh.MeshPem;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.usher.gateway.core.config;
 
+import dev.usher.foundation.address.HostAndPort;
+import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
-import dev.usher.membership.address.HostAndPort;
-import dev.usher.membership.configreader.ConfigSection;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

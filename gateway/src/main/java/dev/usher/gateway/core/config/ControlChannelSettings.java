@@ -1,8 +1,8 @@
 package dev.usher.gateway.core.config;
 
-import dev.usher.membership.address.HostAndPort;
-import dev.usher.membership.configreader.ConfigSection;
-import dev.usher.membership.configreader.TypedText;
+import dev.usher.foundation.address.HostAndPort;
+import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.foundation.configreader.TypedText;
 import org.jspecify.annotations.Nullable;
 
 /// Addresses and certificate of the server that sidecars connect to. Its certificate authority is in the

@@ -1,11 +1,11 @@
 package dev.usher.gateway.core.config;
 
+import dev.usher.foundation.address.NameSyntax;
+import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.net.IpRange;
-import dev.usher.membership.address.NameSyntax;
-import dev.usher.membership.configreader.ConfigSection;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,12 @@
 package dev.usher.gateway.core.config;
 
+import dev.usher.foundation.address.HostAndPort;
+import dev.usher.foundation.address.HostSyntax;
+import dev.usher.foundation.address.NameSyntax;
+import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.foundation.configreader.TypedText;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ServiceName;
-import dev.usher.membership.address.HostAndPort;
-import dev.usher.membership.address.HostSyntax;
-import dev.usher.membership.address.NameSyntax;
-import dev.usher.membership.configreader.ConfigSection;
-import dev.usher.membership.configreader.TypedText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package dev.usher.gateway.core.config;
 
+import dev.usher.foundation.address.HostAndPort;
+import dev.usher.foundation.configreader.ConfigReader;
+import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.foundation.configreader.LoadedConfig;
+import dev.usher.foundation.configreader.TypedText;
 import dev.usher.gateway.core.model.ClusterName;
-import dev.usher.membership.address.HostAndPort;
-import dev.usher.membership.configreader.ConfigReader;
-import dev.usher.membership.configreader.ConfigSection;
-import dev.usher.membership.configreader.LoadedConfig;
-import dev.usher.membership.configreader.TypedText;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedSet;
@@ -47,7 +47,7 @@ public record GatewayConfiguration(
         return missing;
     }
 
-    /// @throws dev.usher.membership.configreader.ConfigException with every mistake in it
+    /// @throws dev.usher.foundation.configreader.ConfigException with every mistake in it
     public static LoadedConfig<GatewayConfiguration> load(Path file) {
         return ConfigReader.read(file, GatewayConfiguration::read);
     }

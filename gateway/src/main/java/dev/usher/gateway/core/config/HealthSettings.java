@@ -1,9 +1,9 @@
 package dev.usher.gateway.core.config;
 
+import dev.usher.foundation.address.NameSyntax;
+import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ServiceName;
-import dev.usher.membership.address.NameSyntax;
-import dev.usher.membership.configreader.ConfigSection;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package dev.usher.gateway.core.config;
 
+import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.gateway.core.config.ListenerSettings.TokenRequirement;
 import dev.usher.gateway.core.net.IpRange;
-import dev.usher.membership.configreader.ConfigSection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package dev.usher.gateway.core.config;
 
-import dev.usher.membership.configreader.ConfigSection;
-import dev.usher.membership.configreader.DurationAndSizeFormat;
+import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.foundation.configreader.DurationAndSizeFormat;
 
 /// Limits of a listener.
 ///

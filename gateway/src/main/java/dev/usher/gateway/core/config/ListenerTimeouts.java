@@ -1,6 +1,6 @@
 package dev.usher.gateway.core.config;
 
-import dev.usher.membership.configreader.ConfigSection;
+import dev.usher.foundation.configreader.ConfigSection;
 import java.time.Duration;
 
 /// Timeouts of a listener.

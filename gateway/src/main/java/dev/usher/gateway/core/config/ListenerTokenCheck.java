@@ -1,7 +1,7 @@
 package dev.usher.gateway.core.config;
 
+import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.gateway.core.config.ListenerSettings.TokenRequirement;
-import dev.usher.membership.configreader.ConfigSection;
 import java.util.LinkedHashSet;
 import java.util.Objects;
 

@@ -1,6 +1,6 @@
 package dev.usher.gateway.core.config;
 
-import dev.usher.membership.configreader.ConfigSection;
+import dev.usher.foundation.configreader.ConfigSection;
 import java.time.Duration;
 
 /// When a gateway counts as overloaded, and refuses a part of what its heaviest clients send.

@@ -1,7 +1,7 @@
 package dev.usher.gateway.core.config;
 
-import dev.usher.membership.configreader.ConfigSection;
-import dev.usher.membership.configreader.TypedText;
+import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.foundation.configreader.TypedText;
 
 /// How often clients may do something at one listener of one gateway, each per second. A second's worth may be used
 /// at once.

@@ -1,6 +1,6 @@
 package dev.usher.gateway.core.config;
 
-import dev.usher.membership.configreader.ConfigSection;
+import dev.usher.foundation.configreader.ConfigSection;
 
 /// Retry budget of a cluster: how many requests may be tried again on another Director.
 ///

@@ -1,8 +1,8 @@
 package dev.usher.gateway.core.config;
 
-import dev.usher.membership.configreader.ConfigSection;
-import dev.usher.membership.configreader.DurationAndSizeFormat;
-import dev.usher.membership.configreader.ValueOrReportedMistake;
+import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.foundation.configreader.DurationAndSizeFormat;
+import dev.usher.foundation.configreader.ValueOrReportedMistake;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.usher.gateway.core.config;
 
-import dev.usher.membership.configreader.ConfigSection;
+import dev.usher.foundation.configreader.ConfigSection;
 import org.jspecify.annotations.Nullable;
 
 /// Parsed body of a request to start a rollout. *Immutable.*

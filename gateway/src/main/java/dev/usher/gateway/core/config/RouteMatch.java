@@ -1,9 +1,9 @@
 package dev.usher.gateway.core.config;
 
+import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.foundation.configreader.TypedText;
+import dev.usher.foundation.configreader.UnclearValueException;
 import dev.usher.gateway.core.net.UrlPathNormaliser;
-import dev.usher.membership.configreader.ConfigSection;
-import dev.usher.membership.configreader.TypedText;
-import dev.usher.membership.configreader.UnclearValueException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,10 +1,10 @@
 package dev.usher.gateway.core.config;
 
+import dev.usher.foundation.address.HostSyntax;
+import dev.usher.foundation.address.NameSyntax;
+import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ServiceName;
-import dev.usher.membership.address.HostSyntax;
-import dev.usher.membership.address.NameSyntax;
-import dev.usher.membership.configreader.ConfigSection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.usher.gateway.core.config;
 
-import dev.usher.membership.address.HostSyntax;
+import dev.usher.foundation.address.HostSyntax;
 import java.util.List;
 import java.util.Locale;
 

@@ -1,6 +1,6 @@
 package dev.usher.gateway.core.config;
 
-import dev.usher.membership.configreader.TypedText;
+import dev.usher.foundation.configreader.TypedText;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.regex.Pattern;

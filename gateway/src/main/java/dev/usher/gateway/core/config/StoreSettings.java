@@ -1,9 +1,9 @@
 package dev.usher.gateway.core.config;
 
-import dev.usher.membership.configreader.ConfigSection;
-import dev.usher.membership.configreader.SecretText;
-import dev.usher.membership.configreader.TypedText;
-import dev.usher.membership.configreader.UnclearValueException;
+import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.foundation.configreader.SecretText;
+import dev.usher.foundation.configreader.TypedText;
+import dev.usher.foundation.configreader.UnclearValueException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLDecoder;

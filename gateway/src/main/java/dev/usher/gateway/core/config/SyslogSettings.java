@@ -1,6 +1,6 @@
 package dev.usher.gateway.core.config;
 
-import dev.usher.membership.configreader.ConfigSection;
+import dev.usher.foundation.configreader.ConfigSection;
 import java.time.Duration;
 
 /// How a TCP listener finds syslog messages, and how long it keeps them.

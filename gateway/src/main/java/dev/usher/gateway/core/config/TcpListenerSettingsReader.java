@@ -1,9 +1,9 @@
 package dev.usher.gateway.core.config;
 
+import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.gateway.core.config.ListenerSettings.TokenRequirement;
 import dev.usher.gateway.core.config.SyslogSettings.Framing;
 import dev.usher.gateway.core.net.IpRange;
-import dev.usher.membership.configreader.ConfigSection;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package dev.usher.gateway.core.config;
 
-import dev.usher.membership.configreader.ConfigSection;
-import dev.usher.membership.configreader.SecretText;
+import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.foundation.configreader.SecretText;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package dev.usher.gateway.core.config;
 
+import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.gateway.core.config.ListenerSettings.TokenRequirement;
 import dev.usher.gateway.core.config.UdpListenerSettings.FlowProtocol;
 import dev.usher.gateway.core.config.UdpListenerSettings.Flows;
 import dev.usher.gateway.core.config.UdpListenerSettings.SessionMode;
 import dev.usher.gateway.core.net.IpRange;
-import dev.usher.membership.configreader.ConfigSection;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package dev.usher.gateway.core.config;
 
+import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.gateway.core.model.PasswordHash;
 import dev.usher.gateway.core.model.Permission;
-import dev.usher.membership.configreader.ConfigSection;
 import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

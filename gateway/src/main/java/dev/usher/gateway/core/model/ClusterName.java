@@ -1,6 +1,6 @@
 package dev.usher.gateway.core.model;
 
-import dev.usher.membership.address.NameSyntax;
+import dev.usher.foundation.address.NameSyntax;
 
 /// The name of a cluster, unique in an estate.
 ///

@@ -1,6 +1,6 @@
 package dev.usher.gateway.core.model;
 
-import dev.usher.membership.address.NameSyntax;
+import dev.usher.foundation.address.NameSyntax;
 
 /// The name of a listener, unique in a gateway.
 ///

@@ -1,6 +1,6 @@
 package dev.usher.gateway.core.model;
 
-import dev.usher.membership.address.NameSyntax;
+import dev.usher.foundation.address.NameSyntax;
 
 /// The name of an access token, unique in its cluster. Unlike the token's value, it may be logged.
 ///

@@ -1,5 +1,7 @@
 package dev.usher.gateway.data.drain;
 
+import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
@@ -7,8 +9,6 @@ import dev.usher.gateway.core.status.DirectorEvent.Drained;
 import dev.usher.gateway.core.status.DirectorEventBus;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.DirectorStateRegistry;
-import dev.usher.membership.time.Ticker;
-import dev.usher.membership.time.Timers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,5 +1,7 @@
 package dev.usher.gateway.data.health;
 
+import dev.usher.foundation.probe.ProbeListener;
+import dev.usher.foundation.probe.ProbeResult;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.status.DirectorEvent.HealthChanged;
 import dev.usher.gateway.data.state.DirectorHealth;
@@ -7,8 +9,6 @@ import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.DirectorRuntimeState.HealthStatus;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.EndpointHealth.Ejection;
-import dev.usher.membership.probe.ProbeListener;
-import dev.usher.membership.probe.ProbeResult;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -135,7 +135,7 @@ final class DirectorHealthMonitor implements ProbeListener {
     }
 
     @Override
-    public void onHealthChanged(dev.usher.membership.probe.ProbedHealth health, ProbeResult result) {
+    public void onHealthChanged(dev.usher.foundation.probe.ProbedHealth health, ProbeResult result) {
         switch (health) {
             case UNKNOWN ->
                 throw new IllegalStateException("health of " + director + ": UNKNOWN (expected: a known one)");

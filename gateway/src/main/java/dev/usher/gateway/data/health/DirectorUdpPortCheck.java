@@ -1,14 +1,14 @@
 package dev.usher.gateway.data.health;
 
+import dev.usher.foundation.address.HostLookup;
+import dev.usher.foundation.probe.Probe;
+import dev.usher.foundation.probe.ProbeListener;
+import dev.usher.foundation.probe.ProbeResult;
+import dev.usher.foundation.probe.ProbeResult.Cause;
+import dev.usher.foundation.probe.ProbeTarget;
+import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.data.state.EndpointHealth;
-import dev.usher.membership.address.HostLookup;
-import dev.usher.membership.probe.Probe;
-import dev.usher.membership.probe.ProbeListener;
-import dev.usher.membership.probe.ProbeResult;
-import dev.usher.membership.probe.ProbeResult.Cause;
-import dev.usher.membership.probe.ProbeTarget;
-import dev.usher.membership.time.Ticker;
-import dev.usher.membership.time.Timers;
 import io.netty.channel.ChannelException;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.unix.Socket;

@@ -1,11 +1,11 @@
 package dev.usher.gateway.data.health;
 
+import dev.usher.foundation.probe.ProbeListener;
+import dev.usher.foundation.probe.ProbeResult;
+import dev.usher.foundation.probe.ProbedHealth;
+import dev.usher.foundation.time.Timers.ScheduledTask;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.EndpointHealth.Ejection;
-import dev.usher.membership.probe.ProbeListener;
-import dev.usher.membership.probe.ProbeResult;
-import dev.usher.membership.probe.ProbedHealth;
-import dev.usher.membership.time.Timers.ScheduledTask;
 import java.time.Duration;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package dev.usher.gateway.data.health;
 
-import dev.usher.membership.probe.PeriodicProbe;
-import dev.usher.membership.probe.ProbeListener;
-import dev.usher.membership.time.Timers;
+import dev.usher.foundation.probe.PeriodicProbe;
+import dev.usher.foundation.probe.ProbeListener;
+import dev.usher.foundation.time.Timers;
 
 /// Runs health checks repeatedly. Tests replace it and give the results themselves.
 interface HealthCheckScheduler {

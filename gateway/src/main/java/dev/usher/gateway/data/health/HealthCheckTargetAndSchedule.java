@@ -1,13 +1,13 @@
 package dev.usher.gateway.data.health;
 
+import dev.usher.foundation.address.HostAndPort;
+import dev.usher.foundation.probe.ProbeIntervalAndThresholds;
+import dev.usher.foundation.probe.ProbeTarget;
+import dev.usher.foundation.probe.ProbeTimeouts;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.data.state.EndpointHealth;
-import dev.usher.membership.address.HostAndPort;
-import dev.usher.membership.probe.ProbeIntervalAndThresholds;
-import dev.usher.membership.probe.ProbeTarget;
-import dev.usher.membership.probe.ProbeTimeouts;
 import java.util.HashMap;
 import java.util.Map;
 import javax.net.ssl.X509ExtendedKeyManager;

@@ -2,10 +2,10 @@ package dev.usher.gateway.data.health;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.usher.foundation.address.HostSyntax;
+import dev.usher.foundation.probe.ProbeTarget;
+import dev.usher.foundation.probe.ProbeTls;
 import dev.usher.gateway.core.snapshot.DirectorTls;
-import dev.usher.membership.address.HostSyntax;
-import dev.usher.membership.probe.ProbeTarget;
-import dev.usher.membership.probe.ProbeTls;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;

@@ -1,5 +1,7 @@
 package dev.usher.gateway.data.health;
 
+import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
@@ -15,8 +17,6 @@ import dev.usher.gateway.data.state.DirectorRuntimeState.HealthStatus;
 import dev.usher.gateway.data.state.DirectorStateRegistry;
 import dev.usher.gateway.data.state.EndpointFailureListener;
 import dev.usher.gateway.data.state.EndpointHealth;
-import dev.usher.membership.time.Ticker;
-import dev.usher.membership.time.Timers;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,10 +1,10 @@
 package dev.usher.gateway.data.health;
 
+import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.status.DirectorEventBus;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
-import dev.usher.membership.time.Ticker;
-import dev.usher.membership.time.Timers;
 import java.util.function.BiConsumer;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;

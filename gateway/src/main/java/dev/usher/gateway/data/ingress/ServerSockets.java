@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.ingress;
 
-import dev.usher.membership.address.HostAndPort;
+import dev.usher.foundation.address.HostAndPort;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;

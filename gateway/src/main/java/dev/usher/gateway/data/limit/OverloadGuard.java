@@ -1,8 +1,8 @@
 package dev.usher.gateway.data.limit;
 
+import dev.usher.foundation.time.ThreadCpuClock;
 import dev.usher.gateway.core.config.LoadSheddingSettings;
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.membership.time.ThreadCpuClock;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package dev.usher.gateway.data.observability;
 
+import dev.usher.foundation.log.ProblemMemory;
 import dev.usher.gateway.core.config.LogSettings.Format;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.membership.log.ProblemMemory;
 import io.netty.util.internal.PlatformDependent;
 import java.io.IOException;
 import java.lang.System.Logger;

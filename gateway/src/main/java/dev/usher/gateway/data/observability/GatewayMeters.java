@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.observability;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.GatewayProcessSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
@@ -11,7 +12,6 @@ import dev.usher.gateway.core.status.GaugeWriter;
 import dev.usher.gateway.data.state.DeviceAccounts;
 import dev.usher.gateway.data.state.DirectorStateRegistry;
 import dev.usher.gateway.data.state.MessageCounters;
-import dev.usher.membership.time.Ticker;
 import io.micrometer.core.instrument.Clock;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.observability;
 
+import dev.usher.foundation.address.HostLookup;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.snapshot.Director;
@@ -8,7 +9,6 @@ import dev.usher.gateway.core.status.DeviceStatus;
 import dev.usher.gateway.core.status.GaugeWriter;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.MessageCounters;
-import dev.usher.membership.address.HostLookup;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;

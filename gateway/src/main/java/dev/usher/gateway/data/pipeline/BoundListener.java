@@ -1,11 +1,11 @@
 package dev.usher.gateway.data.pipeline;
 
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.config.HttpListenerSettings;
 import dev.usher.gateway.core.config.ListenerSettings;
 import dev.usher.gateway.core.config.TcpListenerSettings;
 import dev.usher.gateway.core.config.UdpListenerSettings;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
-import dev.usher.membership.time.Timers;
 import java.io.IOException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,7 @@
 package dev.usher.gateway.data.pipeline;
 
+import dev.usher.foundation.log.LogThrottle;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.config.ListenerSettings;
 import dev.usher.gateway.core.config.TcpListenerSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
@@ -14,8 +16,6 @@ import dev.usher.gateway.data.limit.OverloadGuard;
 import dev.usher.gateway.data.relay.tcp.UrgentByte;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
-import dev.usher.membership.log.LogThrottle;
-import dev.usher.membership.time.Timers;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.lang.System.Logger;

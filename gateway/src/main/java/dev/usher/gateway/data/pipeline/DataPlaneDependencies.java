@@ -1,11 +1,11 @@
 package dev.usher.gateway.data.pipeline;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.data.observability.AccessLog;
 import dev.usher.gateway.data.observability.GatewayMeters;
 import dev.usher.gateway.data.state.DirectorStateRegistry;
 import dev.usher.gateway.data.state.EndpointFailureListener;
-import dev.usher.membership.time.Ticker;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,7 @@
 package dev.usher.gateway.data.pipeline;
 
+import dev.usher.foundation.log.LogThrottle;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.RoutedExchange;
@@ -22,8 +24,6 @@ import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.RetryBudget;
 import dev.usher.gateway.data.state.TrafficCounters;
 import dev.usher.gateway.data.state.TrafficCounters.Count;
-import dev.usher.membership.log.LogThrottle;
-import dev.usher.membership.time.Timers;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.lang.System.Logger;

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.pipeline;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
 import dev.usher.gateway.core.config.HttpListenerSettings;
 import dev.usher.gateway.core.config.ListenerSettings;
@@ -26,7 +27,6 @@ import dev.usher.gateway.data.relay.http.HttpHead;
 import dev.usher.gateway.data.relay.http.HttpHeadParser;
 import dev.usher.gateway.data.state.ClusterRotationReader;
 import dev.usher.gateway.data.state.DirectorChoice;
-import dev.usher.membership.time.Ticker;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.pipeline;
 
+import dev.usher.foundation.log.LogThrottle;
 import dev.usher.gateway.core.config.HttpListenerSettings;
 import dev.usher.gateway.core.config.ListenerSettings;
 import dev.usher.gateway.core.config.ListenerSettings.TokenRequirement;
@@ -19,7 +20,6 @@ import dev.usher.gateway.data.observability.ListenerMeters;
 import dev.usher.gateway.data.relay.http.ErrorResponse;
 import dev.usher.gateway.data.tls.PresentedCertificate;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
-import dev.usher.membership.log.LogThrottle;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

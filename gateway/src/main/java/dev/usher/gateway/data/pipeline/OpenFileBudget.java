@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.pipeline;
 
+import dev.usher.foundation.log.LogThrottle;
 import dev.usher.gateway.core.config.HttpListenerSettings;
 import dev.usher.gateway.core.config.ListenerSettings;
 import dev.usher.gateway.core.config.TcpListenerSettings;
@@ -7,7 +8,6 @@ import dev.usher.gateway.core.config.UdpListenerSettings;
 import dev.usher.gateway.core.config.UdpListenerSettings.SessionMode;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.data.ingress.ProcessFiles;
-import dev.usher.membership.log.LogThrottle;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Collection;

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.pipeline;
 
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.HashKeys;
 import dev.usher.gateway.core.model.ClusterName;
@@ -16,7 +17,6 @@ import dev.usher.gateway.data.state.ClusterRotationReader;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.ServiceRotation;
-import dev.usher.membership.time.Timers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.pipeline;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.ListenerSettings;
 import dev.usher.gateway.core.config.SourceAddressMode;
 import dev.usher.gateway.core.config.TcpListenerSettings;
@@ -29,7 +30,6 @@ import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.MessageCounters;
 import dev.usher.gateway.data.state.TrafficCounters.Count;
-import dev.usher.membership.time.Ticker;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Consumer;

@@ -1,12 +1,12 @@
 package dev.usher.gateway.data.pipeline;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.explain.DecisionRecord;
 import dev.usher.gateway.data.relay.device.UnreadLedger;
 import dev.usher.gateway.data.relay.tcp.TcpPeer;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
-import dev.usher.membership.time.Ticker;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

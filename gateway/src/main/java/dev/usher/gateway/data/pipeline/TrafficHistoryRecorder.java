@@ -1,13 +1,13 @@
 package dev.usher.gateway.data.pipeline;
 
+import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.TrafficHistory;
 import dev.usher.gateway.core.status.TrafficSeries;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.DirectorStateRegistry;
-import dev.usher.membership.time.Ticker;
-import dev.usher.membership.time.Timers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.pipeline;
 
+import dev.usher.foundation.address.HostLookup;
 import dev.usher.gateway.core.snapshot.DirectorTls;
 import dev.usher.gateway.data.ingress.ProcessFiles;
 import dev.usher.gateway.data.relay.http.Http1ConnectionPool;
@@ -10,7 +11,6 @@ import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.LatencyHistogram;
 import dev.usher.gateway.data.tls.ClientTlsContexts;
-import dev.usher.membership.address.HostLookup;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.EventLoop;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package dev.usher.gateway.data.state;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.status.DirectorRotationStatus;
 import dev.usher.gateway.core.status.ExclusionReason;
-import dev.usher.membership.time.Ticker;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.usher.gateway.data.state;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.status.ListenerDevices;
-import dev.usher.membership.time.Ticker;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 

@@ -1,10 +1,10 @@
 package dev.usher.gateway.data.state;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.status.DeviceStatus;
 import dev.usher.gateway.core.status.ListenerDevices;
-import dev.usher.membership.time.Ticker;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -2,6 +2,8 @@ package dev.usher.gateway.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.FakeTicker;
+import dev.usher.foundation.time.FreePorts;
 import dev.usher.gateway.app.Usher;
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.control.api.AdminApiDependencies;
@@ -23,8 +25,6 @@ import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.DirectorRosterEntry.State;
 import dev.usher.gateway.core.status.DirectorRotationStatus;
 import dev.usher.gateway.core.status.DirectorStatus;
-import dev.usher.membership.time.FakeTicker;
-import dev.usher.membership.time.FreePorts;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;

@@ -2,6 +2,7 @@ package dev.usher.gateway.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.app.Usher;
 import dev.usher.gateway.control.api.AdminServer;
 import dev.usher.gateway.control.api.AdminServerBinding;
@@ -24,7 +25,6 @@ import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.DirectorRosterEntry;
 import dev.usher.gateway.core.status.ListenerDevices;
 import dev.usher.membership.protocol.proto.Status;
-import dev.usher.membership.time.FakeTicker;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.io.BufferedReader;

@@ -3,10 +3,10 @@ package dev.usher.gateway.app.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.FakeTicker;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.app.Usher;
 import dev.usher.gateway.app.cli.CommandFixture.Result;
-import dev.usher.membership.time.FakeTicker;
-import dev.usher.membership.time.Ticker;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;

@@ -3,11 +3,11 @@ package dev.usher.gateway.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usher.foundation.configreader.YamlDocument;
+import dev.usher.foundation.time.Eventually;
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.app.client.AdminApiClient;
-import dev.usher.membership.configreader.YamlDocument;
 import dev.usher.membership.mesh.TestMeshAuthority;
-import dev.usher.membership.time.Eventually;
-import dev.usher.membership.time.FakeTicker;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package dev.usher.gateway.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.configreader.YamlDocument;
 import dev.usher.gateway.app.client.AdminApiClient;
-import dev.usher.membership.configreader.YamlDocument;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;

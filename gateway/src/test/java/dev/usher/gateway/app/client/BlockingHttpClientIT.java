@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.gateway.testkit.TestCertificates.IssuedCertificate;
-import dev.usher.membership.time.FakeTicker;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -3,13 +3,13 @@ package dev.usher.gateway.app.quickstart;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.configreader.ConfigReader;
 import dev.usher.gateway.core.config.ClusterRequestBody;
 import dev.usher.gateway.core.config.DirectorRequestBody;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.TokenValue;
 import dev.usher.membership.config.SidecarSettings;
-import dev.usher.membership.configreader.ConfigReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;

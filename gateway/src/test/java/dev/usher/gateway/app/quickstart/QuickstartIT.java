@@ -2,8 +2,8 @@ package dev.usher.gateway.app.quickstart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.membership.time.Eventually;
-import dev.usher.membership.time.QuickstartOffsets;
+import dev.usher.foundation.time.Eventually;
+import dev.usher.foundation.time.QuickstartOffsets;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -2,7 +2,7 @@ package dev.usher.gateway.app.quickstart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.membership.time.QuickstartOffsets;
+import dev.usher.foundation.time.QuickstartOffsets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

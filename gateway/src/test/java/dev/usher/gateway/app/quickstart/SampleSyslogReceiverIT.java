@@ -2,7 +2,7 @@ package dev.usher.gateway.app.quickstart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.membership.time.Eventually;
+import dev.usher.foundation.time.Eventually;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;

@@ -3,6 +3,7 @@ package dev.usher.gateway.control.api;
 import static dev.usher.gateway.control.cluster.ClusterFixtures.CLUSTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.control.authentication.ApiTokenAuthenticator;
 import dev.usher.gateway.control.authentication.AuthenticationDependencies;
 import dev.usher.gateway.control.authentication.NoOperators;
@@ -16,7 +17,6 @@ import dev.usher.gateway.core.status.DirectorRosterEntry.State;
 import dev.usher.gateway.core.status.LastReadClusterRoster;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.TestCertificates;
-import dev.usher.membership.time.FakeTicker;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;

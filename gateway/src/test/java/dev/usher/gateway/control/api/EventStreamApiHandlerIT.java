@@ -5,9 +5,9 @@ import static dev.usher.gateway.control.authentication.TestOperators.BOB;
 import static dev.usher.gateway.control.authentication.TestOperators.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.control.api.events.EventBroadcaster;
 import dev.usher.gateway.testkit.ConnectionFaults;
-import dev.usher.membership.time.Timers;
 import io.vertx.core.json.JsonObject;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;

@@ -2,6 +2,7 @@ package dev.usher.gateway.control.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.cluster.ClusterFixtures;
 import dev.usher.gateway.control.cluster.SidecarStatusReport;
 import dev.usher.gateway.control.store.ActivityLogEntry;
@@ -10,7 +11,6 @@ import dev.usher.gateway.control.store.DeviceRow;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.DirectorRosterEntry;
 import dev.usher.membership.protocol.proto.Status;
-import dev.usher.membership.time.Ticker;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;

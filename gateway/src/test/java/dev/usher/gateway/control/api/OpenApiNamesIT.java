@@ -2,7 +2,7 @@ package dev.usher.gateway.control.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.membership.address.NameSyntax;
+import dev.usher.foundation.address.NameSyntax;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;

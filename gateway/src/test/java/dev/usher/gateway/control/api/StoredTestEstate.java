@@ -1,5 +1,7 @@
 package dev.usher.gateway.control.api;
 
+import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.change.ChangeResult;
 import dev.usher.gateway.control.cluster.ClusterEditor;
@@ -22,8 +24,6 @@ import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.status.TokenUsageProvider;
-import dev.usher.membership.time.Ticker;
-import dev.usher.membership.time.Timers;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;

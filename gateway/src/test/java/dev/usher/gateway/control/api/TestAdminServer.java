@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.api;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.control.api.events.EventBroadcaster;
 import dev.usher.gateway.control.authentication.ApiTokenAuthenticator;
 import dev.usher.gateway.control.authentication.AuthenticationDependencies;
@@ -14,7 +15,6 @@ import dev.usher.gateway.core.model.Permission;
 import dev.usher.gateway.core.net.IpAllowList;
 import dev.usher.gateway.core.net.IpRange;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
-import dev.usher.membership.time.FakeTicker;
 import io.vertx.core.Vertx;
 import java.net.URI;
 import java.net.http.HttpClient;

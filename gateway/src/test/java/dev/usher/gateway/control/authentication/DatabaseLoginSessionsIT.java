@@ -3,6 +3,8 @@ package dev.usher.gateway.control.authentication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usher.foundation.time.FakeTicker;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.store.ChangeTransaction;
 import dev.usher.gateway.control.store.InternalStateTransaction;
 import dev.usher.gateway.control.store.LoginSessionRow;
@@ -13,8 +15,6 @@ import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.control.store.sql.SqlStore;
 import dev.usher.gateway.core.config.LoginSessionSettings;
 import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
-import dev.usher.membership.time.FakeTicker;
-import dev.usher.membership.time.Ticker;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;

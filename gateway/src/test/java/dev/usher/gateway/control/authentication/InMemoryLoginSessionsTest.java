@@ -2,9 +2,9 @@ package dev.usher.gateway.control.authentication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.control.store.LoginSessionRow;
 import dev.usher.gateway.core.config.LoginSessionSettings;
-import dev.usher.membership.time.FakeTicker;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

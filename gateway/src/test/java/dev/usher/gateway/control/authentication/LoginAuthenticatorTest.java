@@ -4,9 +4,9 @@ import static dev.usher.gateway.control.authentication.TestOperators.ADA;
 import static dev.usher.gateway.control.authentication.TestOperators.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.core.config.LoginSessionSettings;
 import dev.usher.gateway.core.model.Permission;
-import dev.usher.membership.time.FakeTicker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -3,6 +3,7 @@ package dev.usher.gateway.control.certificate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.certificate.SidecarAccessDecision.Allowed;
 import dev.usher.gateway.control.certificate.SidecarAccessDecision.Denied;
 import dev.usher.gateway.control.cluster.ClusterFixtures;
@@ -20,7 +21,6 @@ import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;
 import dev.usher.gateway.testkit.EnrolmentKeys;
 import dev.usher.membership.mesh.MeshIdentity;
-import dev.usher.membership.time.Ticker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.KeyPair;

@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.change;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.store.ActivityLogEntry;
 import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows;
 import dev.usher.gateway.control.store.ChangeTransaction;
@@ -24,7 +25,6 @@ import dev.usher.gateway.control.store.TokenSilence;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.TokenDigest;
-import dev.usher.membership.time.Ticker;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

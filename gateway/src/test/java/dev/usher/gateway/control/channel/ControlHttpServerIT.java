@@ -2,13 +2,13 @@ package dev.usher.gateway.control.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.address.HostAndPort;
+import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.core.config.CertificateFileSettings;
 import dev.usher.gateway.core.config.ControlChannelSettings;
 import dev.usher.gateway.testkit.Http2Windows;
 import dev.usher.gateway.testkit.RawHttp2Connection;
 import dev.usher.gateway.testkit.TestCertificates;
-import dev.usher.membership.address.HostAndPort;
-import dev.usher.membership.time.Eventually;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.junit5.VertxExtension;

@@ -1,10 +1,10 @@
 package dev.usher.gateway.control.channel;
 
+import dev.usher.foundation.address.TestHostName;
+import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.TestCertificates;
-import dev.usher.membership.address.TestHostName;
 import dev.usher.membership.channel.ControlChannelClientSettings.GatewayAddress;
-import dev.usher.membership.time.Eventually;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.usher.gateway.control.channel;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.membership.protocol.proto.Ack;
-import dev.usher.membership.time.FakeTicker;
 import org.junit.jupiter.api.Test;
 
 class PendingDirectivesTest {

@@ -2,11 +2,11 @@ package dev.usher.gateway.control.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.membership.protocol.proto.DirectorState;
 import dev.usher.membership.protocol.proto.Outcome;
 import dev.usher.membership.protocol.proto.Status;
-import dev.usher.membership.time.FakeTicker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,8 @@ package dev.usher.gateway.control.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Eventually;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.testkit.BreakableTcpProxy;
 import dev.usher.gateway.testkit.GatewayProcess;
 import dev.usher.gateway.testkit.LocalPorts;
@@ -19,8 +21,6 @@ import dev.usher.membership.protocol.proto.Heartbeat;
 import dev.usher.membership.protocol.proto.Hello;
 import dev.usher.membership.protocol.proto.Status;
 import dev.usher.membership.protocol.proto.Welcome;
-import dev.usher.membership.time.Eventually;
-import dev.usher.membership.time.Ticker;
 import io.vertx.core.Vertx;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package dev.usher.gateway.control.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.testkit.BreakableTcpProxy;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.membership.channel.ControlChannelClientSettings;
@@ -9,7 +10,6 @@ import dev.usher.membership.channel.SidecarIdentity;
 import dev.usher.membership.protocol.proto.FromSidecar;
 import dev.usher.membership.protocol.proto.Hello;
 import dev.usher.membership.protocol.proto.Status;
-import dev.usher.membership.time.Eventually;
 import io.vertx.grpc.common.GrpcStatus;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.channel;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.membership.channel.ControlChannelClient;
 import dev.usher.membership.channel.ControlChannelClientListener;
 import dev.usher.membership.channel.ControlChannelClientSettings;
@@ -14,7 +15,6 @@ import dev.usher.membership.protocol.proto.Welcome;
 import dev.usher.membership.statemachine.SidecarAction;
 import dev.usher.membership.statemachine.SidecarEvent;
 import dev.usher.membership.statemachine.SidecarStateMachine;
-import dev.usher.membership.time.Ticker;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,5 +1,7 @@
 package dev.usher.gateway.control.channel;
 
+import dev.usher.foundation.time.FreePorts;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.certificate.CertificateAuthority;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.DirectorWithCurrentState;
@@ -14,8 +16,6 @@ import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.EnrolmentKeys;
 import dev.usher.gateway.testkit.TestCertificates;
-import dev.usher.membership.time.FreePorts;
-import dev.usher.membership.time.Ticker;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -157,7 +157,7 @@ final class TestControlChannel implements AutoCloseable {
 
     void start() {
         var settings = new ControlChannelSettings(
-                new dev.usher.membership.address.HostAndPort("127.0.0.1", port),
+                new dev.usher.foundation.address.HostAndPort("127.0.0.1", port),
                 null,
                 Objects.requireNonNull(configuration.control()).tls());
         var dependencies = new ControlChannelDependencies(

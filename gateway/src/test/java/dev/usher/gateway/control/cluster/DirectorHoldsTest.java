@@ -3,6 +3,7 @@ package dev.usher.gateway.control.cluster;
 import static dev.usher.gateway.control.cluster.ClusterFixtures.director;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.change.MemoryStore;
 import dev.usher.gateway.control.cluster.DirectorHolds.Outcome;
@@ -10,7 +11,6 @@ import dev.usher.gateway.control.cluster.DirectorHolds.Saving;
 import dev.usher.gateway.control.store.ActivityLogEntry;
 import dev.usher.gateway.control.store.DrainRow;
 import dev.usher.gateway.control.store.ReadTransaction;
-import dev.usher.membership.time.FakeTicker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -3,6 +3,8 @@ package dev.usher.gateway.control.cluster;
 import static dev.usher.gateway.control.cluster.ClusterFixtures.director;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.FakeTicker;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.change.MemoryStore;
 import dev.usher.gateway.control.cluster.DirectorHolds.Outcome;
@@ -13,8 +15,6 @@ import dev.usher.gateway.core.status.DirectorRosterEntry;
 import dev.usher.gateway.core.status.DirectorRosterEntry.State;
 import dev.usher.gateway.core.status.LastReadClusterRoster;
 import dev.usher.gateway.testkit.SeededRuns;
-import dev.usher.membership.time.FakeTicker;
-import dev.usher.membership.time.Ticker;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -2,6 +2,7 @@ package dev.usher.gateway.control.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.change.ChangeResult;
 import dev.usher.gateway.control.change.ChangeResult.Done;
@@ -23,7 +24,6 @@ import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;
-import dev.usher.membership.time.Ticker;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.cluster;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.change.ChangeResult;
 import dev.usher.gateway.control.change.ChangeResult.Done;
@@ -14,7 +15,6 @@ import dev.usher.gateway.control.store.SecretEncryptor;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
-import dev.usher.membership.time.FakeTicker;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;

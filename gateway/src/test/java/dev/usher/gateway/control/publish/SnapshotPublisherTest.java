@@ -4,6 +4,7 @@ import static dev.usher.gateway.control.cluster.ClusterFixtures.CLUSTER;
 import static dev.usher.gateway.control.cluster.ClusterFixtures.director;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.control.cluster.ClusterFixtures;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.HoldReason;
@@ -28,7 +29,6 @@ import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
 import dev.usher.gateway.core.status.DirectorRosterEntry.State;
-import dev.usher.membership.time.FakeTicker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.usher.gateway.control.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.control.cluster.ClusterFixtures;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.HoldReason;
@@ -19,7 +20,6 @@ import dev.usher.membership.protocol.proto.Status;
 import dev.usher.membership.protocol.proto.Update;
 import dev.usher.membership.protocol.proto.UpdateStep;
 import dev.usher.membership.protocol.proto.UpdateStep.Phase;
-import dev.usher.membership.time.FakeTicker;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

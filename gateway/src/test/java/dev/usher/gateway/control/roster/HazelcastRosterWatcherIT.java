@@ -3,6 +3,8 @@ package dev.usher.gateway.control.roster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.client.HazelcastClient;
+import dev.usher.foundation.time.FreePorts;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.DirectorRosterEntry;
 import dev.usher.gateway.core.status.DirectorRosterEntry.State;
@@ -13,8 +15,6 @@ import dev.usher.membership.mesh.SidecarToSidecarEncryption;
 import dev.usher.membership.protocol.RosterConstants;
 import dev.usher.membership.protocol.RosterProtocol;
 import dev.usher.membership.protocol.proto.DirectorState;
-import dev.usher.membership.time.FreePorts;
-import dev.usher.membership.time.Ticker;
 import java.io.ObjectInputStream;
 import java.io.Serial;
 import java.io.Serializable;

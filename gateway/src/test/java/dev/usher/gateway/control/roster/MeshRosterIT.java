@@ -2,6 +2,8 @@ package dev.usher.gateway.control.roster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Eventually;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.DirectorRosterEntry.State;
@@ -10,8 +12,6 @@ import dev.usher.membership.app.SidecarCluster;
 import dev.usher.membership.app.SidecarCluster.Tls;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
 import dev.usher.membership.mesh.TestMeshAuthority;
-import dev.usher.membership.time.Eventually;
-import dev.usher.membership.time.Ticker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,11 +2,11 @@ package dev.usher.gateway.control.roster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Eventually;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.membership.app.SidecarCluster;
 import dev.usher.membership.app.SidecarCluster.Tls;
-import dev.usher.membership.time.Eventually;
-import dev.usher.membership.time.Ticker;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.roster;
 
+import dev.usher.foundation.time.FreePorts;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.membership.config.SidecarClusterSettings;
 import dev.usher.membership.config.SidecarConfigDirectorEntry;
@@ -9,7 +10,6 @@ import dev.usher.membership.mesh.SidecarMeshAddress;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
 import dev.usher.membership.protocol.proto.DirectorReport;
 import dev.usher.membership.protocol.proto.DirectorState;
-import dev.usher.membership.time.FreePorts;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;

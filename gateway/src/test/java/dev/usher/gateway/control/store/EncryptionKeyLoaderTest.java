@@ -3,9 +3,9 @@ package dev.usher.gateway.control.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usher.foundation.configreader.SecretText;
 import dev.usher.gateway.core.config.StoreSettings;
 import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
-import dev.usher.membership.configreader.SecretText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.usher.gateway.control.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.membership.time.FakeTicker;
+import dev.usher.foundation.time.FakeTicker;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Objects;

@@ -2,6 +2,7 @@ package dev.usher.gateway.control.token;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.change.ChangeResult;
 import dev.usher.gateway.control.change.ChangeResult.Done;
@@ -20,7 +21,6 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.ManagementMode;
 import dev.usher.gateway.core.model.TokenValue;
-import dev.usher.membership.time.FakeTicker;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

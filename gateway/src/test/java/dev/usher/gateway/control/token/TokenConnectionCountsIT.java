@@ -2,6 +2,7 @@ package dev.usher.gateway.control.token;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.store.ChangeTransaction;
 import dev.usher.gateway.control.store.InternalStateTransaction;
 import dev.usher.gateway.control.store.ReadTransaction;
@@ -13,7 +14,6 @@ import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.status.TokenUsageProvider;
 import dev.usher.gateway.testkit.ConnectionFaults;
-import dev.usher.membership.time.Ticker;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;

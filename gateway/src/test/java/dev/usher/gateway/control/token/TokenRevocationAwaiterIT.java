@@ -2,6 +2,8 @@ package dev.usher.gateway.control.token;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.control.cluster.ClusterFixtures;
 import dev.usher.gateway.control.store.ActivityLogEntry;
 import dev.usher.gateway.control.store.ClusterRow;
@@ -18,8 +20,6 @@ import dev.usher.gateway.core.model.ManagementMode;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.status.TokenUsageProvider;
-import dev.usher.membership.time.Ticker;
-import dev.usher.membership.time.Timers;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;

@@ -2,6 +2,8 @@ package dev.usher.gateway.control.token;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.FakeTicker;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.store.ActivityLogEntry;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.StoreCopyCache;
@@ -13,8 +15,6 @@ import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.status.TokenUsageProvider;
 import dev.usher.gateway.testkit.ConnectionFaults;
-import dev.usher.membership.time.FakeTicker;
-import dev.usher.membership.time.Ticker;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;

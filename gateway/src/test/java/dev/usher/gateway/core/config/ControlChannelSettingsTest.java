@@ -3,9 +3,9 @@ package dev.usher.gateway.core.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.usher.membership.address.HostAndPort;
-import dev.usher.membership.configreader.ConfigException;
-import dev.usher.membership.configreader.ConfigReader;
+import dev.usher.foundation.address.HostAndPort;
+import dev.usher.foundation.configreader.ConfigException;
+import dev.usher.foundation.configreader.ConfigReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

@@ -3,7 +3,7 @@ package dev.usher.gateway.core.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.usher.membership.configreader.ConfigException;
+import dev.usher.foundation.configreader.ConfigException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

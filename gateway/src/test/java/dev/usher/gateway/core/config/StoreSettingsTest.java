@@ -3,10 +3,10 @@ package dev.usher.gateway.core.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.usher.foundation.configreader.ConfigException;
+import dev.usher.foundation.configreader.ConfigReader;
+import dev.usher.foundation.configreader.SecretText;
 import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
-import dev.usher.membership.configreader.ConfigException;
-import dev.usher.membership.configreader.ConfigReader;
-import dev.usher.membership.configreader.SecretText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

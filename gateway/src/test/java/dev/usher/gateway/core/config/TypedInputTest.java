@@ -3,10 +3,10 @@ package dev.usher.gateway.core.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usher.foundation.configreader.ConfigException;
+import dev.usher.foundation.configreader.ConfigReader;
+import dev.usher.foundation.configreader.ParsedJsonBody;
 import dev.usher.gateway.core.net.IpRange;
-import dev.usher.membership.configreader.ConfigException;
-import dev.usher.membership.configreader.ConfigReader;
-import dev.usher.membership.configreader.ParsedJsonBody;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package dev.usher.gateway.data.balance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.core.config.RebalanceSettings;
 import dev.usher.gateway.testkit.SeededRuns;
-import dev.usher.membership.time.FakeTicker;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -4,6 +4,7 @@ import static dev.usher.gateway.testkit.SeededRuns.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.core.exchange.HashKeys;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Cluster;
@@ -19,7 +20,6 @@ import dev.usher.gateway.data.state.InFlightSlot;
 import dev.usher.gateway.data.state.RetryBudget;
 import dev.usher.gateway.data.state.ServiceRotation;
 import dev.usher.gateway.testkit.SampleClusters;
-import dev.usher.membership.time.FakeTicker;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Random;

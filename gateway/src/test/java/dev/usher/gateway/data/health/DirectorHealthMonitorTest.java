@@ -2,6 +2,8 @@ package dev.usher.gateway.data.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.probe.ProbeResult;
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
 import dev.usher.gateway.core.status.DirectorEventBus;
 import dev.usher.gateway.data.state.ClusterBalancingState;
@@ -11,8 +13,6 @@ import dev.usher.gateway.data.state.DirectorStateRegistry;
 import dev.usher.gateway.data.state.EndpointOutlierDetector;
 import dev.usher.gateway.data.state.RetryBudget;
 import dev.usher.gateway.testkit.SampleClusters;
-import dev.usher.membership.probe.ProbeResult;
-import dev.usher.membership.time.FakeTicker;
 import java.time.Duration;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;

@@ -2,15 +2,15 @@ package dev.usher.gateway.data.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.address.TestHostName;
+import dev.usher.foundation.probe.Probe;
+import dev.usher.foundation.probe.ProbeTarget;
+import dev.usher.foundation.time.Eventually;
+import dev.usher.foundation.time.FreePorts;
+import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.testkit.SampleClusters;
-import dev.usher.membership.address.TestHostName;
-import dev.usher.membership.probe.Probe;
-import dev.usher.membership.probe.ProbeTarget;
-import dev.usher.membership.time.Eventually;
-import dev.usher.membership.time.FreePorts;
-import dev.usher.membership.time.Ticker;
-import dev.usher.membership.time.Timers;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;

@@ -2,14 +2,14 @@ package dev.usher.gateway.data.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.probe.ProbeListener;
+import dev.usher.foundation.probe.ProbeResult;
+import dev.usher.foundation.probe.ProbedHealth;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.testkit.LocalPorts;
 import dev.usher.gateway.testkit.UdpPeer;
-import dev.usher.membership.probe.ProbeListener;
-import dev.usher.membership.probe.ProbeResult;
-import dev.usher.membership.probe.ProbedHealth;
-import dev.usher.membership.time.Timers;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.probe.ProbeTarget;
 import dev.usher.gateway.core.config.BalancingSettings;
 import dev.usher.gateway.core.config.HealthSettings;
 import dev.usher.gateway.core.config.HealthSettings.CheckKind;
@@ -15,7 +16,6 @@ import dev.usher.gateway.core.snapshot.DirectorTls;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
 import dev.usher.gateway.testkit.SampleClusters;
 import dev.usher.gateway.testkit.TestCertificates;
-import dev.usher.membership.probe.ProbeTarget;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -3,13 +3,13 @@ package dev.usher.gateway.data.health;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usher.foundation.probe.ProbeTarget;
 import dev.usher.gateway.core.config.CertificateFileSettings;
 import dev.usher.gateway.core.config.ServiceSettings;
 import dev.usher.gateway.core.snapshot.DirectorTls;
 import dev.usher.gateway.data.tls.ReloadableClientCertificate;
 import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.gateway.testkit.TlsHandshakeServer;
-import dev.usher.membership.probe.ProbeTarget;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -2,6 +2,9 @@ package dev.usher.gateway.data.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.probe.ProbeResult;
+import dev.usher.foundation.probe.ProbeTarget;
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
 import dev.usher.gateway.core.config.HealthSettings;
 import dev.usher.gateway.core.config.RebalanceSettings;
@@ -20,9 +23,6 @@ import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.EndpointHealth.Address;
 import dev.usher.gateway.testkit.SampleClusters;
 import dev.usher.gateway.testkit.TestCertificates;
-import dev.usher.membership.probe.ProbeResult;
-import dev.usher.membership.probe.ProbeTarget;
-import dev.usher.membership.time.FakeTicker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

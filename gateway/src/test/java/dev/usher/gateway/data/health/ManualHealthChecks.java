@@ -1,9 +1,9 @@
 package dev.usher.gateway.data.health;
 
-import dev.usher.membership.probe.HealthThresholdCounter;
-import dev.usher.membership.probe.ProbeListener;
-import dev.usher.membership.probe.ProbeResult;
-import dev.usher.membership.probe.ProbeResult.Cause;
+import dev.usher.foundation.probe.HealthThresholdCounter;
+import dev.usher.foundation.probe.ProbeListener;
+import dev.usher.foundation.probe.ProbeResult;
+import dev.usher.foundation.probe.ProbeResult.Cause;
 import java.util.ArrayList;
 import java.util.List;
 

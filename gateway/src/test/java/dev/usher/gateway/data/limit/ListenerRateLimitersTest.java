@@ -2,9 +2,9 @@ package dev.usher.gateway.data.limit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.core.config.RateLimitSettings;
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.membership.time.FakeTicker;
 import java.time.Duration;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;

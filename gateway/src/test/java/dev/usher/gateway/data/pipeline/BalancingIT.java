@@ -3,6 +3,7 @@ package dev.usher.gateway.data.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.core.config.RebalanceSettings;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.explain.ExchangeExplainer;
@@ -19,7 +20,6 @@ import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.StubDirectorConnection;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import dev.usher.gateway.testkit.UdpPeer;
-import dev.usher.membership.time.Eventually;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.Cluster;
@@ -11,7 +12,6 @@ import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.SampleExchanges;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestGatewayOptions;
-import dev.usher.membership.time.Ticker;
 import java.util.HashMap;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package dev.usher.gateway.data.pipeline;
 import static dev.usher.gateway.data.pipeline.EventLoopWatchdog.MISSED_CHECKS_MAX;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.membership.time.FakeTicker;
+import dev.usher.foundation.time.FakeTicker;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;

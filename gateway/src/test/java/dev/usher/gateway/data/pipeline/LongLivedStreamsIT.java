@@ -10,6 +10,7 @@ import static dev.usher.gateway.testkit.WebSocketFrames.text;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.ListenerSettings.TokenRequirement;
 import dev.usher.gateway.core.config.RouteMatch;
 import dev.usher.gateway.core.config.RoutingRule;
@@ -29,7 +30,6 @@ import dev.usher.gateway.testkit.SampleExchanges;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
-import dev.usher.membership.time.Ticker;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.io.IOException;
 import java.lang.ref.WeakReference;

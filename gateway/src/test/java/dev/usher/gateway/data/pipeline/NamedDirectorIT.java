@@ -2,6 +2,13 @@ package dev.usher.gateway.data.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.address.TestHostName;
+import dev.usher.foundation.probe.Probe;
+import dev.usher.foundation.probe.ProbeResult;
+import dev.usher.foundation.probe.ProbeTarget;
+import dev.usher.foundation.time.Eventually;
+import dev.usher.foundation.time.FreePorts;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.ServiceSettings;
 import dev.usher.gateway.core.config.ServiceSettings.Protocol;
 import dev.usher.gateway.core.snapshot.Director;
@@ -14,13 +21,6 @@ import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import dev.usher.gateway.testkit.UdpPeer;
-import dev.usher.membership.address.TestHostName;
-import dev.usher.membership.probe.Probe;
-import dev.usher.membership.probe.ProbeResult;
-import dev.usher.membership.probe.ProbeTarget;
-import dev.usher.membership.time.Eventually;
-import dev.usher.membership.time.FreePorts;
-import dev.usher.membership.time.Ticker;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.http.HttpServerResponse;

@@ -2,6 +2,8 @@ package dev.usher.gateway.data.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Eventually;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
 import dev.usher.gateway.core.config.RebalanceSettings;
 import dev.usher.gateway.core.snapshot.Director;
@@ -14,8 +16,6 @@ import dev.usher.gateway.testkit.StubDirectorConnection;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import dev.usher.gateway.testkit.WebSocketFleet;
-import dev.usher.membership.time.Eventually;
-import dev.usher.membership.time.Ticker;
 import java.time.Duration;
 import java.util.IntSummaryStatistics;
 import java.util.List;

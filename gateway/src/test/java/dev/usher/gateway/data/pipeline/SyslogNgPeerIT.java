@@ -3,12 +3,12 @@ package dev.usher.gateway.data.pipeline;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.testkit.ExternalProgram;
 import dev.usher.gateway.testkit.LocalPorts;
 import dev.usher.gateway.testkit.SyslogDaemon;
 import dev.usher.gateway.testkit.TestGatewayOptions;
-import dev.usher.membership.time.Eventually;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.TrafficHistory;
@@ -11,7 +12,6 @@ import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.DirectorStateRegistry;
 import dev.usher.gateway.data.state.InFlightSlot;
 import dev.usher.gateway.testkit.SampleClusters;
-import dev.usher.membership.time.FakeTicker;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;

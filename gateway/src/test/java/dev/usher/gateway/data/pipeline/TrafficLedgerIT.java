@@ -2,6 +2,7 @@ package dev.usher.gateway.data.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.status.TrafficLedger;
 import dev.usher.gateway.core.status.TrafficStep;
@@ -17,7 +18,6 @@ import dev.usher.gateway.testkit.StubDirectorConnection;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import dev.usher.gateway.testkit.WebSocketFrames;
-import dev.usher.membership.time.Ticker;
 import io.netty.handler.codec.http2.Http2Error;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -8,6 +8,7 @@ import static dev.usher.gateway.testkit.WebSocketFrames.request;
 import static dev.usher.gateway.testkit.WebSocketFrames.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.testkit.ConnectionFaults;
@@ -17,7 +18,6 @@ import dev.usher.gateway.testkit.SampleClusters;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
-import dev.usher.membership.time.Ticker;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.io.IOException;
 import java.time.Duration;

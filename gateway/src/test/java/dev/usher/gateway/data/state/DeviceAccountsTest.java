@@ -2,6 +2,7 @@ package dev.usher.gateway.data.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ListenerName;
@@ -10,7 +11,6 @@ import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.DeviceStatus;
 import dev.usher.gateway.core.status.ListenerDevices;
 import dev.usher.gateway.data.observability.GatewayMeters;
-import dev.usher.membership.time.FakeTicker;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executors;

@@ -3,8 +3,8 @@ package dev.usher.gateway.data.state;
 import static dev.usher.gateway.testkit.SeededRuns.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.core.config.RetrySettings;
-import dev.usher.membership.time.FakeTicker;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -3,6 +3,8 @@ package dev.usher.gateway.data.tracing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.UnknownFieldSet;
+import dev.usher.foundation.configreader.SecretText;
+import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.core.config.ServiceSettings;
 import dev.usher.gateway.core.config.TracingSettings;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
@@ -15,8 +17,6 @@ import dev.usher.gateway.testkit.ReceivedRequest;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
-import dev.usher.membership.configreader.SecretText;
-import dev.usher.membership.time.Eventually;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

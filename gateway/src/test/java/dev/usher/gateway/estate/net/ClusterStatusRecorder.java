@@ -1,7 +1,7 @@
 package dev.usher.gateway.estate.net;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.testkit.SimpleHttpHead;
-import dev.usher.membership.time.Ticker;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedInputStream;
 import java.io.IOException;

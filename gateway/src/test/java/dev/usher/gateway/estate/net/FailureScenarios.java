@@ -9,8 +9,8 @@ import static dev.usher.gateway.estate.net.FailureScenario.HOLD;
 import static dev.usher.gateway.estate.net.NamespaceNetwork.PacketFilter.ALL;
 import static dev.usher.gateway.estate.net.NamespaceNetwork.PacketFilter.COORDINATION;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.testkit.JavaProcess;
-import dev.usher.membership.time.Eventually;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

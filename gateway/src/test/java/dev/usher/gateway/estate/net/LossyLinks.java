@@ -1,7 +1,7 @@
 package dev.usher.gateway.estate.net;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.testkit.JavaProcess;
-import dev.usher.membership.time.Eventually;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

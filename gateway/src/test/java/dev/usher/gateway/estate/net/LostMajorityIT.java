@@ -2,7 +2,7 @@ package dev.usher.gateway.estate.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.membership.time.Eventually;
+import dev.usher.foundation.time.Eventually;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.usher.gateway.estate.net;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.app.Usher;
 import dev.usher.gateway.core.model.TokenValue;
 import dev.usher.gateway.estate.ReceivedEvents;
@@ -7,7 +8,6 @@ import dev.usher.gateway.testkit.JavaProcess;
 import dev.usher.gateway.testkit.RecordingDirector;
 import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.membership.app.SidecarMain;
-import dev.usher.membership.time.Eventually;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,9 +2,9 @@ package dev.usher.gateway.estate.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Eventually;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.estate.ParsedAccessLog;
-import dev.usher.membership.time.Eventually;
-import dev.usher.membership.time.Ticker;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.usher.gateway.estate.net;
 
-import dev.usher.membership.time.Eventually;
-import dev.usher.membership.time.Ticker;
+import dev.usher.foundation.time.Eventually;
+import dev.usher.foundation.time.Ticker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

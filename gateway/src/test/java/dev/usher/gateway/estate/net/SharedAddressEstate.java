@@ -2,11 +2,11 @@ package dev.usher.gateway.estate.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.app.Usher;
 import dev.usher.gateway.testkit.ExternalProgram;
 import dev.usher.gateway.testkit.JavaProcess;
 import dev.usher.gateway.testkit.RawClient;
-import dev.usher.membership.time.Eventually;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;

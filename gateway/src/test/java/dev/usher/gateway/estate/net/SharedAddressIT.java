@@ -5,12 +5,12 @@ import static dev.usher.gateway.estate.net.SharedAddressEstate.other;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import dev.usher.foundation.time.Eventually;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.estate.SchedulingStalls;
 import dev.usher.gateway.estate.net.SharedAddressLedger.Protocol;
 import dev.usher.gateway.testkit.ExternalProgram;
 import dev.usher.gateway.testkit.RawClient;
-import dev.usher.membership.time.Eventually;
-import dev.usher.membership.time.Ticker;
 import io.vertx.core.http.HttpServerRequest;
 import java.nio.file.Path;
 import java.time.Duration;

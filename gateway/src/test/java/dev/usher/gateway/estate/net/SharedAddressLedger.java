@@ -1,6 +1,6 @@
 package dev.usher.gateway.estate.net;
 
-import dev.usher.membership.time.Ticker;
+import dev.usher.foundation.time.Ticker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

@@ -2,11 +2,11 @@ package dev.usher.gateway.estate.net;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.estate.net.SharedAddressLedger.Client;
 import dev.usher.gateway.estate.net.SharedAddressLedger.Protocol;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.RawHttp2Connection;
-import dev.usher.membership.time.Eventually;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;

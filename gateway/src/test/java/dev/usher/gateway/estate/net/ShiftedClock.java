@@ -1,7 +1,7 @@
 package dev.usher.gateway.estate.net;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.testkit.TestCertificates;
-import dev.usher.membership.time.Ticker;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.usher.gateway.estate.net;
 
-import dev.usher.membership.time.Ticker;
+import dev.usher.foundation.time.Ticker;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;

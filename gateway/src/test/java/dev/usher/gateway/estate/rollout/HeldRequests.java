@@ -2,8 +2,8 @@ package dev.usher.gateway.estate.rollout;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import dev.usher.membership.time.Eventually;
-import dev.usher.membership.time.Ticker;
+import dev.usher.foundation.time.Eventually;
+import dev.usher.foundation.time.Ticker;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;

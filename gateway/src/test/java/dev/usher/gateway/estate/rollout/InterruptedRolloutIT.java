@@ -2,11 +2,11 @@ package dev.usher.gateway.estate.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.estate.rollout.DirectorMachine.Driver;
 import dev.usher.gateway.estate.rollout.MixedProtocolLoad.Outcome;
 import dev.usher.gateway.estate.rollout.MixedProtocolLoad.Protocol;
 import dev.usher.gateway.estate.rollout.RolloutScenario.Phase;
-import dev.usher.membership.time.Ticker;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.lang.System.Logger.Level;

@@ -1,7 +1,7 @@
 package dev.usher.gateway.estate.rollout;
 
-import dev.usher.membership.time.Eventually;
-import dev.usher.membership.time.Ticker;
+import dev.usher.foundation.time.Eventually;
+import dev.usher.foundation.time.Ticker;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;

@@ -1,10 +1,10 @@
 package dev.usher.gateway.estate.rollout;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.testkit.AdminApi;
 import dev.usher.gateway.testkit.GatewayProcess;
 import dev.usher.gateway.testkit.JavaProcess;
 import dev.usher.gateway.testkit.LocalPorts;
-import dev.usher.membership.time.Ticker;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

@@ -2,12 +2,12 @@ package dev.usher.gateway.estate.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.estate.rollout.DirectorMachine.Driver;
 import dev.usher.gateway.testkit.AdminApi;
 import dev.usher.gateway.testkit.BreakableTcpProxy;
 import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.gateway.testkit.TestPostgresql;
-import dev.usher.membership.time.Ticker;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package dev.usher.gateway.estate.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.membership.time.Eventually;
-import dev.usher.membership.time.Ticker;
+import dev.usher.foundation.time.Eventually;
+import dev.usher.foundation.time.Ticker;
 import io.vertx.core.json.JsonObject;
 import java.lang.System.Logger.Level;
 import java.time.Duration;

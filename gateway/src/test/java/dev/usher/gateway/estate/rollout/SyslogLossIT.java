@@ -3,8 +3,8 @@ package dev.usher.gateway.estate.rollout;
 import static dev.usher.gateway.estate.rollout.RolloutEstate.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.estate.rollout.DirectorMachine.Driver;
-import dev.usher.membership.time.Ticker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package dev.usher.gateway.upgrade.surface;
 
+import dev.usher.foundation.configreader.DurationAndSizeFormat;
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.app.Usher;
 import dev.usher.gateway.app.cli.CommandEnvironment;
 import dev.usher.gateway.app.cli.Terminal;
-import dev.usher.membership.configreader.DurationAndSizeFormat;
-import dev.usher.membership.time.FakeTicker;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package dev.usher.gateway.upgrade.surface;
 
-import dev.usher.membership.configreader.ConfigException;
-import dev.usher.membership.configreader.ConfigMistake;
+import dev.usher.foundation.configreader.ConfigException;
+import dev.usher.foundation.configreader.ConfigMistake;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

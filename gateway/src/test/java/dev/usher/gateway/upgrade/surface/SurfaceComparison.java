@@ -1,6 +1,6 @@
 package dev.usher.gateway.upgrade.surface;
 
-import dev.usher.membership.configreader.DurationAndSizeFormat;
+import dev.usher.foundation.configreader.DurationAndSizeFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,11 +1,11 @@
 package dev.usher.gateway.control.api.events;
 
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.control.authentication.ApiUser;
 import dev.usher.gateway.control.condition.InventoryConditions;
 import dev.usher.gateway.control.store.StoreCopy;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
-import dev.usher.membership.time.Timers;
 import io.vertx.core.Context;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;

@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.api.events;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.control.store.Store;
@@ -7,7 +8,6 @@ import dev.usher.gateway.control.store.StoreCopyCache;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.DataPlaneDirectorStatuses;
 import dev.usher.gateway.core.status.TrafficHistory;
-import dev.usher.membership.time.Ticker;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

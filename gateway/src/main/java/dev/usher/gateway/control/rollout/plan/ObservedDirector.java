@@ -1,7 +1,7 @@
 package dev.usher.gateway.control.rollout.plan;
 
+import dev.usher.foundation.address.VersionSyntax;
 import dev.usher.gateway.core.model.DirectorName;
-import dev.usher.membership.address.VersionSyntax;
 import dev.usher.membership.protocol.UpdateStepRules;
 import dev.usher.membership.protocol.proto.Status;
 import org.jspecify.annotations.Nullable;

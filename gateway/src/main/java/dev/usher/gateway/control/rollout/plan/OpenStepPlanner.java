@@ -2,8 +2,8 @@ package dev.usher.gateway.control.rollout.plan;
 
 import static dev.usher.gateway.control.rollout.plan.RolloutDecision.withoutOrder;
 
+import dev.usher.foundation.address.VersionSyntax;
 import dev.usher.gateway.control.rollout.plan.RolloutStep.State;
-import dev.usher.membership.address.VersionSyntax;
 import dev.usher.membership.protocol.UpdateStepRules;
 import dev.usher.membership.protocol.proto.Status;
 import dev.usher.membership.protocol.proto.Update;

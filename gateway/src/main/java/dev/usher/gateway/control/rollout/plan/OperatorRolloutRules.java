@@ -1,12 +1,12 @@
 package dev.usher.gateway.control.rollout.plan;
 
+import dev.usher.foundation.address.VersionSyntax;
 import dev.usher.gateway.control.change.ChangeResult;
 import dev.usher.gateway.control.change.RuleViolation;
 import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.rollout.plan.RolloutIntent.Goal;
 import dev.usher.gateway.core.config.RolloutOptions;
 import dev.usher.gateway.core.model.DirectorName;
-import dev.usher.membership.address.VersionSyntax;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;

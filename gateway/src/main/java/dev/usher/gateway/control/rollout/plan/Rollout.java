@@ -1,8 +1,8 @@
 package dev.usher.gateway.control.rollout.plan;
 
+import dev.usher.foundation.address.VersionSyntax;
 import dev.usher.gateway.core.config.RolloutOptions;
 import dev.usher.gateway.core.status.ClusterUpdateStatus;
-import dev.usher.membership.address.VersionSyntax;
 import dev.usher.membership.protocol.UpdateStepRules;
 import java.util.ArrayList;
 import java.util.List;

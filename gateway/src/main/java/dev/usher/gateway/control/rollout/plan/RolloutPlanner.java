@@ -1,10 +1,10 @@
 package dev.usher.gateway.control.rollout.plan;
 
+import dev.usher.foundation.address.VersionSyntax;
 import dev.usher.gateway.control.rollout.plan.RolloutStep.State;
 import dev.usher.gateway.core.config.RollingUpdateSettings;
 import dev.usher.gateway.core.config.RolloutOptions;
 import dev.usher.gateway.core.model.DirectorName;
-import dev.usher.membership.address.VersionSyntax;
 import dev.usher.membership.protocol.proto.Status;
 import dev.usher.membership.protocol.proto.Update;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.usher.gateway.control.rollout.plan;
 
+import dev.usher.foundation.address.VersionSyntax;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import dev.usher.gateway.core.status.RolloutProgress;
-import dev.usher.membership.address.VersionSyntax;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.function.Predicate;

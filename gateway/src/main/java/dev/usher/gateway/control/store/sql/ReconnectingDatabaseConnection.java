@@ -1,6 +1,6 @@
 package dev.usher.gateway.control.store.sql;
 
-import dev.usher.membership.time.Ticker;
+import dev.usher.foundation.time.Ticker;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;

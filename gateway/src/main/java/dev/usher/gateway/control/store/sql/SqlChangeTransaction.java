@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.store.sql;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.store.ActivityLogEntry;
 import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows;
 import dev.usher.gateway.control.store.ChangeTransaction;
@@ -14,7 +15,6 @@ import dev.usher.gateway.control.store.RowProblem;
 import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
-import dev.usher.membership.time.Ticker;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;

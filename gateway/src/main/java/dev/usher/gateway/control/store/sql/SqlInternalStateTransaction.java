@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.store.sql;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows;
 import dev.usher.gateway.control.store.InternalStateTransaction;
 import dev.usher.gateway.control.store.LoginSessionRow;
@@ -9,7 +10,6 @@ import dev.usher.gateway.control.store.SettingsLevels;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.TokenDigest;
-import dev.usher.membership.time.Ticker;
 import java.util.Collection;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.store.sql;
 
+import dev.usher.foundation.address.NameSyntax;
 import dev.usher.gateway.control.store.ActivityLogEntry;
 import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows;
 import dev.usher.gateway.control.store.ClusterOverrideRow;
@@ -24,7 +25,6 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
-import dev.usher.membership.address.NameSyntax;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.usher.gateway.control.store.sql;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.store.ActivityLogEntry;
 import dev.usher.gateway.control.store.RolloutRowWriter;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.status.TrafficLedger;
-import dev.usher.membership.time.Ticker;
 
 /// Writes the rows about rolling updates with SQL. *Confined to the transaction's thread.*
 final class SqlRolloutRowWriter extends SqlRolloutRowReader implements RolloutRowWriter {

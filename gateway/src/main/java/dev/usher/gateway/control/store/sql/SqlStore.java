@@ -1,5 +1,8 @@
 package dev.usher.gateway.control.store.sql;
 
+import dev.usher.foundation.time.Backoff;
+import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.control.store.ChangeTransaction;
 import dev.usher.gateway.control.store.InternalStateTransaction;
 import dev.usher.gateway.control.store.ReadTransaction;
@@ -9,9 +12,6 @@ import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.control.store.StoreUnavailableException.Reason;
 import dev.usher.gateway.control.store.sql.SqlDatabase.ConnectionUse;
 import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
-import dev.usher.membership.time.Backoff;
-import dev.usher.membership.time.Ticker;
-import dev.usher.membership.time.Timers;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

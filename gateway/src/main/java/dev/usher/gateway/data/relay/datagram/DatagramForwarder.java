@@ -1,12 +1,12 @@
 package dev.usher.gateway.data.relay.datagram;
 
+import dev.usher.foundation.address.HostLookup;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.relay.device.DirectorSelector;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
-import dev.usher.membership.address.HostLookup;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.relay.datagram;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.HealthSettings;
 import dev.usher.gateway.core.config.ListenerSettings;
 import dev.usher.gateway.core.config.UdpListenerSettings;
@@ -11,7 +12,6 @@ import dev.usher.gateway.data.relay.device.UnreadLedger;
 import dev.usher.gateway.data.state.DatagramCounters;
 import dev.usher.gateway.data.state.MessageCounters;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
-import dev.usher.membership.time.Ticker;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.usher.gateway.data.relay.datagram;
 
+import dev.usher.foundation.address.HostLookup;
 import dev.usher.gateway.data.relay.device.RecentMessages;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.InFlightSlot;
-import dev.usher.membership.address.HostLookup;
 import io.netty.channel.epoll.EpollIoOps;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.relay.http;
 
-import dev.usher.membership.time.Ticker;
+import dev.usher.foundation.time.Ticker;
 
 /// Limits how often a peer may do something: many times at once, but only at a certain rate in the long run.
 ///

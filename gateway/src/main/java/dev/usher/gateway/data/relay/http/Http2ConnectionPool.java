@@ -1,9 +1,9 @@
 package dev.usher.gateway.data.relay.http;
 
+import dev.usher.foundation.time.Backoff;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
-import dev.usher.membership.time.Backoff;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

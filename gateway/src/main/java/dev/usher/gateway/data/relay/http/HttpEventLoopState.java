@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.relay.http;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.membership.time.Ticker;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.time.Duration;

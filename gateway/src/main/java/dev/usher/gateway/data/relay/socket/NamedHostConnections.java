@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.relay.socket;
 
-import dev.usher.membership.address.HostLookup;
+import dev.usher.foundation.address.HostLookup;
 import io.netty.channel.Channel;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.util.AttributeKey;

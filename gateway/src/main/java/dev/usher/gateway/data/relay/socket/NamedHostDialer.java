@@ -1,8 +1,8 @@
 package dev.usher.gateway.data.relay.socket;
 
-import dev.usher.membership.address.AddressRace;
-import dev.usher.membership.address.HostLookup;
-import dev.usher.membership.time.Timers;
+import dev.usher.foundation.address.AddressRace;
+import dev.usher.foundation.address.HostLookup;
+import dev.usher.foundation.time.Timers;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;

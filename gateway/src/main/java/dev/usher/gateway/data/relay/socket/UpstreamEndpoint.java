@@ -1,8 +1,8 @@
 package dev.usher.gateway.data.relay.socket;
 
+import dev.usher.foundation.address.HostLookup;
+import dev.usher.foundation.probe.TlsFailureDescriber;
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.membership.address.HostLookup;
-import dev.usher.membership.probe.TlsFailureDescriber;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.relay.syslog;
 
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.relay.socket.NamedHostConnections;
 import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
@@ -7,7 +8,6 @@ import dev.usher.gateway.data.relay.tcp.TcpPeer;
 import dev.usher.gateway.data.relay.tcp.TcpRelayCallbacks;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.InFlightSlot;
-import dev.usher.membership.time.Timers;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.epoll.EpollChannelOption;
 import java.time.Duration;

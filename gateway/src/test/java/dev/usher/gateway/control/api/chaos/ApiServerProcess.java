@@ -1,5 +1,7 @@
 package dev.usher.gateway.control.api.chaos;
 
+import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.control.api.AdminApiDependencies;
 import dev.usher.gateway.control.api.AdminServer;
 import dev.usher.gateway.control.api.AdminServerBinding;
@@ -36,8 +38,6 @@ import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.DirectorRosterEntry;
 import dev.usher.gateway.core.status.TokenUsageProvider;
 import dev.usher.membership.protocol.proto.Status;
-import dev.usher.membership.time.Ticker;
-import dev.usher.membership.time.Timers;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.usher.gateway.control.api.chaos;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.testkit.JavaProcess;
-import dev.usher.membership.time.Eventually;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;

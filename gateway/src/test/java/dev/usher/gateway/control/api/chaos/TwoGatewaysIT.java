@@ -6,8 +6,8 @@ import static dev.usher.gateway.control.api.chaos.ExpectedEstate.OK;
 import static dev.usher.gateway.control.api.chaos.ExpectedEstate.PRECONDITION_FAILED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.testkit.TestPostgresql;
-import dev.usher.membership.time.Eventually;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,6 +2,8 @@ package dev.usher.gateway.control.api.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.control.authentication.ApiUser;
 import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.change.ChangeResult;
@@ -17,8 +19,6 @@ import dev.usher.gateway.core.model.Permission;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.TrafficHistory;
 import dev.usher.gateway.testkit.ConnectionFaults;
-import dev.usher.membership.time.Ticker;
-import dev.usher.membership.time.Timers;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;

@@ -9,6 +9,7 @@ import static dev.usher.gateway.control.store.sql.SampleRows.token;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.control.store.ActivityLogEntry;
 import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows;
 import dev.usher.gateway.control.store.ChangeTransaction;
@@ -26,7 +27,6 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.EncryptedSecret;
 import dev.usher.gateway.core.model.TokenName;
-import dev.usher.membership.time.Eventually;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -6,6 +6,8 @@ import static dev.usher.gateway.control.store.sql.SampleRows.withRevision;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usher.foundation.time.Eventually;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.store.ChangeTransaction;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.Store;
@@ -14,8 +16,6 @@ import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.testkit.BreakableTcpProxy;
 import dev.usher.gateway.testkit.TestPostgresql;
-import dev.usher.membership.time.Eventually;
-import dev.usher.membership.time.Ticker;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

@@ -7,6 +7,7 @@ import static dev.usher.gateway.control.store.sql.SampleRows.director;
 import static dev.usher.gateway.control.store.sql.SampleRows.token;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.store.ActivityLogEntry;
 import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows;
 import dev.usher.gateway.control.store.ChangeTransaction;
@@ -21,7 +22,6 @@ import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.EncryptedSecret;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.testkit.TestPostgresql;
-import dev.usher.membership.time.Ticker;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;

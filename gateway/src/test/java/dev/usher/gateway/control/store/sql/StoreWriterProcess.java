@@ -3,8 +3,8 @@ package dev.usher.gateway.control.store.sql;
 import static dev.usher.gateway.control.store.sql.SampleRows.created;
 import static dev.usher.gateway.control.store.sql.SampleRows.director;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
-import dev.usher.membership.time.Ticker;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;

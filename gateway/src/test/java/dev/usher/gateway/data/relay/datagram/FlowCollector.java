@@ -1,8 +1,8 @@
 package dev.usher.gateway.data.relay.datagram;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.testkit.ExternalProgram;
 import dev.usher.gateway.testkit.LocalPorts;
-import dev.usher.membership.time.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package dev.usher.gateway.data.relay.datagram;
 
+import dev.usher.foundation.time.FreePorts;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import dev.usher.gateway.testkit.UdpPeer;
-import dev.usher.membership.time.FreePorts;
-import dev.usher.membership.time.Ticker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,12 +4,12 @@ import static dev.usher.gateway.testkit.ConnectionFaults.await;
 import static dev.usher.gateway.testkit.FlowDatagrams.ipfix;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.testkit.SampleExchanges;
-import dev.usher.membership.time.Ticker;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,8 @@ package dev.usher.gateway.data.relay.http;
 import static dev.usher.gateway.data.relay.http.ParserChecks.requireAtMost;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.data.relay.http.Http2FrameEvent.FrameType;
-import dev.usher.membership.time.FakeTicker;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Error;

@@ -4,11 +4,11 @@ import static dev.usher.gateway.testkit.SeededRuns.forAll;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.core.config.ListenerLimits;
 import dev.usher.gateway.core.config.ListenerTimeouts;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.testkit.SampleExchanges;
-import dev.usher.membership.time.FakeTicker;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.usher.gateway.data.relay.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.membership.time.FakeTicker;
+import dev.usher.foundation.time.FakeTicker;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;

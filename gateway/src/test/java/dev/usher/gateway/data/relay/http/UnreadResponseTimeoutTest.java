@@ -3,10 +3,10 @@ package dev.usher.gateway.data.relay.http;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.core.config.ListenerLimits;
 import dev.usher.gateway.core.config.ListenerTimeouts;
 import dev.usher.gateway.testkit.SampleExchanges;
-import dev.usher.membership.time.FakeTicker;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;

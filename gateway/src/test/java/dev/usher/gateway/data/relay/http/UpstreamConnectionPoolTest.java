@@ -2,11 +2,11 @@ package dev.usher.gateway.data.relay.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.address.TestHostName;
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
-import dev.usher.membership.address.TestHostName;
-import dev.usher.membership.time.FakeTicker;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.DefaultEventLoop;
 import io.netty.channel.local.LocalChannel;

@@ -2,7 +2,7 @@ package dev.usher.gateway.data.relay.syslog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.membership.time.FakeTicker;
+import dev.usher.foundation.time.FakeTicker;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -7,13 +7,13 @@ import static dev.usher.gateway.testkit.Sockets.readToEnd;
 import static dev.usher.gateway.testkit.Sockets.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
 import dev.usher.gateway.testkit.SocketDirector;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
-import dev.usher.membership.time.Ticker;
 import java.io.IOException;
 import java.net.SocketException;
 import java.util.List;

@@ -1,0 +1,129 @@
+package dev.usher.foundation.address;
+
+import dev.usher.foundation.address.AddressSource.Answer;
+import dev.usher.foundation.address.DnsTransport.Reply;
+import io.netty.handler.codec.dns.DnsRecordType;
+import java.io.IOException;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// One look-up by DNS: goes through the search list and the name servers.
+///
+/// Netty's own search is not used, as it waits a whole timeout for each silent server, and reports the addresses of one
+/// family as the whole answer when the query for the other one has failed. *Confined to one thread.*
+final class DnsSearch {
+
+    /// Each look-up has up to [#QUERIES_MAX] queries open, each with a socket of its own.
+    private static final Semaphore RUNNING = new Semaphore(32, true);
+
+    private static final int QUERIES_MAX = 5;
+    private static final long NEXT_QUERY_MILLIS = 1_000;
+
+    /// The one that answered last comes first.
+    private final List<InetSocketAddress> servers;
+
+    private final ResolvConf configuration;
+    private final @Nullable Answer previous;
+
+    DnsSearch(ResolvConf configuration, @Nullable Answer previous) {
+        this.servers = new ArrayList<>(configuration.servers());
+        this.configuration = configuration;
+        this.previous = previous;
+    }
+
+    Answer find(String name) throws IOException, InterruptedException {
+        RUNNING.acquire();
+        try {
+            return search(name);
+        } finally {
+            RUNNING.release();
+        }
+    }
+
+    private Answer search(String name) throws IOException, InterruptedException {
+        var failure = new UnknownHostException("DNS does not know it");
+        for (var fullName : configuration.fullNames(name)) {
+            try {
+                var answer = askForBothFamilies(fullName);
+                if (answer != null) {
+                    return answer;
+                }
+            } catch (UnknownHostException serverError) {
+                // A server's error must not lead to another host, further down the search list.
+                if (!previousAddresses(fullName).isEmpty()) {
+                    throw serverError;
+                }
+                failure = serverError;
+            }
+        }
+        throw failure;
+    }
+
+    /// Null if the name has no address.
+    private @Nullable Answer askForBothFamilies(String fullName) throws IOException, InterruptedException {
+        var v4 = ask(fullName, DnsRecordType.A, QUERIES_MAX);
+        var addresses = new ArrayList<>(v4.addresses());
+        long ttlSeconds = v4.ttlSeconds();
+        try {
+            // Some servers never answer for IPv6, which must not hold up the IPv4 addresses for long.
+            var v6 = ask(fullName, DnsRecordType.AAAA, addresses.isEmpty() ? QUERIES_MAX : 1);
+            addresses.addAll(v6.addresses());
+            ttlSeconds = Math.min(ttlSeconds, v6.ttlSeconds());
+        } catch (IOException failure) {
+            if (addresses.isEmpty()) {
+                throw failure;
+            }
+            previousAddresses(fullName).stream()
+                    .filter(Inet6Address.class::isInstance)
+                    .forEach(addresses::add);
+        }
+        return addresses.isEmpty() ? null : new Answer(addresses, Duration.ofSeconds(ttlSeconds), fullName);
+    }
+
+    private List<InetAddress> previousAddresses(String fullName) {
+        return previous != null && previous.origin().equals(fullName) ? previous.addresses() : List.of();
+    }
+
+    /// Asks the servers in turn, the next one after an error or a second, and takes the first answer of any.
+    ///
+    /// @throws UnknownHostException if a server reported an error, and none answered
+    /// @throws SocketTimeoutException if all were silent
+    private Reply ask(String fullName, DnsRecordType type, int queriesMax) throws IOException, InterruptedException {
+        var replies = new ArrayBlockingQueue<Reply>(queriesMax);
+        var queries = new ArrayList<Future<?>>();
+        var turns = new ArrayDeque<>(servers);
+        IOException failure = new SocketTimeoutException("no name server answers");
+        try {
+            while (queries.size() < queriesMax && !turns.isEmpty()) {
+                var server = turns.remove();
+                turns.add(server);
+                queries.add(DnsTransport.shared().send(server, fullName, type, replies::add));
+                var reply = replies.poll(NEXT_QUERY_MILLIS, TimeUnit.MILLISECONDS);
+                if (reply != null && reply.error() == null) {
+                    Collections.swap(servers, 0, servers.indexOf(reply.server()));
+                    return reply;
+                } else if (reply != null) {
+                    turns.remove(reply.server());
+                    failure = new UnknownHostException(
+                            "name server " + reply.server().getHostString() + ": " + reply.error());
+                }
+            }
+            throw failure;
+        } finally {
+            queries.forEach(query -> query.cancel(false));
+        }
+    }
+}

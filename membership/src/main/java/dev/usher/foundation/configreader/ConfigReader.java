@@ -1,0 +1,152 @@
+package dev.usher.foundation.configreader;
+
+import dev.usher.foundation.configreader.SecretResolver.Origin;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.Reader;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+
+/// Reads a YAML file or a JSON request body into a record, by a function that reads its root section.
+///
+/// A file gives a record without any mistake, or a [ConfigException] with all of them.
+public final class ConfigReader {
+
+    public static final int FILE_BYTES_MAX = 16 << 20;
+    public static final String FILE_TOO_LARGE = "too large (expected: at most 16MiB)";
+
+    private static final int REFERENCES_MAX = 1024;
+
+    private ConfigReader() {}
+
+    /// Reads `file`; relative paths in it start at its folder.
+    public static <T> LoadedConfig<T> read(Path file, Function<ConfigSection, T> reader) {
+        return read(file, System::getenv, reader);
+    }
+
+    /// Reads `file` with the given environment variables.
+    public static <T> LoadedConfig<T> read(
+            Path file, Function<String, @Nullable String> environment, Function<ConfigSection, T> reader) {
+        var folder = file.toAbsolutePath().getParent();
+        var secrets = new SecretResolver(folder == null ? file : folder, environment, Origin.FILE);
+        return read(file.toString(), parse(file), secrets, reader);
+    }
+
+    /// Reads YAML text.
+    ///
+    /// @param name stands for the file's name in mistakes
+    /// @param folder where relative paths start
+    public static <T> LoadedConfig<T> parseYaml(
+            String name,
+            String text,
+            Path folder,
+            Function<String, @Nullable String> environment,
+            Function<ConfigSection, T> reader) {
+        return read(
+                name,
+                YamlNodeParser.parse(name, new StringReader(text)),
+                new SecretResolver(folder, environment, Origin.FILE),
+                reader);
+    }
+
+    /// Decodes UTF-8, or what a byte order mark announces, and drops that mark. Malformed text is an IOException.
+    public static Reader decode(InputStream bytes) {
+        return new YamlUnicodeReader(bytes);
+    }
+
+    /// The names in a file's references, also if the file has mistakes; none if it cannot be read.
+    ///
+    /// @param kind `env` or `file`
+    public static List<String> referencedNames(Path file, String kind) {
+        var reference = Pattern.compile("\\$\\{" + kind + ":([^}\\x00]{1,4096})}");
+        var names = new LinkedHashSet<String>();
+        try (var in = decode(Files.newInputStream(file))) {
+            // Each part is searched with the one before it, for the references that span both.
+            var buffer = new char[8192];
+            var window = new StringBuilder();
+            int total = 0;
+            for (int count = in.read(buffer);
+                    count >= 0 && total <= FILE_BYTES_MAX && names.size() < REFERENCES_MAX;
+                    count = in.read(buffer)) {
+                total += count;
+                window.delete(0, Math.max(0, window.length() - buffer.length)).append(buffer, 0, count);
+                reference.matcher(window).results().forEach(found -> names.add(found.group(1)));
+            }
+        } catch (IOException _) {
+            return List.of();
+        }
+        return List.copyOf(names);
+    }
+
+    /// Reads JSON that a gateway of any version has stored. Each text in it is taken as it is.
+    public static <T> ParsedJsonBody<T> parseStoredJson(String text, Function<ConfigSection, T> reader) {
+        return parseJson(text, Origin.STORE, reader);
+    }
+
+    /// Reads a JSON request body. Secrets in it are literal: a reference to this machine's files or
+    /// environment variables is a mistake.
+    public static <T> ParsedJsonBody<T> parseJson(String text, Function<ConfigSection, T> reader) {
+        return parseJson(text.startsWith("\uFEFF") ? text.substring(1) : text, Origin.REQUEST, reader);
+    }
+
+    private static <T> ParsedJsonBody<T> parseJson(String text, Origin origin, Function<ConfigSection, T> reader) {
+        var mistakes = new ConfigMistakeCollector(JsonNodeParser.BODY);
+        try {
+            if (text.length() > JsonNodeParser.CHARACTERS_MAX) {
+                throw new ConfigException(JsonNodeParser.BODY, "", "too large (expected: at most 1MiB)");
+            }
+            var secrets = new SecretResolver(Path.of(""), _ -> null, origin);
+            var value = read(JsonNodeParser.parse(text), mistakes, secrets, reader);
+            return new ParsedJsonBody<>(value, true, mistakes.mistakes(), mistakes.warnings());
+        } catch (ConfigException notJson) {
+            return new ParsedJsonBody<>(null, false, notJson.mistakes(), List.of());
+        }
+    }
+
+    private static <T> LoadedConfig<T> read(
+            String name, MappingNode root, SecretResolver secrets, Function<ConfigSection, T> reader) {
+
+        var mistakes = new ConfigMistakeCollector(name);
+        var value = read(root, mistakes, secrets, reader);
+        if (value == null || !mistakes.isEmpty()) {
+            throw new ConfigException(mistakes.mistakes());
+        }
+        return new LoadedConfig<>(value, mistakes.warnings());
+    }
+
+    private static <T> @Nullable T read(
+            MappingNode root,
+            ConfigMistakeCollector mistakes,
+            SecretResolver secrets,
+            Function<ConfigSection, T> reader) {
+        var value = new ConfigSection(root.getValue(), new ConfigPosition("", 1, 1), mistakes, secrets).readBy(reader);
+        mistakes.runDeferredChecks();
+        return value;
+    }
+
+    private static MappingNode parse(Path file) {
+        if (!Files.exists(file)) {
+            throw new ConfigException(file.toString(), "", "no such file (expected: a YAML file)");
+        }
+        if (Files.isDirectory(file)) {
+            throw new ConfigException(file.toString(), "", "a folder (expected: a YAML file)");
+        }
+        try (var stream = Files.newInputStream(file)) {
+            if (Files.size(file) > FILE_BYTES_MAX) {
+                throw new ConfigException(file.toString(), "", FILE_TOO_LARGE);
+            }
+            return YamlNodeParser.parse(file.toString(), decode(stream));
+        } catch (IOException problem) {
+            throw new ConfigException(
+                    file.toString(), "", "cannot be read: " + problem + " (expected: a readable YAML file)");
+        }
+    }
+}

@@ -1,0 +1,479 @@
+package dev.usher.foundation.configreader;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.NodeTuple;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
+import org.snakeyaml.engine.v2.nodes.Tag;
+
+/// Typed, validating access to the keys of one section of a configuration. *Confined to one thread.*
+///
+/// ```java
+/// static Timeouts read(ConfigSection section) {
+///     var idle = section.duration("idle", IDLE_DEFAULT, IDLE_MIN, IDLE_MAX);
+///     var target = section.section("target", Target::read);
+///     section.rejectUnknownKeys();
+///     return new Timeouts(idle, target.get());
+/// }
+/// ```
+///
+/// A mistake does not stop the reading, so that all are reported at once: it is added to the list, and the
+/// key gives its default, or a [ValueOrReportedMistake] without a value. A reader calls [#rejectUnknownKeys] after
+/// reading the last key and before the first [ValueOrReportedMistake#get]. A key without a value counts as absent.
+public final class ConfigSection {
+
+    private static final String SECRET_EXPECTED = "${file:path} or ${env:NAME}";
+
+    private final Map<String, NodeTuple> entries = new LinkedHashMap<>();
+    private final Set<String> knownKeys = new LinkedHashSet<>();
+    private final Set<String> unsupportedKeys = new LinkedHashSet<>();
+
+    /// The keys that were read as secrets, whose readers never put a value into a mistake.
+    private final Set<String> secretKeys = new LinkedHashSet<>();
+
+    private final ConfigPosition position;
+    private final ConfigMistakeCollector mistakes;
+    private final SecretResolver secrets;
+    private boolean unknownKeysRejected;
+
+    ConfigSection(
+            List<NodeTuple> entries, ConfigPosition position, ConfigMistakeCollector mistakes, SecretResolver secrets) {
+        this.position = position;
+        this.mistakes = mistakes;
+        this.secrets = secrets;
+        entries.forEach(this::addEntry);
+    }
+
+    private void addEntry(NodeTuple entry) {
+        if (!(entry.getKeyNode() instanceof ScalarNode key)) {
+            mistakes.add(
+                    ConfigPosition.of(position.path(), entry.getKeyNode()),
+                    ConfigMistakeWording.describe(entry.getKeyNode()) + " as a key (expected: text)");
+            return;
+        }
+        var first = entries.putIfAbsent(key.getValue(), entry);
+        if (first != null) {
+            var firstLine = ConfigPosition.of("", first.getKeyNode()).line();
+            mistakes.add(
+                    positionOf(key.getValue(), key),
+                    "duplicate key (expected: once; already set in line " + firstLine + ")");
+        }
+    }
+
+    /// The keys in file order, for sections whose keys the operator chooses.
+    public List<String> keys() {
+        return List.copyOf(entries.keySet());
+    }
+
+    /// The key path of this section, as in `listeners[0]`.
+    public String path() {
+        return position.path();
+    }
+
+    /// The number of items in the list, valid or not; 0 if the value is no list.
+    public int count(String key) {
+        return valueNode(key) instanceof SequenceNode sequence
+                ? sequence.getValue().size()
+                : 0;
+    }
+
+    public boolean hasValue(String key) {
+        return valueNode(key) != null;
+    }
+
+    /// Whether the key exists, even without a value or with `null`.
+    public boolean containsKey(String key) {
+        knownKeys.add(key);
+        return entries.containsKey(key);
+    }
+
+    public boolean bool(String key, boolean fallback) {
+        return value(key, "true or false", ScalarParser::parseBoolean, fallback);
+    }
+
+    public int integer(String key, int fallback, int min, int max) {
+        return value(key, ConfigMistakeWording.range(min, max), integerParser(key, min, max), fallback);
+    }
+
+    public ValueOrReportedMistake<Integer> integer(String key, int min, int max) {
+        return value(key, ConfigMistakeWording.range(min, max), integerParser(key, min, max));
+    }
+
+    private Function<String, Integer> integerParser(String key, int min, int max) {
+        return text -> {
+            if (secrets.origin() == SecretResolver.Origin.FILE && TypedText.differsInOctal(text)) {
+                addWarning(key, "has a leading zero, but is read as a decimal number and not as an octal one");
+            }
+            return ScalarParser.requireInRange(TypedText.parseInteger(text), min, max);
+        };
+    }
+
+    public Duration duration(String key, Duration fallback, Duration min, Duration max) {
+        return value(
+                key,
+                DurationAndSizeFormat.format(min) + ".." + DurationAndSizeFormat.format(max)
+                        + ", with unit ms, s, m, h or d",
+                text -> ScalarParser.requireInRange(DurationAndSizeFormat.parseDuration(text), min, max),
+                fallback);
+    }
+
+    /// A size, in bytes.
+    public long size(String key, long fallback, long min, long max) {
+        return value(
+                key,
+                DurationAndSizeFormat.format(min) + ".." + DurationAndSizeFormat.format(max)
+                        + ", with unit B, KiB, MiB or GiB",
+                text -> ScalarParser.requireInRange(DurationAndSizeFormat.parseSize(text), min, max),
+                fallback);
+    }
+
+    public String string(String key, String fallback) {
+        return value(key, "text that is not blank", ScalarParser::requireNotBlank, fallback);
+    }
+
+    public ValueOrReportedMistake<String> string(String key) {
+        return value(key, "text that is not blank", ScalarParser::requireNotBlank);
+    }
+
+    /// A value that `parser` makes from its text, which has its references replaced and no spaces around it.
+    ///
+    /// @param expected describes valid values in the mistake, as in `host:port`
+    /// @param parser throws IllegalArgumentException if the text is invalid
+    public <T> ValueOrReportedMistake<T> value(String key, String expected, Function<String, T> parser) {
+        return required(key, expected, optional(key, expected, parser));
+    }
+
+    public <T> T value(String key, String expected, Function<String, T> parser, T fallback) {
+        var value = optional(key, expected, parser);
+        return value == null ? fallback : value;
+    }
+
+    /// Null if the value is absent or invalid.
+    public <T> @Nullable T optional(String key, String expected, Function<String, T> parser) {
+        var node = valueNode(key);
+        return node == null ? null : parse(valuePosition(key), node, expected, secrets::cleanValue, parser);
+    }
+
+    /// Like [#optional], for URL paths and header values: a `${` that begins no reference is text.
+    public <T> @Nullable T freeText(String key, String expected, Function<String, T> parser) {
+        var node = valueNode(key);
+        return node == null ? null : parse(valuePosition(key), node, expected, secrets::cleanFreeText, parser);
+    }
+
+    /// What to write into a file so that [#freeText] reads `text`.
+    public static String escapeFreeText(String text) {
+        return text.replace("${env:", "$${env:").replace("${file:", "$${file:");
+    }
+
+    /// Like [#value], but mistakes do not show the value, as it may be a secret in the wrong place.
+    public <T> ValueOrReportedMistake<T> redactedValue(String key, String expected, Function<String, T> parser) {
+        return value(key, expected, ScalarParser.reporting(parser, _ -> "(not shown) (expected: " + expected + ")"));
+    }
+
+    /// One constant of an enum, in any case.
+    ///
+    /// @param unsupported planned values, which cause a mistake of their own
+    public <E extends Enum<E>> E choice(String key, E fallback, String... unsupported) {
+        var chosen = optionalChoice(key, fallback.getDeclaringClass(), unsupported);
+        return chosen == null ? fallback : chosen;
+    }
+
+    public <E extends Enum<E>> ValueOrReportedMistake<E> choice(String key, Class<E> type, String... unsupported) {
+        return value(key, ConfigMistakeWording.choices(type), ScalarParser.constant(type, unsupported));
+    }
+
+    public <E extends Enum<E>> @Nullable E optionalChoice(String key, Class<E> type, String... unsupported) {
+        return optional(key, ConfigMistakeWording.choices(type), ScalarParser.constant(type, unsupported));
+    }
+
+    /// Wraps a value that the reader made itself; null if it added a mistake instead.
+    public <T> ValueOrReportedMistake<T> asRequired(@Nullable T value) {
+        return new ValueOrReportedMistake<>(value);
+    }
+
+    /// A secret, written as `${file:path}`, `${env:NAME}` or the secret itself.
+    public ValueOrReportedMistake<SecretText> secret(String key) {
+        return required(key, SECRET_EXPECTED, optionalSecret(key));
+    }
+
+    public @Nullable SecretText optionalSecret(String key) {
+        return verbatim(key, SECRET_EXPECTED, secrets::resolve);
+    }
+
+    /// Like [#optionalSecret], but a byte order mark and the line end of a variable are part of it.
+    public @Nullable SecretText optionalPassword(String key) {
+        return verbatim(key, SECRET_EXPECTED, secrets::resolvePassword);
+    }
+
+    /// Text with secrets in it, such as a URL or `Bearer ${env:TOKEN}`.
+    public ValueOrReportedMistake<SecretText> textWithSecrets(String key) {
+        secretKeys.add(key);
+        return redactedValue(key, SECRET_EXPECTED, text -> new SecretText(ScalarParser.requireNotBlank(text)));
+    }
+
+    /// Certificates or a private key in PEM, written like a [#secret].
+    public ValueOrReportedMistake<SecretText> pem(String key) {
+        return required(key, SECRET_EXPECTED, optionalPem(key));
+    }
+
+    public @Nullable SecretText optionalPem(String key) {
+        return verbatim(key, SECRET_EXPECTED, secrets::resolvePem);
+    }
+
+    /// A secret that is needed only once; null also if its file or variable does not exist any more.
+    public @Nullable SecretText oneTimeSecret(String key) {
+        return valueNode(key) instanceof ScalarNode scalar && secrets.isSourceMissing(scalar.getValue())
+                ? null
+                : optionalSecret(key);
+    }
+
+    /// A readable file; relative paths start at the configuration file's folder.
+    public ValueOrReportedMistake<Path> file(String key) {
+        return value(key, "a readable file", text -> {
+            var file = resolvePath(text);
+            if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+                throw new IllegalArgumentException("not readable");
+            }
+            return file;
+        });
+    }
+
+    /// A path that need not exist; relative ones start at the configuration file's folder.
+    public ValueOrReportedMistake<Path> path(String key) {
+        rejectBareTilde(key);
+        return value(key, "a path", this::resolvePath);
+    }
+
+    public Path path(String key, String fallback) {
+        rejectBareTilde(key);
+        return value(key, "a path", this::resolvePath, resolvePath(fallback));
+    }
+
+    private void rejectBareTilde(String key) {
+        var entry = entries.get(key);
+        if (entry != null
+                && entry.getValueNode() instanceof ScalarNode value
+                && value.isPlain()
+                && value.getValue().equals("~")) {
+            addMistake(key, "~ means no value in YAML (expected: a path, such as ~/ for the home folder)");
+        }
+    }
+
+    /// Throws IllegalArgumentException if `text` is no path.
+    public Path resolvePath(String text) {
+        return secrets.resolvePath(ScalarParser.requireNotBlank(text)).normalize();
+    }
+
+    /// A section; an absent one is read like an empty one, so that defaults are defined only once.
+    public <T> ValueOrReportedMistake<T> section(String key, Function<ConfigSection, T> reader) {
+        var node = valueNode(key);
+        return new ValueOrReportedMistake<>(
+                node == null
+                        ? new ConfigSection(List.of(), valuePosition(key), mistakes, secrets).readBy(reader)
+                        : child(node, valuePosition(key), reader));
+    }
+
+    /// A section; null if it is absent, or if a required value in it is missing or invalid.
+    public <T> @Nullable T optionalSection(String key, Function<ConfigSection, T> reader) {
+        return hasValue(key) ? section(key, reader).orNull() : null;
+    }
+
+    /// A list of sections; empty if absent. Items with mistakes are left out.
+    public <T> List<T> list(String key, Function<ConfigSection, T> reader) {
+        return items(key, "a list", (node, at) -> child(node, at, reader));
+    }
+
+    /// A list of scalars; empty if absent. Invalid items are left out.
+    public <T> List<T> values(String key, String expected, Function<String, T> parser) {
+        return items(
+                key, "a list of " + expected, (node, at) -> parse(at, node, expected, secrets::cleanValue, parser));
+    }
+
+    /// A program and its arguments; empty if absent. They keep their spaces, and what a shell would expand.
+    public List<String> command(String key, Function<String, String> parser) {
+        var expected = "a program and its arguments";
+        Function<String, String> program =
+                text -> parser.apply(text.startsWith("~") ? resolvePath(text).toString() : text);
+        return items(
+                key,
+                "a list of " + expected,
+                (node, at) -> parse(
+                        at, node, expected, secrets::expandArgument, at.path().endsWith("[0]") ? program : parser));
+    }
+
+    /// Like [#values], but the mistake is the message of the parser's IllegalArgumentException.
+    public <T> List<T> valuesWithParserErrors(String key, String expected, Function<String, T> parser) {
+        return values(key, expected, ScalarParser.reporting(parser, e -> String.valueOf(e.getMessage())));
+    }
+
+    /// Adds a mistake if the key exists: for settings that are planned, but not supported yet.
+    public void rejectUnsupported(String key) {
+        unsupportedKeys.add(key);
+        var entry = entries.get(key);
+        if (entry != null) {
+            mistakes.add(positionOf(key, entry.getKeyNode()), "is not supported yet (expected: absent)");
+        }
+    }
+
+    /// Adds a mistake at the value of `key`, or at the start of the section if the key is absent.
+    public void addMistake(String key, String problem) {
+        var entry = entries.get(key);
+        var references = entry == null || secretKeys.contains(key) ? "" : secrets.referencesIn(entry.getValueNode());
+        mistakes.add(
+                valuePosition(key),
+                references.isEmpty() ? problem : ConfigMistakeWording.withoutValue(problem, references));
+    }
+
+    /// Adds a warning about a value that is valid but dangerous.
+    public void addWarning(String key, String problem) {
+        mistakes.warn(valuePosition(key), problem);
+    }
+
+    /// Runs `check` after the whole document was read; it may call [#addMistake] and [#addWarning].
+    public void deferCheck(Runnable check) {
+        mistakes.deferCheck(check);
+    }
+
+    /// Adds a mistake for each key that was not read. Every reader calls it once, after the last key.
+    public void rejectUnknownKeys() {
+        unknownKeysRejected = true;
+        entries.forEach((key, entry) -> {
+            if (!knownKeys.contains(key) && !unsupportedKeys.contains(key) && !mistakes.isFull()) {
+                var nearest = ConfigMistakeWording.nearest(key, knownKeys);
+                boolean topOfFile = path().isEmpty() && secrets.origin() == SecretResolver.Origin.FILE;
+                if (topOfFile && YamlMerges.isTemplate(entry, nearest)) {
+                    return;
+                }
+                mistakes.add(
+                        positionOf(key, entry.getKeyNode()),
+                        "unknown key ("
+                                + (nearest == null
+                                        ? "expected: " + String.join(", ", knownKeys)
+                                        : "did you mean " + nearest + "?")
+                                + ")");
+            }
+        });
+    }
+
+    /// Runs `reader` on this section; null if a required value is missing or invalid.
+    <T> @Nullable T readBy(Function<ConfigSection, T> reader) {
+        T value = null;
+        try {
+            value = reader.apply(this);
+        } catch (ValueOrReportedMistake.IncompleteRecordException _) {
+            // The mistake is already in the list.
+        }
+        if (!unknownKeysRejected) {
+            throw new IllegalStateException(
+                    position.path() + ": the reader did not call rejectUnknownKeys, or used a value before it");
+        }
+        return value;
+    }
+
+    private <T> @Nullable T child(Node node, ConfigPosition at, Function<ConfigSection, T> reader) {
+        if (node instanceof MappingNode mapping) {
+            return new ConfigSection(mapping.getValue(), at, mistakes, secrets).readBy(reader);
+        }
+        mistakes.add(at, ConfigMistakeWording.describe(node) + " (expected: keys and values)");
+        return null;
+    }
+
+    private <T> List<T> items(String key, String expected, ItemReader<T> reader) {
+        var node = valueNode(key);
+        if (node == null) {
+            return List.of();
+        }
+        if (!(node instanceof SequenceNode sequence)) {
+            addMistake(key, ConfigMistakeWording.describe(node) + " (expected: " + expected + ")");
+            return List.of();
+        }
+        var items = new ArrayList<T>();
+        for (var index = 0; index < sequence.getValue().size() && !mistakes.isFull(); index++) {
+            var itemNode = sequence.getValue().get(index);
+            var item =
+                    reader.read(itemNode, ConfigPosition.of(valuePosition(key).path() + "[" + index + "]", itemNode));
+            if (item != null) {
+                items.add(item);
+            }
+        }
+        return List.copyOf(items);
+    }
+
+    private interface ItemReader<T> {
+        @Nullable
+        T read(Node node, ConfigPosition at);
+    }
+
+    /// Wraps what was read from an optional key, and adds a mistake if the key is absent.
+    public <T> ValueOrReportedMistake<T> required(String key, String expected, @Nullable T value) {
+        if (!hasValue(key)) {
+            addMistake(key, "missing (expected: " + expected + ")");
+        }
+        return new ValueOrReportedMistake<>(value);
+    }
+
+    /// Like [#optional], but `parser` gets the text as it was written.
+    private <T> @Nullable T verbatim(String key, String expected, Function<String, T> parser) {
+        secretKeys.add(key);
+        var node = valueNode(key);
+        return node == null ? null : parse(valuePosition(key), node, expected, UnaryOperator.identity(), parser);
+    }
+
+    /// Parses one scalar, or adds a mistake and returns null.
+    private <T> @Nullable T parse(
+            ConfigPosition at, Node node, String expected, UnaryOperator<String> cleaner, Function<String, T> parser) {
+        var cleaned = false;
+        var cause = "";
+        try {
+            if (node instanceof ScalarNode scalar) {
+                var text = cleaner.apply(scalar.getValue());
+                cleaned = !text.equals(scalar.getValue());
+                return parser.apply(text);
+            }
+        } catch (ScalarParser.MistakeException described) {
+            // The message of a parser may show what a reference has given.
+            if (!cleaned || secrets.referencesIn(node).isEmpty()) {
+                mistakes.add(at, String.valueOf(described.getMessage()));
+                return null;
+            }
+        } catch (UnclearValueException unclear) {
+            cause = ": " + unclear.getMessage();
+        } catch (IllegalArgumentException | DateTimeException | ArithmeticException _) {
+            // The mistake says what was expected.
+        }
+        var references = cleaned ? secrets.referencesIn(node) : "";
+        var found = references.isEmpty() ? ConfigMistakeWording.describe(node) : references;
+        mistakes.add(at, found + cause + " (expected: " + expected + ")");
+        return null;
+    }
+
+    private @Nullable Node valueNode(String key) {
+        knownKeys.add(key);
+        var entry = entries.get(key);
+        return entry == null || entry.getValueNode().getTag().equals(Tag.NULL) ? null : entry.getValueNode();
+    }
+
+    private ConfigPosition valuePosition(String key) {
+        var entry = entries.get(key);
+        return entry == null ? position.child(key) : positionOf(key, entry.getValueNode());
+    }
+
+    private ConfigPosition positionOf(String key, Node node) {
+        return ConfigPosition.of(
+                position.child(ConfigMistakeWording.printable(key)).path(), node);
+    }
+}

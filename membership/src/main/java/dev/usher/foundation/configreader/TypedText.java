@@ -1,0 +1,96 @@
+package dev.usher.foundation.configreader;
+
+import dev.usher.foundation.address.HostAndPort;
+import dev.usher.foundation.address.HostSyntax;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Reads words, numbers and addresses as people type and paste them. Stored and received values are not read here, so
+/// a spelling can be refused although a release has stored it. Parsers throw IllegalArgumentException.
+public final class TypedText {
+
+    private static final Pattern INTEGER = Pattern.compile("[+-]?(\\d+|[1-9]\\d{0,2}(_\\d{3}){1,3})");
+    private static final Pattern OCTAL = Pattern.compile("[+-]?0+[1-7][0-7]+");
+    private static final Pattern OCTET_PADDING = Pattern.compile("(?<=^|:)0+(?=\\d+\\.)|(?<=\\.)0+(?=\\d)");
+    private static final Pattern OCTAL_OCTET = Pattern.compile("(([^%]*:)?0[1-7][0-7]\\.|[^%]*\\.0[1-7][0-7])");
+    private static final Pattern HEXADECIMAL_ADDRESS = Pattern.compile("(?i)((0x[0-9a-f]+|\\d+)(\\.|$)){1,4}");
+
+    private TypedText() {}
+
+    /// Removes spaces, line ends and invisible characters, such as a byte order mark, from both ends.
+    public static String strip(String text) {
+        int start = 0;
+        int end = text.length();
+        while (start < end && isInvisible(text.charAt(start))) {
+            start++;
+        }
+        while (start < end && isInvisible(text.charAt(end - 1))) {
+            end--;
+        }
+        return text.substring(start, end);
+    }
+
+    private static boolean isInvisible(char c) {
+        return Character.isWhitespace(c) || Character.isSpaceChar(c) || Character.getType(c) == Character.FORMAT;
+    }
+
+    /// The clean form of one of a fixed set of words: `Round-Robin` gives `round_robin`.
+    public static String keyword(String text) {
+        return strip(text).toLowerCase(Locale.ROOT).replace('-', '_').replace(' ', '_');
+    }
+
+    /// Null if the text means neither true nor false.
+    static @Nullable Boolean truthValue(String text) {
+        return switch (keyword(text)) {
+            case "true", "yes", "on" -> Boolean.TRUE;
+            case "false", "no", "off" -> Boolean.FALSE;
+            default -> null;
+        };
+    }
+
+    /// Whether programs that take a leading zero for octal read another number.
+    static boolean differsInOctal(String text) {
+        return OCTAL.matcher(text).matches();
+    }
+
+    /// A decimal number, also with leading zeros.
+    public static int parseInteger(String text) {
+        if (!INTEGER.matcher(text).matches()) {
+            throw new IllegalArgumentException("not an integer");
+        }
+        return Integer.parseInt(text.replace("_", ""));
+    }
+
+    /// A host name, or an IP address that all programs read alike.
+    public static String parseHost(String text) {
+        var host = HostSyntax.parse(text);
+        boolean literal = HostSyntax.parseLiteral(host) != null;
+        if (literal && OCTAL_OCTET.matcher(host).lookingAt()) {
+            throw new UnclearValueException("an octet with a leading zero can mean an octal number");
+        }
+        if (!literal && HEXADECIMAL_ADDRESS.matcher(host).matches()) {
+            throw new UnclearValueException("hexadecimal octets can mean an address or a name");
+        }
+        return host;
+    }
+
+    /// A stored host, with or without a port, in a form that is accepted here: `10.0.0.010` gives `10.0.0.10`.
+    public static String withoutOctalOctets(String address) {
+        var host = HostAndPort.matchesSyntax(address) ? address.substring(0, address.lastIndexOf(':')) : address;
+        return HostSyntax.parseLiteral(host) != null
+                        && OCTAL_OCTET.matcher(host).lookingAt()
+                ? OCTET_PADDING.matcher(address).replaceAll("")
+                : address;
+    }
+
+    public static HostAndPort parseHostAndPort(String text) {
+        var address = HostAndPort.parse(text);
+        return new HostAndPort(parseHost(address.host()), address.port());
+    }
+
+    /// An address to listen on; `*:8080` and `:8080` mean `0.0.0.0:8080`.
+    public static HostAndPort parseListenAddress(String text) {
+        return parseHostAndPort(text.replaceFirst("^\\*?:(?=\\d+$)", "0.0.0.0:"));
+    }
+}

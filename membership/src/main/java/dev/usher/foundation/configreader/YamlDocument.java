@@ -1,0 +1,173 @@
+package dev.usher.foundation.configreader;
+
+import java.io.StringReader;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.NodeTuple;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
+import org.snakeyaml.engine.v2.nodes.Tag;
+
+/// YAML as maps, lists and scalars, for documents that another process validates. References to files and variables
+/// are resolved only to the PEM text of a cluster's `tls`, so that somebody else's document cannot disclose other
+/// secrets. The position of each value is kept. *Confined to one thread.*
+public final class YamlDocument {
+
+    public static final int CHARACTERS_MAX = ConfigReader.FILE_BYTES_MAX;
+
+    private static final Pattern PEM_POINTER =
+            Pattern.compile("/clusters/\\d+/tls/(certificate|private_key|ca|also_trusted)");
+
+    private final String name;
+    private final SecretResolver secrets;
+    private final ConfigMistakeCollector mistakes;
+    private final MappingNode root;
+    private final IdentityHashMap<Node, Map<String, NodeTuple>> children = new IdentityHashMap<>();
+    private final Map<String, @Nullable Object> values;
+
+    /// Whether the top-level entry that is being read holds values for aliases.
+    private boolean inTemplate;
+
+    /// Parses `text`, or throws a [ConfigException].
+    ///
+    /// @param name stands for the file's name in mistakes
+    /// @param folder where relative paths start
+    public YamlDocument(String name, String text, Path folder, Map<String, String> environment) {
+        if (text.length() > CHARACTERS_MAX) {
+            throw new ConfigException(name, "", ConfigReader.FILE_TOO_LARGE);
+        }
+        this.name = name;
+        this.secrets = new SecretResolver(folder, environment::get, SecretResolver.Origin.FILE);
+        this.mistakes = new ConfigMistakeCollector(name);
+        this.root = YamlNodeParser.parse(name, new StringReader(text));
+        this.values = map(root, "");
+        if (!mistakes.isEmpty()) {
+            throw new ConfigException(mistakes.mistakes());
+        }
+    }
+
+    /// Writes `${` as `$${`, which is read as text and not as a reference.
+    public static String escapeReferences(String text) {
+        return text.replace("${", "$${");
+    }
+
+    public Map<String, @Nullable Object> values() {
+        return values;
+    }
+
+    /// Whether a top-level key other than the `known` ones only holds values for aliases.
+    public boolean isTemplate(String key, List<String> known) {
+        var entry = child(root, key);
+        return entry != null && YamlMerges.isTemplate(entry, ConfigMistakeWording.nearest(key, known));
+    }
+
+    /// A mistake at a JSON pointer. For a missing value it has the position of the nearest one around it.
+    public ConfigMistake mistake(String pointer, String problem) {
+        var position = new ConfigPosition("", 1, 1);
+        Node node = root;
+        for (var step : pointer.replaceFirst("/", "").split("/", -1)) {
+            var entry = child(node, step);
+            if (entry == null) {
+                break;
+            }
+            position = ConfigPosition.of("", entry.getKeyNode());
+            node = entry.getValueNode();
+        }
+        return new ConfigMistake(name, position.line(), position.column(), path(pointer), problem);
+    }
+
+    /// The entry for one step of a pointer; an item of a list is its own key.
+    private @Nullable NodeTuple child(Node node, String step) {
+        return children.computeIfAbsent(node, YamlDocument::index).get(step);
+    }
+
+    private static Map<String, NodeTuple> index(Node node) {
+        var index = new HashMap<String, NodeTuple>();
+        if (node instanceof MappingNode mapping) {
+            mapping.getValue().forEach(entry -> index.put(YamlMerges.key(entry), entry));
+        } else if (node instanceof SequenceNode list) {
+            list.getValue().forEach(item -> index.put(String.valueOf(index.size()), new NodeTuple(item, item)));
+        }
+        return index;
+    }
+
+    private Map<String, @Nullable Object> map(MappingNode mapping, String pointer) {
+        var map = new LinkedHashMap<String, @Nullable Object>();
+        for (var entry : mapping.getValue()) {
+            if (entry.getKeyNode() instanceof ScalarNode key && !map.containsKey(key.getValue())) {
+                if (pointer.isEmpty()) {
+                    inTemplate = YamlMerges.isTemplate(entry, null);
+                }
+                var step = ConfigMistakeWording.printable(key.getValue());
+                map.put(key.getValue(), value(entry.getValueNode(), pointer + "/" + step, key));
+            } else {
+                mistakes.add(
+                        ConfigPosition.of(path(pointer), entry.getKeyNode()),
+                        ConfigMistakeWording.describe(entry.getKeyNode())
+                                + " as a key (expected: text, each key once)");
+            }
+        }
+        return map;
+    }
+
+    private @Nullable Object value(Node node, String pointer, Node start) {
+
+        if (node instanceof SequenceNode sequence) {
+            var list = new ArrayList<@Nullable Object>();
+            sequence.getValue().forEach(item -> list.add(value(item, pointer + "/" + list.size(), item)));
+            return list;
+        }
+        try {
+            return node instanceof MappingNode mapping ? map(mapping, pointer) : scalar((ScalarNode) node, pointer);
+        } catch (ScalarParser.MistakeException | UnclearValueException e) {
+            mistakes.add(ConfigPosition.of(path(pointer), start), String.valueOf(e.getMessage()));
+            return null;
+        }
+    }
+
+    /// Decimals stay text, so that the version 2.10 does not become 2.1.
+    private @Nullable Object scalar(ScalarNode node, String pointer) {
+        var text = node.getValue();
+        if (node.getTag().equals(Tag.NULL)) {
+            return null;
+        }
+        var truth = node.getTag().equals(Tag.BOOL) || pointer.endsWith("/enabled") ? TypedText.truthValue(text) : null;
+        if (truth != null) {
+            return truth;
+        }
+        if (node.isPlain() && text.matches("0|-?[1-9]\\d{0,8}")) {
+            return Integer.valueOf(text);
+        }
+        return text.replace("$${", "").contains("${") ? resolve(text, pointer) : text.replace("$${", "${");
+    }
+
+    private String resolve(String reference, String pointer) {
+        if (!PEM_POINTER.matcher(pointer).matches()) {
+            if (inTemplate) {
+                return reference; // It is resolved or refused where an alias uses it.
+            }
+            throw new ScalarParser.MistakeException(
+                    "a reference (expected: only for the certificates and key of a cluster's tls; $${ is the text ${)");
+        }
+        var value = secrets.resolvePem(reference).reveal();
+        if (!value.contains("-----BEGIN")) {
+            throw new ScalarParser.MistakeException("(not shown) (expected: a reference to PEM text)");
+        }
+        return value;
+    }
+
+    private static String path(String pointer) {
+        return pointer.replaceAll("/(\\d+)(?=/|$)", "[$1]")
+                .replaceFirst("/", "")
+                .replace('/', '.');
+    }
+}

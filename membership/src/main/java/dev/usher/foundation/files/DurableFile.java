@@ -1,0 +1,53 @@
+package dev.usher.foundation.files;
+
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.jspecify.annotations.Nullable;
+
+/// A file whose content is replaced atomically: a reader finds the old content or the new one, never a
+/// part. When [#write] has returned, the new content survives a power loss. Only the file's owner can read
+/// it. *Confined to one thread: one writer.*
+public final class DurableFile {
+
+    private final Path path;
+    private final Path temporary;
+
+    public DurableFile(Path path) {
+        this.path = path.toAbsolutePath();
+        this.temporary = this.path.resolveSibling(path.getFileName() + ".next");
+    }
+
+    public Path path() {
+        return path;
+    }
+
+    /// Returns the content, or null when the file does not exist.
+    public byte @Nullable [] read() throws IOException {
+        try {
+            return Files.readAllBytes(path);
+        } catch (NoSuchFileException _) {
+            return null;
+        }
+    }
+
+    /// Replaces the content. When it throws, the old content stays.
+    public void write(byte[] content) throws IOException {
+        Files.deleteIfExists(temporary);
+        Files.createFile(temporary, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        try (var channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
+            Channels.newOutputStream(channel).write(content);
+            channel.force(true);
+        }
+        Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        try (var folder = FileChannel.open(path.resolveSibling("."), StandardOpenOption.READ)) {
+            folder.force(true);
+        }
+    }
+}

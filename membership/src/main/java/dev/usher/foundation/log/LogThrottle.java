@@ -1,0 +1,35 @@
+package dev.usher.foundation.log;
+
+import dev.usher.foundation.time.Ticker;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/// Limits log lines that anybody can cause to one a second. *Thread-safe: two atomics.*
+public final class LogThrottle {
+
+    private static final long INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
+
+    private final Ticker ticker;
+    private final AtomicLong loggedAtNanos;
+    private final AtomicLong suppressed = new AtomicLong();
+
+    public LogThrottle(Ticker ticker) {
+        this.ticker = ticker;
+        this.loggedAtNanos = new AtomicLong(ticker.nanos() - INTERVAL_NANOS);
+    }
+
+    /// Calls `line`, unless it was called less than a second ago.
+    ///
+    /// @param line logs; its argument is the end of the line, which says how many were suppressed before
+    public void log(Consumer<String> line) {
+        long now = ticker.nanos();
+        long last = loggedAtNanos.get();
+        if (now - last < INTERVAL_NANOS || !loggedAtNanos.compareAndSet(last, now)) {
+            suppressed.incrementAndGet();
+            return;
+        }
+        long unlogged = suppressed.getAndSet(0);
+        line.accept(unlogged == 0 ? "" : " (and " + unlogged + " more since the last one logged)");
+    }
+}

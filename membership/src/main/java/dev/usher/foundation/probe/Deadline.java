@@ -1,0 +1,30 @@
+package dev.usher.foundation.probe;
+
+import dev.usher.foundation.time.Ticker;
+import java.net.SocketTimeoutException;
+import java.util.concurrent.TimeUnit;
+
+/// A time limit that several steps share. *Immutable.*
+record Deadline(Ticker ticker, long startNanos, long budgetNanos) {
+
+    static Deadline after(long budgetNanos, Ticker ticker) {
+        return new Deadline(ticker, ticker.nanos(), budgetNanos);
+    }
+
+    long spentNanos() {
+        return ticker.nanos() - startNanos;
+    }
+
+    long leftNanos() throws SocketTimeoutException {
+        var left = budgetNanos - spentNanos();
+        if (left <= 0) {
+            throw new SocketTimeoutException();
+        }
+        return left;
+    }
+
+    /// Rounded up, as zero means no timeout to a socket.
+    int leftMillis() throws SocketTimeoutException {
+        return (int) Math.min(Integer.MAX_VALUE, TimeUnit.NANOSECONDS.toMillis(leftNanos() + 999_999));
+    }
+}

@@ -1,0 +1,193 @@
+package dev.usher.foundation.probe;
+
+import dev.usher.foundation.log.LogThrottle;
+import dev.usher.foundation.probe.ProbeResult.Cause;
+import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
+import dev.usher.foundation.time.Timers.ScheduledTask;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/// Probes one target at an interval until closed, and keeps its current health.
+///
+/// The first probe starts at once, later ones every `interval`, counted from start to start. After a
+/// failure of a target that is not down, the next probes follow without a pause until the threshold is
+/// reached; a target that is down is probed at `interval` again. At most one probe runs at a time, so there
+/// are never more virtual threads than targets. *Thread-safe: synchronized; probes and listener run outside
+/// the lock.*
+public final class PeriodicProbe implements AutoCloseable {
+
+    private static final Logger LOG = System.getLogger(PeriodicProbe.class.getName());
+
+    /// Shared, as a limit of this machine concerns all targets.
+    private static final LogThrottle LOCAL_LIMITS = new LogThrottle(Ticker.system());
+
+    private final TimedProbe probe;
+    private final ProbeIntervalAndThresholds schedule;
+    private final Timers timers;
+    private final Executor executor;
+    private final ProbeListener listener;
+
+    private HealthEvidence evidence = HealthEvidence.NONE;
+    private @Nullable ScheduledTask timer;
+    private long lastDurationNanos;
+    private boolean lastIgnored;
+    private boolean probing;
+    private boolean probeAgain;
+    private volatile boolean closed;
+
+    PeriodicProbe(
+            TimedProbe probe,
+            ProbeIntervalAndThresholds schedule,
+            Timers timers,
+            Executor executor,
+            ProbeListener listener) {
+        this.probe = probe;
+        this.schedule = schedule;
+        this.timers = timers;
+        this.executor = executor;
+        this.listener = listener;
+    }
+
+    /// Starts to probe `target` on virtual threads.
+    public static PeriodicProbe start(
+            ProbeTarget target,
+            ProbeTimeouts timeouts,
+            ProbeIntervalAndThresholds schedule,
+            Timers timers,
+            ProbeListener listener) {
+        var ticker = Ticker.system();
+        var probe = new TimedProbe(timeout -> new Probe(target, timeout, ticker).run(), timeouts, ticker, timers);
+        var name = "probe-" + target.host() + ":" + target.port();
+        Executor executor = task -> Thread.ofVirtual().name(name).start(task);
+        var periodicProbe = new PeriodicProbe(probe, schedule, timers, executor, listener);
+        periodicProbe.checkNow();
+        return periodicProbe;
+    }
+
+    /// Probes now instead of at the next interval, as live traffic has shown a failure. If a probe is
+    /// running, another one follows, since the running one may have been answered before the failure.
+    public void checkNow() {
+        synchronized (this) {
+            if (closed || probing) {
+                probeAgain = true;
+                return;
+            }
+            probing = true;
+            if (timer != null) {
+                timer.cancel();
+                timer = null;
+            }
+        }
+        executor.execute(this::runProbes);
+    }
+
+    /// Stops probing. A running probe ends within its timeout; its result is ignored.
+    @Override
+    public synchronized void close() {
+        closed = true;
+        if (timer != null) {
+            timer.cancel();
+            timer = null;
+        }
+    }
+
+    private void runProbes() {
+        @Nullable ProbeResult result;
+        do {
+            synchronized (this) {
+                probeAgain = false;
+            }
+            result = runProbe();
+            if (closed) {
+                return;
+            }
+            if (result != null) {
+                applyResult(result);
+            }
+        } while (!scheduleNext(result));
+    }
+
+    /// Null if the result says nothing about the target: the probe threw an exception, or this machine could
+    /// not open a connection or run in time. The latter is a failure if the health was never known, as otherwise it
+    /// may never be.
+    private @Nullable ProbeResult runProbe() {
+        try {
+            // Only answers during this check count.
+            listener.takeTrafficAnswered();
+            var result = probe.run(nextTimeout(), healthKnown());
+            lastDurationNanos = result.durationNanos();
+            lastIgnored = result.cause() == Cause.LOCAL_LIMIT && healthKnown();
+            if (!lastIgnored) {
+                return result;
+            }
+            LOCAL_LIMITS.log(suppressed -> LOG.log(
+                    Level.WARNING,
+                    "Health checks cannot run, so their last results stay valid: {0}{1}",
+                    result.description(),
+                    suppressed));
+            return null;
+        } catch (RuntimeException | Error bug) {
+            // After the close, the timers may have ended.
+            LOG.log(closed ? Level.DEBUG : Level.ERROR, "Health check threw an exception; checks continue.", bug);
+            return null;
+        }
+    }
+
+    /// A slow target gets about twice the time of its last check, so that it is soon found silent if it stops.
+    /// So does a target whose last check was ignored.
+    private Duration nextTimeout() {
+        var timeouts = probe.timeouts();
+        if (evidence.needsLongCheck()) {
+            return timeouts.silence();
+        }
+        if (evidence.health() == ProbedHealth.SLOW || lastIgnored) {
+            return Duration.ofNanos(
+                    Math.min(timeouts.silence().toNanos(), timeouts.slow().toNanos() + 2 * lastDurationNanos));
+        }
+        return timeouts.slow();
+    }
+
+    private boolean healthKnown() {
+        return evidence.health() != ProbedHealth.UNKNOWN || listener.healthKnown();
+    }
+
+    private void applyResult(ProbeResult result) {
+        var before = evidence.health();
+        evidence = evidenceAfter(result);
+        try {
+            listener.onResult(result);
+            if (evidence.health() != before) {
+                listener.onHealthChanged(evidence.health(), result);
+            }
+        } catch (RuntimeException | Error e) {
+            LOG.log(Level.ERROR, "Listener of health checks threw an exception; checks continue.", e);
+        }
+    }
+
+    private HealthEvidence evidenceAfter(ProbeResult result) {
+        if (result.cause() == Cause.TIMEOUT) {
+            return listener.takeTrafficAnswered()
+                    ? evidence.withAnswer(false, schedule)
+                    : evidence.withTimeout(schedule);
+        }
+        return result.ok() ? evidence.withAnswer(probe.isInTime(result), schedule) : evidence.withFailure(schedule);
+    }
+
+    /// Starts the timer for the next probe. Returns false if that must follow at once.
+    private synchronized boolean scheduleNext(@Nullable ProbeResult result) {
+        if (closed) {
+            return true;
+        }
+        if (result != null && (probeAgain || evidence.needsImmediateCheck())) {
+            return false;
+        }
+        probing = false;
+        var delayNanos = Math.max(0, schedule.interval().toNanos() - (result == null ? 0 : result.durationNanos()));
+        timer = timers.after(Duration.ofNanos(delayNanos), this::checkNow);
+        return true;
+    }
+}

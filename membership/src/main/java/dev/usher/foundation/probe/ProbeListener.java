@@ -1,0 +1,24 @@
+package dev.usher.foundation.probe;
+
+/// Receives the results of a [PeriodicProbe], on the thread that probes, one at a time. Must not block.
+public interface ProbeListener {
+
+    /// Called when the health has changed.
+    ///
+    /// @param result of the check that changed it
+    void onHealthChanged(ProbedHealth health, ProbeResult result);
+
+    /// Called after each check, before [#onHealthChanged].
+    default void onResult(ProbeResult result) {}
+
+    /// Whether the target has answered live traffic since the previous call. Then it is not silent, although a check
+    /// may have timed out.
+    default boolean takeTrafficAnswered() {
+        return false;
+    }
+
+    /// Whether earlier checks with other settings have found out the health.
+    default boolean healthKnown() {
+        return false;
+    }
+}

@@ -1,0 +1,55 @@
+package dev.usher.foundation.probe;
+
+import org.jspecify.annotations.Nullable;
+
+/// What a probe connects to, and which answer is healthy. *Immutable.*
+public sealed interface ProbeTarget {
+
+    /// Host name or IP address of the Director.
+    String host();
+
+    /// From 1 to 65535.
+    int port();
+
+    /// Healthy if it accepts a connection and, with TLS, completes the handshake. A hung process accepts
+    /// connections too, as the kernel does it for the process, but completes no handshake.
+    ///
+    /// @param tls null for a plain connection
+    record Tcp(String host, int port, @Nullable ProbeTls tls) implements ProbeTarget {
+        public Tcp {
+            check(host, port);
+        }
+    }
+
+    /// Healthy if `GET path` is answered with a status from 200 to 399.
+    ///
+    /// @param tls null for a plain connection
+    record Http(
+            String host, int port, String path, @Nullable ProbeTls tls) implements ProbeTarget {
+        public Http {
+            check(host, port);
+            if (!path.matches("/[!-~]{0,1023}")) {
+                throw new IllegalArgumentException(
+                        "path: " + path + " (expected: / and at most 1023 printable ASCII characters)");
+            }
+        }
+    }
+
+    /// Healthy if `grpc.health.v1.Health/Check`, called for the server as a whole, answers `SERVING`.
+    ///
+    /// @param tls null for a plain connection
+    record Grpc(String host, int port, @Nullable ProbeTls tls) implements ProbeTarget {
+        public Grpc {
+            check(host, port);
+        }
+    }
+
+    private static void check(String host, int port) {
+        if (!host.matches("[!-~]{1,255}")) {
+            throw new IllegalArgumentException("host: " + host + " (expected: a host name or an IP address)");
+        }
+        if (port < 1 || port > 65_535) {
+            throw new IllegalArgumentException("port: " + port + " (expected: 1..65535)");
+        }
+    }
+}

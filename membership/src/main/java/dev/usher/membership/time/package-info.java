@@ -1,6 +1,0 @@
-/// Clocks, timers and retry delays. No other package of either module reads the time or schedules tasks by
-/// itself, so that tests can pass in a fake clock.
-@NullMarked
-package dev.usher.membership.time;
-
-import org.jspecify.annotations.NullMarked;

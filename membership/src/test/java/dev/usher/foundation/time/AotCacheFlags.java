@@ -1,0 +1,18 @@
+package dev.usher.foundation.time;
+
+import java.nio.file.Path;
+import java.util.List;
+
+/// Lets gateways and sidecars of tests start from the AOT cache of `usher prepare`, which `-Pfull` runs before them.
+public final class AotCacheFlags {
+
+    private AotCacheFlags() {}
+
+    /// JVM flags; none if there is no cache. Java ignores it unless the class path begins with the same `usher.jar`.
+    public static List<String> ifTrained() {
+        var cache = Path.of("").toAbsolutePath().resolveSibling("gateway/target/usher-" + Runtime.version() + ".aot");
+        return cache.toFile().length() > 0
+                ? List.of("-XX:AOTCache=" + cache, "-Xlog:aot=off", "-Xlog:cds=off")
+                : List.of();
+    }
+}

@@ -1,6 +1,0 @@
-/// A clock that tests advance themselves, waiting for conditions, and free ports. Used by the tests of both
-/// modules through this module's test jar.
-@NullMarked
-package dev.usher.membership.time;
-
-import org.jspecify.annotations.NullMarked;
