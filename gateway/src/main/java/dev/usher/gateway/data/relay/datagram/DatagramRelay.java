@@ -22,6 +22,7 @@ public final class DatagramRelay {
     private final DatagramRelayContext context;
     private final UdpSocket socket;
     private final ListeningSocket listener;
+    private final ReplySocket replies;
     private final SessionTable sessions;
     private final SharedForwarders shared;
     private final FlowProtocol flow;
@@ -43,6 +44,7 @@ public final class DatagramRelay {
         this.portMatters = hasSessions || context.settings.sourceAddress() == SourceAddressMode.PROXY_V2;
         this.lastRebalanceNanos = context.ticker.nanos();
         this.listener = new ListeningSocket(context, socket, this::readRound);
+        this.replies = new ReplySocket(socket, socket.localAddress().getPort(), context.writer);
     }
 
     public void start() throws IOException {
@@ -89,14 +91,14 @@ public final class DatagramRelay {
             refuse(key, RejectionCause.BAD_REQUEST, "not the flow protocol of the listener");
             return;
         }
-        if (key.port() == listener.port() && key.source().equals(key.destination())) {
+        if (key.port() == replies.port() && key.source().equals(key.destination())) {
             // A reply would come back as a request.
             refuse(key, RejectionCause.BAD_REQUEST, "the source is the listener's own address and port");
             return;
         }
         var limit = sessions.reserve(key);
         if (limit == null) {
-            var session = new DatagramSession(context, listener, key, hasSessions);
+            var session = new DatagramSession(context, replies, key, hasSessions);
             sessions.add(session);
             relay(session, datagram);
         } else if (context.settings.allowsSharedSockets()) {
@@ -118,7 +120,7 @@ public final class DatagramRelay {
     }
 
     private void relayWithoutSession(SessionKey key, ByteBuf datagram) {
-        var once = new DatagramSession(context, listener, key, false);
+        var once = new DatagramSession(context, replies, key, false);
         once.relay(datagram, hasSessions ? shared.of(key.source().hashCode()) : shared.next());
         once.end(null);
         context.counters.sessionless.add(hasSessions ? 1 : 0);

@@ -32,7 +32,7 @@ final class DatagramSession {
     final @Nullable TemplateReplay templates;
 
     private final DatagramRelayContext context;
-    private final ListeningSocket listener;
+    private final ReplySocket listener;
     private final DeviceAccount account;
     private final byte[] prefix;
     private final @Nullable SyslogOriginInserter origin;
@@ -48,7 +48,7 @@ final class DatagramSession {
     private int uncountedDatagrams;
     private long uncountedBytes;
 
-    DatagramSession(DatagramRelayContext context, ListeningSocket listener, SessionKey key, boolean ownSocket) {
+    DatagramSession(DatagramRelayContext context, ReplySocket listener, SessionKey key, boolean ownSocket) {
         this.context = context;
         this.listener = listener;
         this.key = key;

@@ -1,12 +1,11 @@
 package dev.usher.gateway.data.relay.datagram;
 
-import io.netty.buffer.ByteBuf;
 import io.netty.channel.epoll.EpollIoOps;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 
-/// Decides when one socket of a listener is read, and sends replies by it.
+/// Decides when one socket of a listener is read.
 ///
 /// Waking a thread costs more than relaying a datagram. So while datagrams arrive in quick succession, the socket is
 /// read once every `batch_delay`; otherwise as soon as one is there. *Confined to one event loop,* except the
@@ -29,7 +28,7 @@ final class ListeningSocket {
     private final UdpSocket socket;
     private final IntSupplier readRound;
     private final Runnable onReadable;
-    private final int port;
+
     private final int bufferBytes;
     private final long delayNanos;
     private long windowStartNanos;
@@ -43,14 +42,9 @@ final class ListeningSocket {
         this.readRound = readRound;
         Runnable read = this::read;
         this.onReadable = () -> context.handle(read);
-        this.port = socket.localAddress().getPort();
         this.bufferBytes = socket.grantedReceiveBufferBytes();
         long affordable = TimeUnit.MILLISECONDS.toNanos(bufferBytes / BUFFER_BYTES_PER_MILLISECOND);
         this.delayNanos = Math.min(context.settings.batchDelay().toNanos(), affordable);
-    }
-
-    int port() {
-        return port;
     }
 
     void start() throws IOException {
@@ -92,11 +86,6 @@ final class ListeningSocket {
         while (remaining > 0 && readRound.getAsInt() >= ROUND_DATAGRAMS) {
             remaining -= ROUND_DATAGRAMS;
         }
-    }
-
-    /// @return whether the kernel took the reply
-    boolean reply(SessionKey session, ByteBuf datagram) {
-        return socket.isOpen() && context.writer.reply(socket, session, datagram);
     }
 
     void close() {
