@@ -451,11 +451,6 @@
     <profile>
       <!-- Error Prone and NullAway take most of the time of a compilation. .ci/run has them run beside the tests. -->
       <id>error-prone</id>
-      <activation>
-        <property>
-          <name>!errorprone.skip</name>
-        </property>
-      </activation>
       <build>
         <pluginManagement>
           <plugins>
