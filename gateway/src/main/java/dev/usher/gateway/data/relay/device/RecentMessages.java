@@ -16,6 +16,10 @@ public final class RecentMessages {
 
     private final long[] counts = new long[STEPS + 1];
     private int current;
+
+    /// The messages whose window has not begun.
+    private long held;
+
     private long nanosInStep;
     private long lastTickNanos;
 
@@ -25,6 +29,16 @@ public final class RecentMessages {
 
     public void add(long messages) {
         counts[current] += messages;
+    }
+
+    /// Adds messages that are not forgotten before [#startWindow].
+    void hold(long messages) {
+        held += messages;
+    }
+
+    void startWindow() {
+        add(held);
+        held = 0;
     }
 
     /// To be called with each run of the periodic tasks.
@@ -40,6 +54,6 @@ public final class RecentMessages {
     }
 
     public long count() {
-        return Arrays.stream(counts).sum();
+        return held + Arrays.stream(counts).sum();
     }
 }

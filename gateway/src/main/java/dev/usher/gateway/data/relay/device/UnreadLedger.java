@@ -40,12 +40,31 @@ public final class UnreadLedger {
     /// @param window for how long the Director has to stay healthy until the messages are forgotten
     public void add(EndpointHealth endpoint, MessageAccounting accounting, long messages, Duration window) {
         if (messages > 0) {
-            var key = new Key(endpoint, accounting.listener());
-            var before = entries.get(key);
-            var recent = before == null ? new RecentMessages(lastTickNanos) : before.messages;
-            recent.add(messages);
-            entries.put(key, new Unread(accounting, recent, window));
+            entry(endpoint, accounting, window).add(messages);
         }
+    }
+
+    /// Like [#add], but the window begins at [#onReading]: a Director whose output is blocked passes its health checks.
+    public void addUntilReading(EndpointHealth endpoint, MessageAccounting accounting, long messages, Duration window) {
+        if (messages > 0) {
+            entry(endpoint, accounting, window).hold(messages);
+        }
+    }
+
+    /// Called when `endpoint` has shown that it reads, by confirming another connection.
+    public void onReading(EndpointHealth endpoint, MessageAccounting accounting) {
+        var unread = entries.get(new Key(endpoint, accounting.listener()));
+        if (unread != null) {
+            unread.messages.startWindow();
+        }
+    }
+
+    private RecentMessages entry(EndpointHealth endpoint, MessageAccounting accounting, Duration window) {
+        var key = new Key(endpoint, accounting.listener());
+        var before = entries.get(key);
+        var recent = before == null ? new RecentMessages(lastTickNanos) : before.messages;
+        entries.put(key, new Unread(accounting, recent, window));
+        return recent;
     }
 
     /// Counts the messages of `endpoint` now, as it may be back before its health shows a failure.

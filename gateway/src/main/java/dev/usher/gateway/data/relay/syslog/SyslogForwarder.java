@@ -342,6 +342,7 @@ final class SyslogForwarder implements DirectorConnection.Owner {
         if (confirming.endedFirst()) {
             recordReceipt(confirming, notKept + queue.forgetUnconfirmed());
         } else {
+            callbacks.unreadMessages().onReading(confirming.endpoint(), accounting);
             recordConfirmation(confirming, confirming.idleNanos(confirmedNanos) >= ConfirmationCheck.LATE_NANOS);
         }
         observer.onConfirmed();
@@ -365,7 +366,9 @@ final class SyslogForwarder implements DirectorConnection.Owner {
             accounting.count(Outcome.POSSIBLY_LOST, messages);
             callbacks.onMessagesLost(messages, "their Director is stopping, and cannot confirm them; drain it first");
         } else {
-            callbacks.unreadMessages().add(received.endpoint(), accounting, messages, settings.confirmTimeout());
+            callbacks
+                    .unreadMessages()
+                    .addUntilReading(received.endpoint(), accounting, messages, settings.confirmTimeout());
         }
     }
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Directors that end their output first, and pauses of either side. The gateway takes the Directors in turn.
@@ -136,6 +137,35 @@ class SyslogConfirmationIT {
             gateway.markDown("director-1", RejectionCause.DIRECTOR_RESET);
 
             await("both are counted", () -> gateway.messages(Outcome.POSSIBLY_LOST) == 2);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 2", "true, 0"})
+    @Tag("full")
+    void onlyAConfirmationShowsThatAHealthyDirectorReadsOn(boolean confirmsLater, int possiblyLost) throws IOException {
+        try (var gateway = gateway(", messages: {confirm_timeout: 4s}");
+                var device = connect(gateway.port())) {
+            write(device, "a\nb\n");
+            var connection = first.accept();
+            expect(connection, "a\n");
+            connection.shutdownOutput();
+            assertThat(readToEnd(first.accept())).as("the check").isEmpty();
+            write(device, confirmsLater ? "c\n" : "");
+            device.shutdownOutput();
+            if (confirmsLater) {
+                assertThat(first.readNextConnection()).isEqualTo("c\n");
+            }
+            assertNothingFailed(gateway);
+            time.setSpeed(2);
+            for (int tick = 0; tick < 30; tick++) {
+                letEventLoopRun(gateway, 100);
+            }
+
+            gateway.markDown("director-1", RejectionCause.DIRECTOR_RESET);
+            letEventLoopRun(gateway, 200);
+
+            await("the count is " + possiblyLost, () -> gateway.messages(Outcome.POSSIBLY_LOST) == possiblyLost);
         }
     }
 
