@@ -2,6 +2,7 @@ package dev.usher.gateway.architecture;
 
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.targetOwner;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -67,6 +68,21 @@ class ArchitectureTest {
         assertThat(violations(packageCycles(BAD_ROOT)))
                 .anyMatch(violation ->
                         violation.contains("gateway.core.model") && violation.contains("gateway.core.net"));
+    }
+
+    @Test
+    void subPackagesHaveNoCyclicDependenciesEither() {
+        slices().matching("dev.usher.(**)").should().beFreeOfCycles().check(CLASSES);
+    }
+
+    @Test
+    void atMostSixClassesOfAPackageFormACycle() {
+        assertThat(new ClassCycles(CLASSES.that(resideOutsideOfPackage("..proto"))).largerThan(6))
+                .isEmpty();
+
+        var model = BAD_ROOT + "gateway.core.model.";
+        assertThat(new ClassCycles(BAD_CLASSES).largerThan(1))
+                .containsExactly(List.of(model + "CyclePartner", model + "CycleStart"));
     }
 
     @Test
