@@ -13,6 +13,7 @@ import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
 import dev.usher.gateway.data.balance.DirectorPicker;
+import dev.usher.gateway.data.balance.DirectorQuery.Traffic;
 import dev.usher.gateway.data.state.ClusterBalancingState;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.DirectorRuntimeState.HealthStatus;
@@ -114,10 +115,7 @@ public class PickBenchmark {
         }
 
         int pick(long key) {
-            var choice = rotation.startChoice(0);
-            rotation.applyCircuitBreaker(choice);
-            picker.applyPreferencesAndRefusals(choice);
-            return picker.pick(choice, key);
+            return picker.choose(picker.query(Traffic.REQUEST, key)).picked();
         }
     }
 

@@ -2,7 +2,7 @@ package dev.usher.gateway.app;
 
 import dev.usher.gateway.core.config.ListenerSettings;
 import dev.usher.gateway.data.ingress.ProcessFiles;
-import dev.usher.gateway.data.pipeline.BoundListener;
+import dev.usher.gateway.data.server.BoundListener;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
 import java.io.IOException;

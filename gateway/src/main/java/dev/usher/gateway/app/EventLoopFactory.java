@@ -1,8 +1,8 @@
 package dev.usher.gateway.app;
 
 import dev.usher.foundation.address.HostAndPort;
+import dev.usher.gateway.data.environment.NettyResources;
 import dev.usher.gateway.data.ingress.ServerSockets;
-import dev.usher.gateway.data.pipeline.NettyResources;
 import io.netty.util.internal.PlatformDependent;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;

@@ -6,7 +6,7 @@ import dev.usher.gateway.app.takeover.LostMessages;
 import dev.usher.gateway.core.config.GatewayProcessSettings;
 import dev.usher.gateway.data.ingress.ServerSockets;
 import dev.usher.gateway.data.observability.GatewayMeters;
-import dev.usher.gateway.data.pipeline.DataPlane;
+import dev.usher.gateway.data.server.DataPlane;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import java.time.Duration;
 import java.util.Map;

@@ -42,7 +42,7 @@ class ArchitectureTest {
         packageImports(ROOT).check(CLASSES);
 
         assertThat(violations(packageImports(BAD_ROOT)))
-                .anyMatch(violation -> violation.startsWith("gateway.data.acl may not import")
+                .anyMatch(violation -> violation.startsWith("gateway.data.stage may not import")
                         && violation.contains("DatabaseApiHandler"))
                 .anyMatch(violation -> violation.contains("UnlistedPackageClass is in no package of the table"))
                 .noneMatch(violation -> violation.contains("ClockReader"));

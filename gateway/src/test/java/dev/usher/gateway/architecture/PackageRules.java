@@ -10,6 +10,7 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// ArchUnit rules for imports: the packages that each package may import, and the packages that may import
@@ -41,12 +42,9 @@ record PackageRules(String root) {
                             "foundation.configreader")),
             Map.entry("gateway.data.state", List.of("gateway.core", "foundation.time")),
             Map.entry("gateway.data.ingress", List.of("gateway.core")),
-            Map.entry("gateway.data.acl", List.of("gateway.core")),
-            Map.entry("gateway.data.auth", List.of("gateway.core")),
-            Map.entry("gateway.data.route", List.of("gateway.core")),
+            Map.entry("gateway.data.stage", List.of("gateway.core")),
             Map.entry("gateway.data.balance", List.of("gateway.core", "gateway.data.state")),
             Map.entry("gateway.data.limit", List.of("gateway.core", "foundation.time")),
-            Map.entry("gateway.data.explain", List.of("gateway.core", "gateway.data.state", "gateway.data.relay.http")),
             Map.entry("gateway.data.tracing", List.of("gateway.core", "foundation.configreader")),
             Map.entry("gateway.data.tls", List.of("gateway.core")),
             Map.entry(
@@ -57,7 +55,19 @@ record PackageRules(String root) {
                     List.of("gateway.core", "gateway.data.state", "foundation.probe", "foundation.time")),
             Map.entry("gateway.data.drain", List.of("gateway.core", "gateway.data.state", "foundation.time")),
             Map.entry("gateway.data.observability", List.of("gateway.core", "gateway.data.state", "foundation.time")),
-            Map.entry("gateway.data.pipeline", List.of("gateway.core", "gateway.data", "foundation.time")),
+            dataPlane(
+                    "pipeline",
+                    "admit decision environment limit listener loop observability relay state tls tracing upstream"),
+            dataPlane("explain", "admit balance decision limit listener loop relay.http state upstream"),
+            dataPlane("rebalance", "environment loop observability relay state upstream"),
+            dataPlane("admit", "environment ingress limit listener loop observability relay.http stage tls upstream"),
+            dataPlane("loop", "decision environment limit listener relay stage state upstream"),
+            dataPlane("listener", "decision environment limit observability relay.http state tls"),
+            dataPlane("upstream", "balance environment ingress relay state tls traffic"),
+            dataPlane("traffic", "state"),
+            dataPlane("decision", "state"),
+            dataPlane("environment", "ingress observability state tracing"),
+            Map.entry("gateway.data.server", List.of("gateway.core", "gateway.data", "foundation.time")),
             Map.entry(
                     "gateway.control.store",
                     List.of("gateway.core", "foundation.files", "foundation.configreader", "foundation.time")),
@@ -204,11 +214,20 @@ record PackageRules(String root) {
             Map.entry("inet.ipaddr", List.of("gateway.core.net")));
 
     /// Packages without input and output; they import no library that does any.
-    private static final List<String> PURE_PACKAGES = List.of(
-            "gateway.core", "gateway.data.acl", "gateway.data.auth", "gateway.data.route", "gateway.data.balance");
+    private static final List<String> PURE_PACKAGES =
+            List.of("gateway.core", "gateway.data.stage", "gateway.data.balance");
 
     private static final List<String> PURE_LIBRARIES =
             List.of("java", "javax.net.ssl", "org.jspecify", "inet.ipaddr", "com.cronutils");
+
+    /// A package of the data plane that may import `core`, the clock, and the named packages of the data plane.
+    private static Map.Entry<String, List<String>> dataPlane(String name, String imports) {
+        var siblings = Stream.of(imports.split(" ")).map(each -> "gateway.data." + each);
+        return Map.entry(
+                "gateway.data." + name,
+                Stream.concat(Stream.of("gateway.core", "foundation.time"), siblings)
+                        .toList());
+    }
 
     private static List<String> storeUserImports(String packageName) {
         return List.of(

@@ -7,7 +7,10 @@ import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.config.UdpListenerSettings;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.explain.Explanation;
+import dev.usher.gateway.core.explain.HypotheticalExchange;
 import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.net.IpAllowList;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
@@ -18,14 +21,14 @@ import dev.usher.gateway.core.snapshot.TokenDigestIndex;
 import dev.usher.gateway.core.status.DirectorEvent;
 import dev.usher.gateway.core.status.DirectorEventBus;
 import dev.usher.gateway.data.drain.DirectorDrainer;
+import dev.usher.gateway.data.environment.DataPlaneDependencies;
+import dev.usher.gateway.data.environment.DataPlaneOptions;
+import dev.usher.gateway.data.environment.NettyResources;
 import dev.usher.gateway.data.health.HealthMonitor;
 import dev.usher.gateway.data.ingress.ServerSockets;
 import dev.usher.gateway.data.observability.GatewayMeters;
-import dev.usher.gateway.data.pipeline.BoundListener;
-import dev.usher.gateway.data.pipeline.DataPlane;
-import dev.usher.gateway.data.pipeline.DataPlaneDependencies;
-import dev.usher.gateway.data.pipeline.DataPlaneOptions;
-import dev.usher.gateway.data.pipeline.NettyResources;
+import dev.usher.gateway.data.server.BoundListener;
+import dev.usher.gateway.data.server.DataPlane;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.DirectorRuntimeState.HealthStatus;
@@ -45,6 +48,7 @@ import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -182,6 +186,13 @@ public final class TestGateway implements AutoCloseable {
 
     public DataPlane dataPlane() {
         return dataPlane;
+    }
+
+    /// What `explain` says of a request from this host.
+    public Explanation explain(String path, String... headers) {
+        var asked = new HypotheticalExchange(
+                LISTENER, IpAddress.of(InetAddress.getLoopbackAddress()), "a", path, List.of(headers), null);
+        return resultOf(dataPlane.explainer().explain(asked));
     }
 
     /// Publishes a changed snapshot; its version is set here.

@@ -67,6 +67,11 @@ public record AccessLogEntry(
     public record Timings(long authoriseNanos, long connectNanos, long firstByteNanos, long totalNanos) {
 
         /// No stage was reached.
-        public static final Timings NONE = new Timings(-1, -1, -1, -1);
+        public static final Timings NONE = total(-1);
+
+        /// Only the whole duration is known.
+        public static Timings total(long nanos) {
+            return new Timings(-1, -1, -1, nanos);
+        }
     }
 }

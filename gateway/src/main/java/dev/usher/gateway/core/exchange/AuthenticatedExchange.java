@@ -1,5 +1,6 @@
 package dev.usher.gateway.core.exchange;
 
+import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.snapshot.Token;
 import org.jspecify.annotations.Nullable;
 
@@ -7,4 +8,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param token the token that the client sent; null where none is required
 public record AuthenticatedExchange(
-        RoutedExchange routed, @Nullable Token token) {}
+        RoutedExchange routed, @Nullable Token token) {
+
+    public @Nullable TokenName tokenName() {
+        return token == null ? null : token.name();
+    }
+}

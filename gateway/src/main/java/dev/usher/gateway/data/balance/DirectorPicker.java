@@ -3,6 +3,7 @@ package dev.usher.gateway.data.balance;
 import dev.usher.gateway.core.config.BalancingSettings;
 import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
 import dev.usher.gateway.core.status.ExclusionReason;
+import dev.usher.gateway.data.balance.DirectorQuery.Traffic;
 import dev.usher.gateway.data.state.DirectorChoice;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.ServiceRotation;
@@ -10,8 +11,8 @@ import dev.usher.gateway.data.state.WeightedTurns;
 import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
 
-/// Picks one of the Directors that remain in a [DirectorChoice], by the cluster's balancing policy. One for each
-/// service. *Confined to one event loop.*
+/// Chooses the Director of an exchange: excludes those that cannot or should not take it, and picks one of the others
+/// by the cluster's balancing policy. One for each service. *Confined to one event loop.*
 ///
 /// `least_requests` takes the less busy of two picked at random ("the power of two choices", Mitzenmacher
 /// 2001): about as even as comparing all, but event loops do not all send to the same least busy Director
@@ -36,6 +37,7 @@ public final class DirectorPicker {
     private final BalancingSettings settings;
     private final RandomGenerator random;
     private final RendezvousTable table;
+    private final DirectorQuery reusedQuery = new DirectorQuery();
 
     /// Without slow starts, each step of which would move channels.
     private final RendezvousTable channels;
@@ -49,41 +51,67 @@ public final class DirectorPicker {
         this.channels = new RendezvousTable(service, () -> fullShares);
     }
 
+    /// A query that is valid until the next call.
+    ///
+    /// @param key from [HashKeys]; only `consistent_hash` uses it
+    public DirectorQuery query(Traffic traffic, long key) {
+        return reusedQuery.reset(traffic, key);
+    }
+
+    /// The one way to a Director, for HTTP, TCP, UDP and `explain`. A Director keeps the first reason against it.
+    public DirectorChoice choose(DirectorQuery query) {
+        var traffic = query.traffic;
+        var choice = service.startChoice(query.failed);
+        choice.exclude(query.withoutHttp2, ExclusionReason.NO_HTTP2);
+        keepChannel(choice, query.channelKey);
+        switch (traffic) {
+            case REQUEST, WEBSOCKET -> {
+                service.applyCircuitBreaker(choice);
+                applyPreferencesAndRefusals(choice, !query.hypothetical);
+            }
+            case BYTES -> {
+                service.applyCircuitBreaker(choice);
+                // Before the preferences, so that a connection tries another zone rather than a Director that failed.
+                choice.prefer(~query.avoided, ExclusionReason.ALREADY_TRIED);
+                service.applyPreferences(choice);
+            }
+            case MESSAGES -> service.applyPreferencesForMessages(choice);
+        }
+        choice.prefer(~query.avoided, ExclusionReason.ALREADY_TRIED);
+        choice.prefer(query.reconnectTarget, ExclusionReason.REBALANCING);
+        if (!query.hypothetical || isPredictable(choice, query.hashKey)) {
+            // What stays for long may send at any time, so it is spread by its number, idle or not.
+            boolean longLived = traffic == Traffic.WEBSOCKET || traffic == Traffic.MESSAGES;
+            pickByPolicy(choice, query.hashKey, longLived ? EndpointHealth::inFlight : EndpointHealth::load);
+        }
+        return choice;
+    }
+
+    private boolean isPredictable(DirectorChoice choice, long key) {
+        return Long.bitCount(choice.remaining()) == 1
+                || settings.policy() == BalancingPolicy.CONSISTENT_HASH && key != 0;
+    }
+
     /// Excludes all Directors but the one that a channel belongs to, however slow or busy that one is.
     ///
     /// @param key from [HashKeys#ofChannel]; 0 excludes nobody
-    public void keepChannel(DirectorChoice choice, long key) {
+    private void keepChannel(DirectorChoice choice, long key) {
         long owners = key == 0 ? 0 : service.channelOwners();
         if (owners != 0) {
             choice.excludeAllBut(1L << channels.first(key, owners), ExclusionReason.OTHER_CHANNEL);
         }
     }
 
-    /// Picks a Director and notes it in `choice`.
-    ///
-    /// @param key from [HashKeys]; only `consistent_hash` uses it
-    /// @return its index, or -1 when none remains
-    public int pick(DirectorChoice choice, long key) {
-
-        return pickByPolicy(choice, key, EndpointHealth::load);
-    }
-
-    /// The same for a WebSocket, a syslog connection or a UDP session. These stay for long and may send at any time,
-    /// so they are spread by their number, idle or not.
-    public int pickForLongLived(DirectorChoice choice, long key) {
-        return pickByPolicy(choice, key, EndpointHealth::inFlight);
-    }
-
     /// Does for a request what [ServiceRotation#applyPreferences] does, and passes over Directors that refuse. Only one
     /// that refuses nearly everything loses requests to standbys, to other zones, or against their hash.
-    public void applyPreferencesAndRefusals(DirectorChoice choice) {
+    private void applyPreferencesAndRefusals(DirectorChoice choice, boolean mayDraw) {
         boolean hashes = settings.policy() == BalancingPolicy.CONSISTENT_HASH;
         service.applySlowness(choice);
-        if (!hashes || settings.hashLoadLimitPercent() != 0) {
+        if (mayDraw && (!hashes || settings.hashLoadLimitPercent() != 0)) {
             passOverRefusing(choice, NEARLY_ALL_REFUSED, EndpointHealth.ALL_REFUSED);
         }
         service.applyWeightsAndZones(choice);
-        if (!hashes) {
+        if (mayDraw && !hashes) {
             passOverRefusing(choice, REFUSAL_TOLERANCE, NEARLY_ALL_REFUSED);
         }
     }
@@ -113,7 +141,7 @@ public final class DirectorPicker {
         return service.endpoints().endpoint(index);
     }
 
-    private int pickByPolicy(DirectorChoice choice, long key, ToIntFunction<EndpointHealth> load) {
+    private void pickByPolicy(DirectorChoice choice, long key, ToIntFunction<EndpointHealth> load) {
         long candidates = choice.remaining();
         if (Long.bitCount(candidates) == 1) {
             choice.setPicked(Long.numberOfTrailingZeros(candidates), -1);
@@ -124,7 +152,6 @@ public final class DirectorPicker {
                 case CONSISTENT_HASH -> choice.setPicked(firstBelowLoadLimit(choice, key, load), -1);
             }
         }
-        return choice.picked();
     }
 
     /// The Director in rotation that `key` belongs to, whatever its load; -1 without `consistent_hash`, or if there

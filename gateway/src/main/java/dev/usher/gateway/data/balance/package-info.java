@@ -1,4 +1,5 @@
-/// Picks a Director for each exchange, by the cluster's balancing policy. Called by the pipeline.
+/// Chooses a Director for each exchange, by the cluster's balancing policy. Called by `data.upstream` and by
+/// `explain`.
 @NullMarked
 package dev.usher.gateway.data.balance;
 

@@ -1,4 +1,5 @@
-/// Remembers what was decided about recent exchanges, and turns that into explanations. Called by the pipeline.
+/// Answers `explain`: from the records of real exchanges, or by asking the authoriser and the picker about a
+/// hypothetical one.
 @NullMarked
 package dev.usher.gateway.data.explain;
 

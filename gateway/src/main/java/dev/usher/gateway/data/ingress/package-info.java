@@ -1,5 +1,4 @@
-/// The sockets that the gateway listens on, the counts of each listener's open connections, and the limit of open
-/// files. The pipeline decides with them what to accept.
+/// The sockets that the gateway listens on, and the limit of open files.
 @NullMarked
 package dev.usher.gateway.data.ingress;
 

@@ -1,5 +1,5 @@
-/// Rate limits, and the shedding of load while the gateway is overloaded. Called by the pipeline, for each connection
-/// and request; imports only `core` and the clock.
+/// Rate limits, and the shedding of load while the gateway is overloaded. Asked for each connection and request;
+/// imports only `core` and the clock.
 @NullMarked
 package dev.usher.gateway.data.limit;
 

@@ -1,6 +1,8 @@
 package dev.usher.gateway.data.pipeline;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.listener.ListenerContext;
+import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.relay.http.UnfinishedInputBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
@@ -21,7 +23,7 @@ final class HandshakeLimitHandler extends ChannelInboundHandlerAdapter {
     HandshakeLimitHandler(
             ListenerContext listener, EventLoopState state, BiConsumer<RejectionCause, String> onRefused) {
         this.listener = listener;
-        this.share = state.httpState.unfinishedInput.new Share();
+        this.share = state.http.loop.unfinishedInput.new Share();
         this.onRefused = onRefused;
     }
 
@@ -29,9 +31,7 @@ final class HandshakeLimitHandler extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         var bytes = (ByteBuf) message;
         if (receivedBytes == 0 && !refused) {
-            var limit = listener.setup()
-                    .rates()
-                    .countHandshake(listener.shared.ticker().nanos());
+            var limit = listener.rates().countHandshake(listener.ticker.nanos());
             if (limit != null) {
                 refuse(ctx, RejectionCause.RATE_LIMITED, limit);
             }

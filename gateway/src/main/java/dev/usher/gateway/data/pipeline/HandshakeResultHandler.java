@@ -1,6 +1,9 @@
 package dev.usher.gateway.data.pipeline;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.listener.AdmittedConnection;
+import dev.usher.gateway.data.loop.ProcessCondition;
+import dev.usher.gateway.data.observability.ListenerMeters;
 import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
 import dev.usher.gateway.data.tls.ClientHandshakeFailure;
 import dev.usher.gateway.data.tls.PresentedCertificate;
@@ -15,22 +18,23 @@ import java.util.function.BiConsumer;
 /// Counts the TLS handshake of a client's connection, and closes the connection if it failed. *Confined to one event
 /// loop.*
 final class HandshakeResultHandler extends ChannelInboundHandlerAdapter {
-    private final ListenerContext listener;
+    private final ListenerMeters meters;
+    private final ProcessCondition condition;
     private final UnencryptedAlertReader alerts;
     private final PresentedCertificate certificate;
     private final BiConsumer<RejectionCause, String> onFailure;
 
     /// @param alerts the handler before that of TLS
-    /// @param certificate gets the client's
     /// @param onFailure gets the cause and an explanation
     HandshakeResultHandler(
-            ListenerContext listener,
+            AdmittedConnection connection,
+            ProcessCondition condition,
             UnencryptedAlertReader alerts,
-            PresentedCertificate certificate,
             BiConsumer<RejectionCause, String> onFailure) {
-        this.listener = listener;
+        this.meters = connection.listener().meters;
+        this.condition = condition;
         this.alerts = alerts;
-        this.certificate = certificate;
+        this.certificate = connection.certificate();
         this.onFailure = onFailure;
     }
 
@@ -39,7 +43,7 @@ final class HandshakeResultHandler extends ChannelInboundHandlerAdapter {
         switch (event) {
             case SslHandshakeCompletionEvent handshake
             when handshake.isSuccess() -> {
-                listener.meters.handshakeFinished(true);
+                meters.handshakeFinished(true);
                 certificate.onHandshake(
                         ctx.pipeline().get(SslHandler.class).engine().getSession());
                 ctx.pipeline().remove(HandshakeLimitHandler.class);
@@ -55,10 +59,10 @@ final class HandshakeResultHandler extends ChannelInboundHandlerAdapter {
     }
 
     private void onHandshakeFailed(ChannelHandlerContext ctx, Throwable error) {
-        listener.meters.handshakeFinished(false);
+        meters.handshakeFinished(false);
         // A handshake that failed for lack of memory is not the client's fault.
         var cause = error instanceof OutOfMemoryError
-                ? listener.dataPlane.reportInternalError(error)
+                ? condition.reportInternalError(error)
                 : RejectionCause.TLS_HANDSHAKE_FAILED;
         onFailure.accept(cause, ClientHandshakeFailure.describe(error, alerts));
         ctx.pipeline().remove(this);

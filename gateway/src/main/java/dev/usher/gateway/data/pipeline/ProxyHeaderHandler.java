@@ -4,6 +4,9 @@ import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.admit.ConnectionAdmission;
+import dev.usher.gateway.data.listener.ListenerContext;
+import dev.usher.gateway.data.loop.ProcessCondition;
 import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
 import dev.usher.gateway.data.relay.socket.OutputShutdown;
 import dev.usher.gateway.data.relay.tcp.ProxyHeader;
@@ -26,6 +29,8 @@ final class ProxyHeaderHandler extends ChannelInboundHandlerAdapter {
     /// How often a silent connection looks whether its listener still serves.
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
+    private final ConnectionAdmission admission;
+    private final ProcessCondition condition;
     private final ListenerContext listener;
     private final Channel channel;
     private final IpAddress peer;
@@ -33,7 +38,14 @@ final class ProxyHeaderHandler extends ChannelInboundHandlerAdapter {
     private Timers.@Nullable ScheduledTask timeout;
     private boolean headerStarted;
 
-    private ProxyHeaderHandler(ListenerContext listener, Channel channel, Consumer<ProxyHeader.Forwarded> onAdmitted) {
+    /// @param onAdmitted adds the next handlers; it gets the socket's own addresses if the proxy speaks for itself
+    ProxyHeaderHandler(
+            ConnectionAdmission admission,
+            ListenerContext listener,
+            Channel channel,
+            Consumer<ProxyHeader.Forwarded> onAdmitted) {
+        this.admission = admission;
+        this.condition = admission.condition();
         this.listener = listener;
         this.channel = channel;
         this.peer = ConnectionAdmission.peer(channel);
@@ -41,15 +53,9 @@ final class ProxyHeaderHandler extends ChannelInboundHandlerAdapter {
     }
 
     /// @param silenceMax how long the first byte may take
-    /// @param onAdmitted adds the next handlers; it gets the socket's own addresses if the proxy speaks for itself
-    static void start(
-            ListenerContext listener,
-            Channel channel,
-            Duration silenceMax,
-            Consumer<ProxyHeader.Forwarded> onAdmitted) {
-        var handler = new ProxyHeaderHandler(listener, channel, onAdmitted);
-        channel.pipeline().addLast(handler, new ProxyHeaderDecoder(true, handler::onHeader));
-        handler.awaitFirstByte(silenceMax);
+    void start(Duration silenceMax) {
+        channel.pipeline().addLast(this, new ProxyHeaderDecoder(true, this::onHeader));
+        awaitFirstByte(silenceMax);
     }
 
     static ProxyHeader.Forwarded socketAddresses(Channel channel) {
@@ -60,10 +66,10 @@ final class ProxyHeaderHandler extends ChannelInboundHandlerAdapter {
     private void awaitFirstByte(Duration remaining) {
         var step = remaining.compareTo(CHECK_INTERVAL) < 0 ? remaining : CHECK_INTERVAL;
         timeout = Timers.on(channel.eventLoop()).after(step, () -> {
-            if (listener.isClosed() || listener.dataPlane.shuttingDown()) {
+            if (listener.isClosed() || condition.shuttingDown()) {
                 channel.close();
             } else if (step.equals(remaining)) {
-                listener.recordRejection(peer, RejectionCause.IDLE_TIMEOUT, false, "no PROXY header and no data");
+                listener.recordRejection(peer, RejectionCause.IDLE_TIMEOUT, "no PROXY header and no data");
                 channel.close();
             } else {
                 awaitFirstByte(remaining.minus(step));
@@ -78,7 +84,7 @@ final class ProxyHeaderHandler extends ChannelInboundHandlerAdapter {
             cancelTimeout();
             timeout = Timers.on(channel.eventLoop())
                     .after(
-                            listener.setup().settings().timeouts().header(),
+                            listener.settings().timeouts().header(),
                             () -> reject(
                                     peer, RejectionCause.HEADER_TIMEOUT, "the PROXY header did not arrive in time"));
         }
@@ -99,7 +105,7 @@ final class ProxyHeaderHandler extends ChannelInboundHandlerAdapter {
             return;
         }
         var source = IpAddress.of(addresses.source().getAddress());
-        var refusal = source.equals(peer) ? null : ConnectionAdmission.admitForwarded(listener, channel, source);
+        var refusal = source.equals(peer) ? null : admission.admitForwarded(listener, channel, source);
         if (refusal == null) {
             onAdmitted.accept(addresses);
             channel.pipeline().remove(this);
@@ -129,7 +135,7 @@ final class ProxyHeaderHandler extends ChannelInboundHandlerAdapter {
         if (NetworkErrorDetector.causedByPeer(error)) {
             ctx.close();
         } else {
-            reject(peer, listener.dataPlane.reportInternalError(error), null);
+            reject(peer, condition.reportInternalError(error), null);
         }
     }
 

@@ -4,12 +4,17 @@ import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.config.ListenerSettings;
 import dev.usher.gateway.core.config.ListenerSettings.TokenRequirement;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.exchange.PresentedToken;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.exchange.ServerName;
 import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.data.auth.TokenAuthenticationStage;
+import dev.usher.gateway.data.admit.Authoriser;
+import dev.usher.gateway.data.admit.ConnectionAdmission;
+import dev.usher.gateway.data.listener.AdmittedConnection;
+import dev.usher.gateway.data.listener.ListenerContext;
+import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
 import dev.usher.gateway.data.relay.tcp.ClientIdentity;
 import dev.usher.gateway.data.relay.tcp.ProxyHeader;
@@ -17,7 +22,6 @@ import dev.usher.gateway.data.relay.tcp.ProxyHeaderDecoder;
 import dev.usher.gateway.data.relay.tcp.TcpPeer;
 import dev.usher.gateway.data.relay.tcp.TokenPreambleReader;
 import dev.usher.gateway.data.tls.ClientHandshakeFailure;
-import dev.usher.gateway.data.tls.PresentedCertificate;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
 import dev.usher.gateway.data.tls.ServerNameReader;
 import dev.usher.gateway.data.tls.UnencryptedAlertReader;
@@ -29,75 +33,63 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SniCompletionEvent;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
-import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
-import java.util.function.BiConsumer;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Takes an accepted TCP connection through the steps before its first relayed byte, each only if the listener has it:
-/// PROXY header, allow-list for the address in it, TLS, route, the cluster's allow-list, token. Then it starts a
-/// [TcpExchange]. *Confined to one event loop.*
+/// TLS, and the token that the [Authoriser] asks for. Then it starts a [TcpExchange]. *Confined to one event loop.*
 final class TcpConnectionSetup implements TcpPeer.Listener {
     private static final Pattern SERVER_NAME = Pattern.compile("[a-z0-9._:-]{1,255}");
 
     private final ListenerContext listener;
     private final ListenerSettings settings;
     private final @Nullable ReloadableCertificates certificates;
-    private final PresentedCertificate clientCertificate;
+    private final AdmittedConnection admitted;
+    private final Authoriser authoriser;
     private final Channel channel;
     private final EventLoopState state;
-    private final IpAddress peer;
+    private final TcpExchangeRegistry exchanges;
     private final TcpPeer connection = new TcpPeer(this);
 
     /// Data that came before it is known what to do with it: a ClientHello that is passed through.
     private final ArrayDeque<ByteBuf> unread = new ArrayDeque<>(2);
 
-    private final InetSocketAddress source;
-    private final InetSocketAddress destination;
+    private final ProxyHeader.Forwarded addresses;
     private ServerName serverName = ServerName.NONE;
     private ClientIdentity.@Nullable Tls tls;
     private @Nullable TokenPreambleReader preamble;
     private Timers.@Nullable ScheduledTask timeout;
-    private boolean tlsStarted;
     private boolean awaitsTls;
     private boolean done;
 
     /// Whether a proxy speaks for itself and has sent no data yet, as in its health checks.
     private boolean mayBeCheck;
 
-    private TcpConnectionSetup(ListenerContext listener, Channel channel, ProxyHeader.Forwarded addresses) {
-        var setup = listener.setup();
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    private record PreambleToken(byte[] bytes, int start, int length) implements PresentedToken.Value {}
+
+    TcpConnectionSetup(
+            ListenerContext listener,
+            EventLoopState state,
+            TcpExchangeRegistry exchanges,
+            Channel channel,
+            ProxyHeader.Forwarded addresses) {
+        var client = IpAddress.of(addresses.source().getAddress());
+        this.admitted = AdmittedConnection.of(listener, ConnectionAdmission.peer(channel), client);
+        this.authoriser = new Authoriser(listener, state, admitted);
         this.listener = listener;
-        this.settings = setup.settings();
-        this.certificates = setup.certificates();
-        this.clientCertificate = new PresentedCertificate(setup.clientVerifier());
+        this.settings = admitted.setup().settings();
+        this.certificates = admitted.setup().certificates();
         this.channel = channel;
-        this.state = listener.dataPlane.stateOf(channel.eventLoop());
-        this.peer = ConnectionAdmission.peer(channel);
-        this.source = addresses.source();
-        this.destination = addresses.destination();
+        this.state = state;
+        this.exchanges = exchanges;
+        this.addresses = addresses;
     }
 
-    static void start(ListenerContext listener, Channel channel) {
-        if (!listener.sendsProxyHeaders(ConnectionAdmission.peer(channel))) {
-            new TcpConnectionSetup(listener, channel, ProxyHeaderHandler.socketAddresses(channel)).startDirect();
-            return;
-        }
-        var settings = listener.setup().settings();
-        boolean clientSpeaksAtOnce = settings.tls() != null || settings.tcp().passesTlsThrough();
-        var silenceMax = clientSpeaksAtOnce
-                ? settings.timeouts().header()
-                : settings.timeouts().idle();
-        ProxyHeaderHandler.start(
-                listener,
-                channel,
-                silenceMax,
-                addresses -> new TcpConnectionSetup(listener, channel, addresses).startProxied());
-    }
-
-    private void startDirect() {
-        var policy = listener.policy(state.currentSnapshot());
+    void startDirect() {
+        var policy = listener.policy();
         if (policy != null && !policy.trustedProxies().ranges().isEmpty()) {
             channel.pipeline()
                     .addLast(new ProxyHeaderDecoder(
@@ -106,16 +98,16 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
         startTls();
     }
 
-    private void startProxied() {
-        mayBeCheck = sourceAddress().equals(peer);
+    void startProxied() {
+        mayBeCheck = admitted.client().equals(admitted.peer());
         startTls();
     }
 
     /// A connection without TLS and token is relayed before its first byte, which may be a false header.
     private void rejectHeader(RejectionCause cause, String problem) {
-        var exchange = state.tcpExchanges.of(connection);
+        var exchange = exchanges.of(connection);
         if (exchange == null) {
-            reject(new StageResult.Rejected<>(cause), problem);
+            reject(cause, problem);
         } else {
             exchange.refuse(cause, problem);
         }
@@ -125,15 +117,13 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
         channel.pipeline().addLast(TcpPeer.class.getName(), connection);
         var limit = settings.timeouts().handshake();
         if (certificates != null) {
-            tlsStarted = true;
+
             var alerts = new UnencryptedAlertReader();
-            BiConsumer<RejectionCause, String> onFailure =
-                    (cause, detail) -> reject(new StageResult.Rejected<>(cause), detail);
             addHandlers(
-                    new HandshakeLimitHandler(listener, state, onFailure),
+                    new HandshakeLimitHandler(listener, state, this::reject),
                     alerts,
                     certificates.serverNameReportingHandler(limit),
-                    new HandshakeResultHandler(listener, alerts, clientCertificate, onFailure),
+                    new HandshakeResultHandler(admitted, state.condition, alerts, this::reject),
                     new TlsEvents());
         } else if (settings.tcp().passesTlsThrough()) {
             addHandlers(new ServerNameReader(limit), new TlsEvents());
@@ -151,24 +141,32 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
 
     private void route() {
         awaitsTls = false;
-        var routing = DeviceAuthoriser.route(state, listener, peer, sourceAddress(), serverName);
-        if (mayBeCheck && unread.isEmpty() && !directorMaySpeakFirst(routing)) {
+        var result = authoriser.authorise(admitted.client(), serverName, PresentedToken.Known.NONE);
+        boolean directorMaySpeakFirst = settings.tcp().syslog() == null && result instanceof StageResult.Passed;
+        if (mayBeCheck && unread.isEmpty() && !directorMaySpeakFirst) {
             timeout = Timers.on(channel.eventLoop()).after(settings.timeouts().header(), this::routeAsClient);
             return;
         }
         mayBeCheck = false;
-        switch (routing) {
-            case StageResult.Rejected<RoutedExchange> rejected -> reject(rejected, routeDetail(rejected.cause()));
-            case StageResult.Passed(var routed)
-            when !TokenAuthenticationStage.tokenRequired(routed) -> accept(new AuthenticatedExchange(routed, null));
-            case StageResult.Passed(var routed) -> awaitToken(routed);
+        if (result instanceof StageResult.Rejected(var cause, var routed) && cause == RejectionCause.TOKEN_MISSING) {
+            awaitToken(Objects.requireNonNull(routed));
+        } else {
+            acceptOrReject(result);
         }
     }
 
-    private boolean directorMaySpeakFirst(StageResult<RoutedExchange> routing) {
-        return settings.tcp().syslog() == null
-                && routing instanceof StageResult.Passed(var routed)
-                && !TokenAuthenticationStage.tokenRequired(routed);
+    private void acceptOrReject(StageResult<AuthenticatedExchange> result) {
+        switch (result) {
+            case StageResult.Passed(var authenticated) -> accept(authenticated);
+            case StageResult.Rejected<AuthenticatedExchange> rejected -> reject(rejected, detail(rejected.cause()));
+        }
+    }
+
+    private @Nullable String detail(RejectionCause cause) {
+        if (cause != RejectionCause.NO_ROUTE) {
+            return authoriser.detail(cause);
+        }
+        return serverName.name().isEmpty() ? "the client sent no server name" : "server name: " + serverName.name();
     }
 
     /// Called when a proxy's own connection turns out to be no check: it has sent data, or stays open.
@@ -176,13 +174,6 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
         mayBeCheck = false;
         cancelTimeout();
         route();
-    }
-
-    private @Nullable String routeDetail(RejectionCause cause) {
-        if (cause != RejectionCause.NO_ROUTE) {
-            return null;
-        }
-        return serverName.name().isEmpty() ? "the client sent no server name" : "server name: " + serverName.name();
     }
 
     private void awaitToken(RoutedExchange routed) {
@@ -213,43 +204,24 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
         while (preamble != null && !done && !unread.isEmpty()) {
             switch (preamble.read(unread.getFirst())) {
                 case null -> unread.removeFirst().release();
-                case TokenPreambleReader.Invalid(var cause, var problem) ->
-                    reject(new StageResult.Rejected<>(cause), problem);
+                case TokenPreambleReader.Invalid(var cause, var problem) -> reject(cause, problem);
                 case TokenPreambleReader.Credential(var value) -> authenticate(value);
             }
         }
     }
 
-    /// Routes again, as the configuration may have changed while the token was on its way.
-    private void authenticate(byte[] credential) {
-        long nowMillis = listener.shared.ticker().epochMillis();
-        switch (DeviceAuthoriser.route(state, listener, peer, sourceAddress(), serverName)) {
-            case StageResult.Rejected<RoutedExchange> rejected -> reject(rejected, null);
-            case StageResult.Passed(var routed) -> {
-                switch (state.tokenStage.authenticate(routed, credential, 0, credential.length, nowMillis)) {
-                    case StageResult.Rejected<AuthenticatedExchange> rejected -> reject(rejected, null);
-                    case StageResult.Passed(var authenticated) -> accept(authenticated);
-                }
-            }
-        }
+    /// Runs all stages again, as the configuration may have changed while the token was on its way.
+    private void authenticate(byte[] value) {
+        acceptOrReject(authoriser.authorise(admitted.client(), serverName, new PreambleToken(value, 0, value.length)));
     }
 
     private void accept(AuthenticatedExchange authenticated) {
-        var problem = listener.certificateProblem(
-                clientCertificate,
-                authenticated.routed().listener(),
-                listener.shared.ticker().epochMillis());
-        if (problem != null) {
-            reject(new StageResult.Rejected<>(RejectionCause.CLIENT_CERTIFICATE_INVALID), problem);
-            return;
-        }
         done = true;
         cancelTimeout();
-        var token = authenticated.token();
-        var identity = new ClientIdentity(serverName, tls, token == null ? null : token.name());
+        var identity = new ClientIdentity(serverName, tls, authenticated.tokenName());
         var client = new AuthorisedTcpConnection(
-                connection, source, destination, identity, clientCertificate, awaitsConnectResponse());
-        new TcpExchange(listener, settings, state, client, authenticated).start();
+                admitted, connection, addresses.source(), addresses.destination(), identity, awaitsConnectResponse());
+        new TcpExchange(state, exchanges, authoriser, client, authenticated).start();
         while (!unread.isEmpty()) {
             connection.deliver(unread.removeFirst());
         }
@@ -263,7 +235,7 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
     @Override
     public void onInputEnd() {
         if (preamble != null) {
-            reject(new StageResult.Rejected<>(RejectionCause.TOKEN_MISSING), "the connection ended before the token");
+            reject(RejectionCause.TOKEN_MISSING, "the connection ended before the token");
         } else {
             abandon();
             connection.close();
@@ -275,8 +247,12 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
         if (NetworkErrorDetector.causedByPeer(error) || awaitsTls) {
             abandon();
         } else {
-            reject(new StageResult.Rejected<>(listener.dataPlane.reportInternalError(error)), null);
+            reject(state.condition.reportInternalError(error), null);
         }
+    }
+
+    private void reject(RejectionCause cause, @Nullable String detail) {
+        reject(new StageResult.Rejected<>(cause), detail);
     }
 
     private void reject(StageResult.Rejected<?> rejected, @Nullable String detail) {
@@ -284,7 +260,7 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
             return;
         }
         abandon();
-        listener.recordRejection(peer, sourceAddress(), rejected, tlsStarted, detail);
+        admitted.recordRejection(rejected, detail);
         if (awaitsConnectResponse()) {
             ConnectResponse.sendRefusal(connection, rejected.cause());
         } else if (rejected.cause() == RejectionCause.TLS_HANDSHAKE_FAILED) {
@@ -306,19 +282,13 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
         timeout = Timers.on(channel.eventLoop())
                 .after(
                         settings.timeouts().header(),
-                        () -> reject(
-                                new StageResult.Rejected<>(RejectionCause.HEADER_TIMEOUT),
-                                "the token did not arrive in time"));
+                        () -> reject(RejectionCause.HEADER_TIMEOUT, "the token did not arrive in time"));
     }
 
     private void cancelTimeout() {
         if (timeout != null) {
             timeout.cancel();
         }
-    }
-
-    private IpAddress sourceAddress() {
-        return IpAddress.of(source.getAddress());
     }
 
     /// Goes on when the server name is known and, if the gateway terminates TLS, the handshake has succeeded.
@@ -340,7 +310,7 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
 
         private void onServerName(@Nullable String name) {
             if (name != null && !SERVER_NAME.matcher(name).matches()) {
-                reject(new StageResult.Rejected<>(RejectionCause.BAD_REQUEST), "the server name is no host name");
+                reject(RejectionCause.BAD_REQUEST, "the server name is no host name");
                 return;
             }
             serverName = name == null ? ServerName.NONE : new ServerName(name);
@@ -351,7 +321,7 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
 
         private void onNoClientHello(Throwable error) {
             reject(
-                    new StageResult.Rejected<>(RejectionCause.TLS_HANDSHAKE_FAILED),
+                    RejectionCause.TLS_HANDSHAKE_FAILED,
                     ClientHandshakeFailure.describe(error, new UnencryptedAlertReader()));
         }
     }

@@ -4,14 +4,18 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.ListenerSettings;
 import dev.usher.gateway.core.config.SourceAddressMode;
 import dev.usher.gateway.core.config.TcpListenerSettings;
-import dev.usher.gateway.core.exchange.AccessLogEntry;
+import dev.usher.gateway.core.exchange.AccessLogEntry.DeviceConnection;
+import dev.usher.gateway.core.exchange.AccessLogEntry.Timings;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.exchange.PresentedToken;
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.data.auth.TokenAuthenticationStage;
-import dev.usher.gateway.data.explain.DecisionRecord;
+import dev.usher.gateway.data.admit.Authoriser;
+import dev.usher.gateway.data.decision.DecisionRecord;
+import dev.usher.gateway.data.listener.ListenerContext;
+import dev.usher.gateway.data.loop.BufferMemoryMonitor;
+import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.relay.device.DirectorSelector;
 import dev.usher.gateway.data.relay.device.MessageAccounting;
 import dev.usher.gateway.data.relay.device.ProxyHeaderWriter;
@@ -30,8 +34,8 @@ import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.MessageCounters;
 import dev.usher.gateway.data.state.TrafficCounters.Count;
+import dev.usher.gateway.data.upstream.ServiceDirectorSelector;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +57,9 @@ final class TcpExchange implements TcpRelayCallbacks {
 
     private final TcpListenerSettings settings;
     private final EventLoopState state;
+    private final TcpExchangeRegistry registry;
+    private final Authoriser authoriser;
+    private final BufferMemoryMonitor memory;
     private final Ticker ticker;
     private final ServiceDirectorSelector directors;
     private final MessageCounters counters;
@@ -70,21 +77,24 @@ final class TcpExchange implements TcpRelayCallbacks {
     private long lostMessages;
 
     TcpExchange(
-            ListenerContext listener,
-            ListenerSettings listenerSettings,
             EventLoopState state,
+            TcpExchangeRegistry registry,
+            Authoriser authoriser,
             AuthorisedTcpConnection client,
             AuthenticatedExchange authenticated) {
-        this.listener = listener;
-        this.listenerSettings = listenerSettings;
+        this.listener = client.accepted().listener();
+        this.listenerSettings = client.accepted().setup().settings();
         this.settings = listenerSettings.tcp();
         this.state = state;
+        this.registry = registry;
+        this.authoriser = authoriser;
+        this.memory = state.condition.memory;
         this.client = client;
         this.authenticated = authenticated;
-        this.ticker = listener.shared.ticker();
-        this.directors = new ServiceDirectorSelector(state, authenticated, settings.syslog() != null);
+        this.ticker = listener.ticker;
+        this.directors = new ServiceDirectorSelector(state.clusters, authenticated, settings);
         this.counters = listener.meters.messages();
-        this.account = listener.shared.meters().deviceAccounts().acquire(listener.name, source());
+        this.account = listener.acquireAccount(source());
         this.startedNanos = ticker.nanos();
         this.relay = createRelay();
     }
@@ -101,12 +111,8 @@ final class TcpExchange implements TcpRelayCallbacks {
     }
 
     void start() {
-        var token = authenticated.token();
-        if (token != null) {
-            state.tokenUsage.recordUse(token);
-        }
         directors.count(Count.STREAMS_IN, 1);
-        state.tcpExchanges.add(this);
+        registry.add(this);
         client.connection().handOverTo(relay);
         client.connection().channel().closeFuture().addListener(_ -> onConnectionClosed());
         relay.start();
@@ -131,17 +137,11 @@ final class TcpExchange implements TcpRelayCallbacks {
     /// Runs the stages again with the current snapshot, and closes the connection if they reject it now.
     void reauthorise() {
         if (!refused) {
-            var before = authenticated.routed();
-            var routing = DeviceAuthoriser.route(
-                    state,
-                    listener,
-                    before.peer(),
-                    before.source(),
-                    client.identity().serverName());
-            switch (DeviceAuthoriser.authenticate(routing, authenticated.token(), ticker.epochMillis())) {
+            var token = new PresentedToken.Known(authenticated.token());
+            var serverName = client.identity().serverName();
+            switch (authoriser.authoriseAgain(authenticated, source(), serverName, token)) {
                 case StageResult.Passed(var next) -> onAuthorisedAgain(next);
-                case StageResult.Rejected(var cause, var routed) ->
-                    refuse(isRevoked(cause, routed) ? revoked() : cause, null);
+                case StageResult.Rejected(var cause, var _) -> refuse(cause, authoriser.detail(cause));
             }
         }
         if (!ended) {
@@ -150,9 +150,7 @@ final class TcpExchange implements TcpRelayCallbacks {
     }
 
     private void onAuthorisedAgain(AuthenticatedExchange next) {
-        var routed = next.routed();
-        if (!routed.peer().equals(routed.source())
-                && !routed.listener().trustedProxies().contains(routed.peer())) {
+        if (client.accepted().hasUnlistedProxy()) {
             refuse(RejectionCause.ACL_DENIED, "its proxy is no longer in proxy_protocol.accept_from");
             return;
         }
@@ -160,26 +158,10 @@ final class TcpExchange implements TcpRelayCallbacks {
         directors.reroute(next);
     }
 
-    private boolean isRevoked(RejectionCause cause, @Nullable RoutedExchange routed) {
-        return (cause == RejectionCause.TOKEN_UNKNOWN || cause == RejectionCause.TOKEN_REVOKED)
-                && routed != null
-                && routed.cluster()
-                        .name()
-                        .equals(authenticated.routed().cluster().name());
-    }
-
-    private RejectionCause revoked() {
-        state.tokenUsage.recordCutExchange(Objects.requireNonNull(authenticated.token()));
-        return RejectionCause.TOKEN_REVOKED;
-    }
-
     void runPeriodicTasks(long nowNanos, long nowMillis) {
-        var certificateProblem = listener.certificateProblem(
-                client.certificate(), authenticated.routed().listener(), nowMillis);
-        if (!refused && TokenAuthenticationStage.expired(authenticated, nowMillis)) {
-            refuse(RejectionCause.TOKEN_EXPIRED, null);
-        } else if (!refused && certificateProblem != null) {
-            refuse(RejectionCause.CLIENT_CERTIFICATE_INVALID, certificateProblem);
+        var expiry = refused ? null : authoriser.expiry(authenticated, nowMillis);
+        if (expiry != null) {
+            refuse(expiry, authoriser.detail(expiry));
         } else if (listener.isPastDeadline(nowNanos)) {
             relay.abort(RejectionCause.LISTENER_CHANGED);
         } else {
@@ -190,17 +172,21 @@ final class TcpExchange implements TcpRelayCallbacks {
         }
     }
 
-    /// The key by which `consistent_hash` places it.
-    long hashKey() {
-        return directors.hashKey();
-    }
-
     DecisionRecord liveRecord() {
         return record(new TcpRelayResult(null, null, relay.director(), 0));
     }
 
     private DecisionRecord record(TcpRelayResult result) {
-        return DecisionRecord.of(accessLogEntry(result), authenticated.routed(), true, directors.lastChoice());
+        var director = result.director();
+        var tls = client.identity().tls();
+        var subject = tls == null ? null : tls.subject();
+        var connection = new DeviceConnection(
+                settings.syslog() == null ? null : messages, lostMessages, subject == null ? null : subject.getName());
+        return listener.newRecord(client.accepted().peer(), source(), listener.protocol(tls != null))
+                .routed(authenticated.routed(), true, client.identity().token())
+                .director(director == null ? null : director.name(), directors.lastChoice(), result.retries())
+                .relayed(bytesIn, bytesOut, Timings.total(ticker.nanos() - startedNanos), connection)
+                .build(result.cause(), result.detail() == null ? refusalDetail : result.detail());
     }
 
     /// Closes the connection, as it is not allowed.
@@ -222,7 +208,7 @@ final class TcpExchange implements TcpRelayCallbacks {
 
     @Override
     public @Nullable SocketSplicer splicer() {
-        return state.splicer();
+        return registry.splicer();
     }
 
     @Override
@@ -245,7 +231,7 @@ final class TcpExchange implements TcpRelayCallbacks {
             long overdueNanos = settings.syslog() == null ? -1 : ticker.nanos() - deadlineNanos;
             // From a Device's address, a failure may be that of the route back to it: no reason to eject a Director.
             if (foreignSource == null && !peer.isAbandoned() && overdueNanos < STALLED_NANOS) {
-                state.recordConnectFailure(endpoint, failure);
+                state.clusters.recordConnectFailure(endpoint, failure);
             }
             done.accept(
                     overdueNanos < 0 ? failure : new ConnectFailure(RejectionCause.DIRECTOR_TIMEOUT, failure.reason()));
@@ -264,17 +250,17 @@ final class TcpExchange implements TcpRelayCallbacks {
 
     @Override
     public long nextScheduleNumber() {
-        return state.tcpExchanges.nextScheduleNumber();
+        return registry.nextScheduleNumber();
     }
 
     @Override
     public UnreadLedger unreadMessages() {
-        return state.tcpExchanges.unreadMessages;
+        return registry.unreadMessages;
     }
 
     @Override
     public void onDirectorFailure(EndpointHealth endpoint, String reason) {
-        state.recordRequestFailure(endpoint, reason);
+        state.clusters.recordRequestFailure(endpoint, reason);
     }
 
     @Override
@@ -346,23 +332,23 @@ final class TcpExchange implements TcpRelayCallbacks {
     @Override
     public void addBufferedBytes(long change) {
         if (change != 0) {
-            listener.dataPlane.memory().addPendingBytes(change);
+            memory.addPendingBytes(change);
         }
     }
 
     @Override
     public boolean isMemoryShort() {
-        return !listener.dataPlane.memory().plentiful();
+        return !memory.plentiful();
     }
 
     @Override
     public boolean isMemoryExhausted() {
-        return listener.dataPlane.memory().nearlyScarce();
+        return memory.nearlyScarce();
     }
 
     @Override
     public RejectionCause onInternalError(Throwable error) {
-        return listener.dataPlane.reportInternalError(error);
+        return state.condition.reportInternalError(error);
     }
 
     @Override
@@ -370,7 +356,7 @@ final class TcpExchange implements TcpRelayCallbacks {
         ended = true;
         var cause = result.cause();
         closeConnection(cause);
-        state.tcpExchanges.remove(this);
+        registry.remove(this);
         account.release();
         if (outlivesConnection) {
             listener.limiter.remove(source(), 1);
@@ -379,8 +365,8 @@ final class TcpExchange implements TcpRelayCallbacks {
             listener.meters.rejected(cause);
         }
         directors.count(cause == null ? Count.HANDED_OVER : Count.FAILED, 1);
-        if (listener.shared.recordsExchanges()) {
-            listener.record(record(result), state);
+        if (listener.recordsExchanges()) {
+            listener.record(record(result), state.served);
         }
     }
 
@@ -392,39 +378,6 @@ final class TcpExchange implements TcpRelayCallbacks {
         } else {
             client.connection().cut();
         }
-    }
-
-    private AccessLogEntry accessLogEntry(TcpRelayResult result) {
-        var routed = authenticated.routed();
-        var director = result.director();
-        var tls = client.identity().tls();
-        var subject = tls == null ? null : tls.subject();
-        long totalNanos = ticker.nanos() - startedNanos;
-        return new AccessLogEntry(
-                ticker.epochMillis() - totalNanos / 1_000_000,
-                listener.name,
-                routed.source(),
-                routed.peer(),
-                routed.cluster().name(),
-                routed.service(),
-                director == null ? null : director.name(),
-                client.identity().token(),
-                null,
-                null,
-                null,
-                listener.protocol(tls != null),
-                0,
-                null,
-                result.cause(),
-                result.detail() == null ? refusalDetail : result.detail(),
-                bytesIn,
-                bytesOut,
-                result.retries(),
-                new AccessLogEntry.Timings(-1, -1, -1, totalNanos),
-                new AccessLogEntry.DeviceConnection(
-                        settings.syslog() == null ? null : messages,
-                        lostMessages,
-                        subject == null ? null : subject.getName()));
     }
 
     private IpAddress source() {

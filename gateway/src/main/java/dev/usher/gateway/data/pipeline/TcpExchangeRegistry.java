@@ -1,21 +1,28 @@
 package dev.usher.gateway.data.pipeline;
 
 import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.explain.DecisionRecord;
+import dev.usher.gateway.data.decision.DecisionRecord;
+import dev.usher.gateway.data.loop.RelayGroup;
 import dev.usher.gateway.data.relay.device.UnreadLedger;
+import dev.usher.gateway.data.relay.tcp.SocketSplicer;
 import dev.usher.gateway.data.relay.tcp.TcpPeer;
+import dev.usher.gateway.data.relay.tcp.TcpRelay;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
+import io.netty.channel.EventLoop;
+import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The authorised TCP connections of one event loop. *Confined to that event loop.*
+/// The authorised TCP connections of one event loop. *Confined to that event loop,* except [#openSplicer].
 final class TcpExchangeRegistry implements RelayGroup {
     private static final System.Logger LOG = System.getLogger(TcpExchangeRegistry.class.getName());
 
@@ -25,9 +32,24 @@ final class TcpExchangeRegistry implements RelayGroup {
     private final Map<TcpPeer, TcpExchange> byConnection = new LinkedHashMap<>();
     private boolean finishing;
     private long schedules;
+    private volatile @Nullable SocketSplicer splicer;
 
     TcpExchangeRegistry(Ticker ticker) {
         this.ticker = ticker;
+    }
+
+    /// Opens the pipe for splicing, unless it is open. To be called before a listener is bound, not on the event loop.
+    void openSplicer(EventLoop eventLoop) throws IOException {
+        var opened = splicer == null ? SocketSplicer.open() : null;
+        if (opened != null) {
+            splicer = opened;
+            eventLoop.terminationFuture().addListener(_ -> opened.close());
+        }
+    }
+
+    @Nullable
+    SocketSplicer splicer() {
+        return splicer;
     }
 
     private static void logUnread(EndpointHealth endpoint, long messages) {
@@ -56,7 +78,7 @@ final class TcpExchangeRegistry implements RelayGroup {
     }
 
     /// Calls `action` with each exchange, which may end meanwhile. An error ends only the exchange that caused it.
-    void forEach(Consumer<TcpExchange> action) {
+    private void forEach(Consumer<TcpExchange> action) {
         for (var exchange : List.copyOf(byConnection.values())) {
             try {
                 if (!exchange.hasEnded()) {
@@ -115,7 +137,7 @@ final class TcpExchangeRegistry implements RelayGroup {
     }
 
     @Override
-    public boolean hasEnded() {
-        return false;
+    public void forEachTcpRelay(BiConsumer<AuthenticatedExchange, TcpRelay> action) {
+        forEach(exchange -> action.accept(exchange.authenticated(), exchange.relay));
     }
 }

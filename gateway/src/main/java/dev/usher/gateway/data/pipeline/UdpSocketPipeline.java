@@ -1,16 +1,22 @@
 package dev.usher.gateway.data.pipeline;
 
-import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.AccessLogEntry.DeviceConnection;
+import dev.usher.gateway.core.exchange.AccessLogEntry.Timings;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.exchange.PresentedToken;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.exchange.ServerName;
 import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.data.explain.DecisionRecord;
-import dev.usher.gateway.data.ingress.ConnectionLimiter;
+import dev.usher.gateway.data.admit.Authoriser;
+import dev.usher.gateway.data.admit.OpenFileBudget;
+import dev.usher.gateway.data.decision.DecisionRecord;
+import dev.usher.gateway.data.listener.ConnectionLimiter;
+import dev.usher.gateway.data.listener.ListenerContext;
+import dev.usher.gateway.data.loop.EventLoopState;
+import dev.usher.gateway.data.loop.RelayGroup;
 import dev.usher.gateway.data.observability.ListenerMeters;
 import dev.usher.gateway.data.relay.datagram.DatagramCallbacks;
 import dev.usher.gateway.data.relay.datagram.DatagramCallbacks.SessionSummary;
@@ -21,11 +27,11 @@ import dev.usher.gateway.data.relay.device.DirectorSelector;
 import dev.usher.gateway.data.state.DeviceAccount;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.upstream.ServiceDirectorSelector;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +52,7 @@ final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
             RejectionCause.CLUSTER_DISABLED);
 
     private final ListenerContext listener;
-    private final DataPlaneDependencies shared;
+    private final Authoriser authoriser;
     private final EventLoopState state;
     private final ConnectionLimiter limiter;
     private final OpenFileBudget openFiles;
@@ -58,19 +64,20 @@ final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     private @Nullable ServiceDirectorSelector selector;
     private boolean finishing;
 
-    UdpSocketPipeline(ListenerContext listener, EventLoopState state, UdpSocket socket) throws IOException {
+    UdpSocketPipeline(ListenerContext listener, EventLoopState state, OpenFileBudget openFiles, UdpSocket socket)
+            throws IOException {
         this.listener = listener;
-        this.shared = listener.shared;
+        this.authoriser = new Authoriser(listener, state, null);
         this.state = state;
         this.limiter = listener.limiter;
-        this.openFiles = listener.dataPlane.openFiles;
+        this.openFiles = openFiles;
         this.filesPerSession = openFiles.filesOf(listener);
         this.meters = listener.meters;
         this.relay = new DatagramRelay(
                 new DatagramRelayContext(
-                        listener.setup().settings(),
+                        listener.settings(),
                         state.eventLoop,
-                        shared.ticker(),
+                        listener.ticker,
                         this,
                         meters.messages(),
                         meters.datagrams()),
@@ -105,14 +112,13 @@ final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
 
     @Override
     public @Nullable RejectionCause authorise(IpAddress source) {
-        var routing = DeviceAuthoriser.route(state, listener, source, source, ServerName.NONE);
-        return switch (DeviceAuthoriser.authenticate(
-                routing, null, shared.ticker().epochMillis())) {
+        return switch (authoriser.authorise(source, ServerName.NONE, PresentedToken.Known.NONE)) {
             case StageResult.Rejected<AuthenticatedExchange> rejected -> rejected.cause();
             case StageResult.Passed(var authenticated) -> {
                 route = authenticated.routed();
                 if (selector == null) {
-                    selector = new ServiceDirectorSelector(state, authenticated, true);
+                    selector = new ServiceDirectorSelector(
+                            state.clusters, authenticated, listener.settings().protocol());
                 }
                 selector.reroute(authenticated);
                 yield null;
@@ -158,7 +164,7 @@ final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
 
     @Override
     public DeviceAccount acquireAccount(IpAddress source) {
-        return shared.meters().deviceAccounts().acquire(listener.name, source);
+        return listener.acquireAccount(source);
     }
 
     @Override
@@ -168,9 +174,7 @@ final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
 
     @Override
     public void onUnreachable(EndpointHealth endpoint, String reason) {
-        if (endpoint.ejectUdpPort(reason, shared.ticker().nanos())) {
-            shared.endpointObserver().onEjected(endpoint);
-        }
+        state.clusters.recordClosedUdpPort(endpoint, reason);
     }
 
     @Override
@@ -203,8 +207,8 @@ final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     }
 
     private void log(SessionSummary summary, @Nullable String detail, @Nullable DeviceConnection session) {
-        if (shared.recordsExchanges()) {
-            listener.record(record(summary, detail, session), state);
+        if (listener.recordsExchanges()) {
+            listener.record(record(summary, detail, session), state.served);
         }
     }
 
@@ -216,35 +220,17 @@ final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     }
 
     private DecisionRecord record(SessionSummary summary, @Nullable String detail, @Nullable DeviceConnection session) {
-        var entry = new AccessLogEntry(
-                shared.ticker().epochMillis() - TimeUnit.NANOSECONDS.toMillis(summary.durationNanos()),
-                listener.name,
-                summary.source(),
-                summary.source(),
-                route == null ? null : route.cluster().name(),
-                route == null ? null : route.service(),
-                summary.director(),
-                null,
-                null,
-                null,
-                null,
-                "UDP",
-                0,
-                null,
-                summary.cause(),
-                detail,
-                summary.bytesIn(),
-                summary.bytesOut(),
-                summary.moves(),
-                new AccessLogEntry.Timings(-1, -1, -1, summary.durationNanos()),
-                session);
         var cause = summary.cause();
-        return DecisionRecord.of(entry, route, session != null || cause == null || !REFUSALS.contains(cause), null);
+        return listener.newRecord(summary.source(), summary.source(), "UDP")
+                .routed(route, session != null || cause == null || !REFUSALS.contains(cause), null)
+                .director(summary.director(), null, summary.moves())
+                .relayed(summary.bytesIn(), summary.bytesOut(), Timings.total(summary.durationNanos()), session)
+                .build(cause, detail);
     }
 
     @Override
     public void onInternalError(Throwable error) {
-        meters.rejected(listener.dataPlane.reportInternalError(error));
+        meters.rejected(state.condition.reportInternalError(error));
     }
 
     @Override

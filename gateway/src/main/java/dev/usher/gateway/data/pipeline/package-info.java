@@ -1,6 +1,4 @@
-/// Serves the listeners' traffic: runs each connection and request through the stages of the data plane
-/// (allow-list, TLS, route, cluster's allow-list, token, Director, relay, metrics and access log). Used by
-/// app.
+/// Takes HTTP, TCP and UDP traffic from its socket to its relay and to the access log. Called by `data.server`.
 @NullMarked
 package dev.usher.gateway.data.pipeline;
 

@@ -90,10 +90,10 @@ public final class DirectorChoice {
         return code == 0 ? null : REASONS[code - 1];
     }
 
-    /// Whether a Director was excluded only because it has too much in flight.
-    public boolean hasOpenCircuit() {
+    /// Whether `reason` was the first against some Director.
+    public boolean hasExcluded(ExclusionReason reason) {
         for (int i = 0; i < shares.length; i++) {
-            if (reason(i) == ExclusionReason.CIRCUIT_OPEN) {
+            if (reason(i) == reason) {
                 return true;
             }
         }

@@ -7,6 +7,7 @@ import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
+import dev.usher.gateway.data.balance.DirectorQuery.Traffic;
 import dev.usher.gateway.data.state.ClusterBalancingState;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.DirectorRuntimeState.HealthStatus;
@@ -196,7 +197,9 @@ class DirectorPickerTest {
         }
 
         int next(long excluded) {
-            return picker.pick(service.startChoice(excluded), random.nextLong());
+            return picker.choose(
+                            picker.query(Traffic.REQUEST, random.nextLong()).tried(excluded, 0))
+                    .picked();
         }
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.status.ExclusionReason;
+import dev.usher.gateway.data.balance.DirectorQuery.Traffic;
 import dev.usher.gateway.data.state.ClusterBalancingState;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
@@ -72,7 +73,8 @@ class SlownessAndLoadTest {
                 .endpoint(new EndpointHealth.Address(new ServiceName("syslog"), "127.0.0.1", 514)));
         var picker = new DirectorPicker(service, new Random(1));
 
-        var picks = IntStream.range(0, 3_000).map(_ -> picker.pick(service.startChoice(0), 0));
+        var picks = IntStream.range(0, 3_000)
+                .map(_ -> picker.choose(picker.query(Traffic.REQUEST, 0)).picked());
 
         assertThat(picks.filter(index -> index == 0).count()).isBetween(900L, 1_100L);
     }
@@ -88,9 +90,7 @@ class SlownessAndLoadTest {
         var picks = new int[3];
 
         for (int i = 0; i < 1_200; i++) {
-            var choice = service.startChoice(0);
-            picker.applyPreferencesAndRefusals(choice);
-            int index = picker.pick(choice, 0);
+            int index = picker.choose(picker.query(Traffic.REQUEST, 0)).picked();
             picks[index]++;
             service.endpoints().endpoint(index).recordResponse(index == 0 && random.nextInt(100) < refusedPercent);
         }
@@ -131,12 +131,30 @@ class SlownessAndLoadTest {
         assertThat(service.inRotation()).isEqualTo(0b10);
     }
 
+    @ParameterizedTest
+    @CsvSource({"REQUEST, 0", "WEBSOCKET, 0", "MESSAGES, 0", "BYTES, 1"})
+    void onlyAByteStreamPrefersASlowDirectorToOneThatItHasTried(Traffic traffic, int expected) {
+        var picker = new DirectorPicker(service("policy: round_robin", "UP SLOW"), new Random(1));
+
+        assertThat(picker.choose(picker.query(traffic, 0).tried(0, 0b01)).picked())
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void aHypotheticalChoiceLeavesNothingBehind() {
+        var picker = new DirectorPicker(service("policy: round_robin", "UP UP UP"), new Random(1));
+
+        var asked =
+                picker.choose(picker.query(Traffic.REQUEST, 0).http(0, 0b001).hypothetical());
+
+        assertThat(asked.remaining()).isEqualTo(0b110);
+        assertThat(asked.picked()).isEqualTo(-1);
+        assertThat(picker.choose(picker.query(Traffic.REQUEST, 0)).picked()).isZero();
+    }
+
     private static int directorOf(long channel, ServiceRotation service) {
         var picker = new DirectorPicker(service, new Random(1));
-        var choice = service.startChoice(0);
-        picker.keepChannel(choice, channel);
-        picker.applyPreferencesAndRefusals(choice);
-        return picker.pick(choice, 0);
+        return picker.choose(picker.query(Traffic.REQUEST, 0).http(channel, 0)).picked();
     }
 
     private static ServiceRotation service(String balancing, String health) {

@@ -10,6 +10,7 @@ import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.status.DirectorRotationStatus;
 import dev.usher.gateway.core.status.ExclusionReason;
+import dev.usher.gateway.data.balance.DirectorQuery.Traffic;
 import dev.usher.gateway.data.state.ClusterBalancingState;
 import dev.usher.gateway.data.state.ClusterRotationReader;
 import dev.usher.gateway.data.state.DirectorChoice;
@@ -177,7 +178,7 @@ class WeightsAndHashingTest {
 
         service.occupy(1);
         assertThat(service.choose(0).picked()).isEqualTo(-1);
-        assertThat(service.choose(0).hasOpenCircuit()).isTrue();
+        assertThat(service.choose(0).hasExcluded(ExclusionReason.CIRCUIT_OPEN)).isTrue();
     }
 
     @Test
@@ -253,11 +254,7 @@ class WeightsAndHashingTest {
         }
 
         DirectorChoice choose(int client) {
-            var choice = rotation.startChoice(0);
-            rotation.applyCircuitBreaker(choice);
-            rotation.applyPreferences(choice);
-            picker.pick(choice, HashKeys.of(IpAddress.v4(client)));
-            return choice;
+            return picker.choose(picker.query(Traffic.REQUEST, HashKeys.of(IpAddress.v4(client))));
         }
 
         int[] homes() {

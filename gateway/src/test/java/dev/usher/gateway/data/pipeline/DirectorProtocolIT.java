@@ -2,7 +2,9 @@ package dev.usher.gateway.data.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.status.ExclusionReason;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.RawHttp2Connection;
 import dev.usher.gateway.testkit.StubDirector;
@@ -53,6 +55,25 @@ class DirectorProtocolIT {
             assertThat(gateway.logEntry(1).cause()).isEqualTo(RejectionCause.DIRECTOR_WITHOUT_HTTP2);
             assertThat(gateway.logEntry(1).director()).isNull();
             assertThat(gateway.ejected()).isEmpty();
+        }
+    }
+
+    /// Only one of the event loops has met the Director.
+    @Test
+    void explainKnowsThatADirectorDoesNotSpeakHttp2() throws IOException {
+        try (var gateway = TestGatewayOptions.with(withoutHttp2())
+                        .eventLoops(3)
+                        .ticker(new FakeTicker())
+                        .start();
+                var client = RawHttp2Connection.connect(gateway.port())) {
+            assertThat(gateway.explain("/", GRPC).exchange().cause()).isNull();
+
+            client.request(1, "POST", "/", true, GRPC).response(1);
+
+            var call = gateway.explain("/", GRPC);
+            assertThat(call.exchange().cause()).isEqualTo(RejectionCause.DIRECTOR_WITHOUT_HTTP2);
+            assertThat(call.directors().getFirst().reason()).isEqualTo(ExclusionReason.NO_HTTP2);
+            assertThat(gateway.explain("/").directors().getFirst().chosen()).isTrue();
         }
     }
 

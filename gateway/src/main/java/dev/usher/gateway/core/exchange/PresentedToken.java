@@ -1,0 +1,22 @@
+package dev.usher.gateway.core.exchange;
+
+import dev.usher.gateway.core.snapshot.Token;
+import org.jspecify.annotations.Nullable;
+
+/// What an exchange shows for a token.
+public sealed interface PresentedToken {
+
+    /// The characters that the client has sent: `length` bytes from `start` on, 0 if it has sent none.
+    non-sealed interface Value extends PresentedToken {
+        byte[] bytes();
+
+        int start();
+
+        int length();
+    }
+
+    /// A token whose value is not at hand, such as the one that a connection was accepted with.
+    record Known(@Nullable Token token) implements PresentedToken {
+        public static final Known NONE = new Known(null);
+    }
+}

@@ -1,0 +1,191 @@
+package dev.usher.gateway.data.admit;
+
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.exchange.PresentedToken;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.exchange.RoutableRequest;
+import dev.usher.gateway.core.exchange.RoutedExchange;
+import dev.usher.gateway.core.exchange.StageResult;
+import dev.usher.gateway.core.exchange.StageResult.Passed;
+import dev.usher.gateway.core.exchange.StageResult.Rejected;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.net.IpAllowList;
+import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
+import dev.usher.gateway.core.snapshot.ListenerPolicy;
+import dev.usher.gateway.data.listener.AdmittedConnection;
+import dev.usher.gateway.data.listener.ListenerContext;
+import dev.usher.gateway.data.loop.EventLoopState;
+import dev.usher.gateway.data.loop.ProcessCondition;
+import dev.usher.gateway.data.stage.AclStage;
+import dev.usher.gateway.data.stage.RouteStage;
+import dev.usher.gateway.data.stage.TokenAuthenticationStage;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Decides whether an HTTP request, a TCP connection or a UDP source is allowed, and whether it still is later. It has
+/// the only copy of the order of the stages, and `explain` asks it too. *Confined to one event loop.*
+public final class Authoriser implements RequestAuthoriser {
+
+    private static final IpAllowList NO_PROXIES = IpAllowList.of(List.of());
+
+    private final ListenerContext listener;
+    private final EventLoopState state;
+    private final ProcessCondition condition;
+    private final @Nullable AdmittedConnection connection;
+    private final boolean isHttp;
+
+    /// @param connection null for datagrams and hypothetical exchanges, which have no certificate and no proxy, and
+    ///     count against no limit for requests
+    public Authoriser(ListenerContext listener, EventLoopState state, @Nullable AdmittedConnection connection) {
+        this.listener = listener;
+        this.state = state;
+        this.condition = state.condition;
+        this.connection = connection;
+        this.isHttp = listener.isHttp();
+    }
+
+    /// Decides on a new exchange. As the token comes last, `TOKEN_MISSING` means that only a token is needed.
+    ///
+    /// @param source the client's address, as trusted proxies report it
+    @Override
+    public StageResult<AuthenticatedExchange> authorise(
+            IpAddress source, RoutableRequest request, PresentedToken token) {
+        // A request may come long after ConnectionAdmission has checked load, proxy and listener.
+        if (isHttp && isShed(source)) {
+            return new Rejected<>(RejectionCause.OVERLOADED);
+        }
+        var snapshot = state.clusters.currentSnapshot();
+        var policy = listener.policy(snapshot);
+        if (policy == null) {
+            return new Rejected<>(RejectionCause.NOT_READY);
+        }
+        if (isHttp && (hasUnlistedProxy() || listener.isClosed() && listener.isPastDeadline(listener.ticker.nanos()))) {
+            return new Rejected<>(RejectionCause.LISTENER_CHANGED);
+        }
+        var result = runStages(snapshot, policy, source, request, token);
+        if (connection != null && result instanceof Passed(AuthenticatedExchange(var _, var used)) && used != null) {
+            state.tokenUsage.recordUse(used);
+        }
+        return result;
+    }
+
+    /// The order of the stages: client certificate, route, the cluster's allow-list, token.
+    private StageResult<AuthenticatedExchange> runStages(
+            ConfigurationSnapshot snapshot,
+            ListenerPolicy policy,
+            IpAddress source,
+            RoutableRequest request,
+            PresentedToken token) {
+        long nowMillis = listener.ticker.epochMillis();
+        if (hasInvalidCertificate(policy, nowMillis)) {
+            return new Rejected<>(RejectionCause.CLIENT_CERTIFICATE_INVALID);
+        }
+        return switch (RouteStage.route(
+                snapshot, policy, connection == null ? source : connection.peer(), source, request)) {
+            case Rejected(var cause, var routed) -> new Rejected<>(cause, routed);
+            case Passed(var routed) -> {
+                var denied = AclStage.checkClusterAccess(routed);
+                yield denied == null ? authenticate(routed, token, nowMillis) : new Rejected<>(denied, routed);
+            }
+        };
+    }
+
+    private StageResult<AuthenticatedExchange> authenticate(RoutedExchange routed, PresentedToken token, long now) {
+        return switch (token) {
+            case PresentedToken.Value sent ->
+                state.tokenStage.authenticate(routed, sent.bytes(), sent.start(), sent.length(), now);
+            case PresentedToken.Known(var known) -> TokenAuthenticationStage.authenticateAgain(routed, known, now);
+        };
+    }
+
+    /// The last stage of a request. Only authorised ones count, so that nobody uses up the allowance of an address or
+    /// a token without one.
+    ///
+    /// @return which limit is reached, for people; null if none is
+    public @Nullable String checkRate(AuthenticatedExchange exchange, long nowNanos) {
+        var source = exchange.routed().source();
+        var digest = exchange.token() == null ? null : exchange.token().digest();
+        if (connection == null) {
+            return listener.rates().peekRequest(source, digest, nowNanos);
+        }
+        Object client = digest == null ? connection.certificate().id() : digest;
+        return listener.rates().countRequest(source, client, nowNanos);
+    }
+
+    /// Runs the stages again for an exchange in flight. A token that its cluster no longer knows was revoked.
+    @Override
+    @SuppressWarnings("ReferenceEquality") // Unchanged parts are the same objects in the next snapshot.
+    public StageResult<AuthenticatedExchange> authoriseAgain(
+            AuthenticatedExchange previous, IpAddress source, RoutableRequest request, PresentedToken presented) {
+        var snapshot = state.clusters.currentSnapshot();
+        var before = previous.routed();
+        var current = listener.policy(snapshot);
+        if (current == null && !isHttp) {
+            return new Rejected<>(RejectionCause.NOT_READY);
+        }
+        var policy = Objects.requireNonNullElse(current, before.listener());
+        if (policy == before.listener() && snapshot.cluster(before.cluster().name()) == before.cluster()) {
+            return new Passed<>(previous);
+        }
+        // Only a request can have another source than the client of its connection.
+        var denied = isHttp && connection != null ? AclStage.checkConnection(policy, connection.client()) : null;
+        if (denied != null) {
+            return new Rejected<>(denied);
+        }
+        var token = previous.token();
+        return switch (runStages(snapshot, policy, source, request, presented)) {
+            case Passed(AuthenticatedExchange(var routed, var newToken)) ->
+                new Passed<>(new AuthenticatedExchange(routed, newToken == null ? token : newToken));
+            case Rejected(var cause, var routed)
+            when (cause == RejectionCause.TOKEN_UNKNOWN || cause == RejectionCause.TOKEN_REVOKED)
+                    && token != null
+                    && routed != null
+                    && routed.cluster().name().equals(before.cluster().name()) -> {
+                state.tokenUsage.recordCutExchange(token);
+                yield new Rejected<>(RejectionCause.TOKEN_REVOKED, routed);
+            }
+            case Rejected<AuthenticatedExchange> rejected -> rejected;
+        };
+    }
+
+    /// Why an exchange in flight must end although the snapshot is the same; null if it may go on.
+    @Override
+    public @Nullable RejectionCause expiry(AuthenticatedExchange exchange, long nowMillis) {
+        if (TokenAuthenticationStage.expired(exchange, nowMillis)) {
+            return RejectionCause.TOKEN_EXPIRED;
+        }
+        if (hasInvalidCertificate(exchange.routed().listener(), nowMillis)) {
+            return RejectionCause.CLIENT_CERTIFICATE_INVALID;
+        }
+        return isHttp && hasUnlistedProxy() ? RejectionCause.LISTENER_CHANGED : null;
+    }
+
+    @Override
+    public IpAllowList trustedProxies() {
+        var policy = listener.policy(state.clusters.currentSnapshot());
+        return policy == null ? NO_PROXIES : policy.trustedProxies();
+    }
+
+    /// Explains a cause to people; null if there is nothing to add.
+    public @Nullable String detail(@Nullable RejectionCause cause) {
+        if (cause == RejectionCause.CLIENT_CERTIFICATE_INVALID && connection != null) {
+            return connection.certificate().problem();
+        }
+        return cause == RejectionCause.OVERLOADED ? condition.overloadReason() : null;
+    }
+
+    private boolean isShed(IpAddress source) {
+        var overload = condition.overload;
+        return condition.memory.scarce()
+                || !(connection == null ? overload.wouldAdmitRequest(source) : overload.tryAdmitRequest(source));
+    }
+
+    private boolean hasUnlistedProxy() {
+        return connection != null && connection.hasUnlistedProxy();
+    }
+
+    private boolean hasInvalidCertificate(ListenerPolicy policy, long nowMillis) {
+        return connection != null && listener.certificateProblem(connection.certificate(), policy, nowMillis) != null;
+    }
+}

@@ -1,0 +1,124 @@
+package dev.usher.gateway.data.admit;
+
+import dev.usher.foundation.log.LogThrottle;
+import dev.usher.gateway.core.config.HttpListenerSettings;
+import dev.usher.gateway.core.config.ListenerSettings;
+import dev.usher.gateway.core.config.TcpListenerSettings;
+import dev.usher.gateway.core.config.UdpListenerSettings;
+import dev.usher.gateway.core.config.UdpListenerSettings.SessionMode;
+import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
+import dev.usher.gateway.data.environment.DataPlaneDependencies;
+import dev.usher.gateway.data.ingress.ProcessFiles;
+import dev.usher.gateway.data.listener.ListenerContext;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.Collection;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// Sets open files aside for each admitted connection and UDP session of all listeners, also those that it needs to
+/// reach Directors. A syslog Device has no connection to a Director while it is quiet, so counting the files that are
+/// open would admit Devices that cannot be served.
+///
+/// *Thread-safe:* threads that admit at the same moment can exceed it by one connection each.
+final class OpenFileBudget {
+    private static final Logger LOG = System.getLogger(OpenFileBudget.class.getName());
+
+    /// For what is opened after the start: logs, listeners, the store, and sockets that overlap during a move.
+    private static final int LATER_FILES = 64;
+    /// For the sockets of UDP listeners and the pipe for splicing.
+    private static final int FILES_PER_EVENT_LOOP = 4;
+    /// For health checks, the control channel and the roster's tunnel.
+    private static final int FILES_PER_DIRECTOR = 6;
+    /// Those are estimates, so traffic gets this part of the files in any case.
+    private static final int TRAFFIC_SHARE_MIN = 4;
+
+    private final DataPlaneDependencies shared;
+    private final LogThrottle warnings;
+    private final int processFiles;
+    private final AtomicLong taken = new AtomicLong();
+    private volatile DirectorCount directors = new DirectorCount(-1, 0);
+
+    private record DirectorCount(long snapshotVersion, long count) {}
+
+    /// Blocks.
+    OpenFileBudget(DataPlaneDependencies shared, int eventLoops) {
+        this.shared = shared;
+        this.warnings = new LogThrottle(shared.ticker());
+        this.processFiles = ProcessFiles.countOpen() + LATER_FILES + eventLoops * FILES_PER_EVENT_LOOP;
+    }
+
+    /// How many files one connection or session of `listener` needs.
+    int filesOf(ListenerContext listener) {
+        var settings = listener.settings();
+        return switch (settings.protocol()) {
+            case HttpListenerSettings _ -> 2;
+            case TcpListenerSettings tcp ->
+                tcp.syslog() != null && tcp.syslog().spread() ? 1 + directorsMax(settings) : 2;
+            case UdpListenerSettings udp -> udp.session() == SessionMode.NONE ? 0 : 1;
+        };
+    }
+
+    private int directorsMax(ListenerSettings settings) {
+        var snapshot = shared.snapshots().current();
+        int max = 1;
+        for (var route : settings.routes()) {
+            var cluster = snapshot.cluster(route.cluster());
+            max = Math.max(max, cluster == null ? 0 : cluster.directors().size());
+        }
+        return max;
+    }
+
+    boolean hasRoom(int files) {
+        return files == 0 || taken.get() + files <= capacity();
+    }
+
+    void take(int files) {
+        taken.addAndGet(files);
+    }
+
+    void release(int files) {
+        taken.addAndGet(-files);
+    }
+
+    private long capacity() {
+        long files = ProcessFiles.unreserved();
+        long own = processFiles
+                + FILES_PER_DIRECTOR * directorCount(shared.snapshots().current());
+        return Math.max(files - own, files / TRAFFIC_SHARE_MIN);
+    }
+
+    private long directorCount(ConfigurationSnapshot snapshot) {
+        var known = directors;
+        if (known.snapshotVersion != snapshot.version()) {
+            long count = snapshot.clusters().values().stream()
+                    .mapToLong(cluster -> cluster.directors().size())
+                    .sum();
+            known = new DirectorCount(snapshot.version(), count);
+            directors = known;
+        }
+        return known.count;
+    }
+
+    /// Logs that `listener` had no files for a connection or session, at most once a second.
+    void warnOfShortage(ListenerContext listener) {
+        warnings.log(suppressed ->
+                LOG.log(Level.WARNING, "listener {0}: {1}{2}", listener.name, ProcessFiles.shortage(), suppressed));
+    }
+
+    /// Logs a warning if the files run out before `listeners` reach their own limits.
+    void warnIfExceededBy(Collection<ListenerContext> listeners) {
+        long needed = listeners.stream()
+                .mapToLong(
+                        each -> (long) filesOf(each) * each.settings().limits().connections())
+                .sum();
+        if (needed > capacity()) {
+            LOG.log(
+                    Level.WARNING,
+                    "the limits of the listeners need {0} open files, but ulimit -n ({1}) leaves them {2}, and further"
+                            + " connections are refused; raise ulimit -n, or lower limits.connections and limits.sessions",
+                    Long.toString(needed),
+                    Long.toString(ProcessFiles.limit()),
+                    Long.toString(capacity()));
+        }
+    }
+}

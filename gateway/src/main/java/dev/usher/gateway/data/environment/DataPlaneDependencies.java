@@ -1,0 +1,36 @@
+package dev.usher.gateway.data.environment;
+
+import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.core.snapshot.SnapshotHolder;
+import dev.usher.gateway.data.observability.AccessLog;
+import dev.usher.gateway.data.observability.GatewayMeters;
+import dev.usher.gateway.data.state.DirectorStateRegistry;
+import dev.usher.gateway.data.state.EndpointFailureListener;
+import javax.net.ssl.X509ExtendedKeyManager;
+import org.jspecify.annotations.Nullable;
+
+/// What all event loops of the data plane share; each component is thread-safe.
+///
+/// @param endpointObserver is notified of endpoints that live traffic found failing or that were ejected
+/// @param clientCertificate has what Directors get that ask for a certificate; null for none
+public record DataPlaneDependencies(
+        SnapshotHolder snapshots,
+        DirectorStateRegistry directorStates,
+        GatewayMeters meters,
+        AccessLog accessLog,
+        Ticker ticker,
+        EndpointFailureListener endpointObserver,
+        @Nullable X509ExtendedKeyManager clientCertificate,
+        DataPlaneOptions options) {
+
+    /// Whether finished exchanges are logged.
+    @SuppressWarnings("ReferenceEquality")
+    boolean accessLogEnabled() {
+        return accessLog != AccessLog.DISABLED;
+    }
+
+    /// Whether anything reads the [AccessLogEntry] of an exchange.
+    boolean recordsExchanges() {
+        return accessLogEnabled() || options.explainHistory() > 0 || options.tracer() != null;
+    }
+}

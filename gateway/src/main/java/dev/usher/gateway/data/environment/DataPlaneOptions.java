@@ -1,0 +1,17 @@
+package dev.usher.gateway.data.environment;
+
+import dev.usher.gateway.core.config.LoadSheddingSettings;
+import dev.usher.gateway.data.tracing.RequestTracer;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+
+/// The settings of the gateway process that the data plane follows.
+///
+/// @param heapExceedsPercent whether more of the heap than that is in use; may block
+/// @param explainHistory how many refusals are remembered, and how many other exchanges by each event loop
+/// @param tracer null without tracing
+public record DataPlaneOptions(
+        LoadSheddingSettings loadShedding,
+        IntPredicate heapExceedsPercent,
+        int explainHistory,
+        @Nullable RequestTracer tracer) {}

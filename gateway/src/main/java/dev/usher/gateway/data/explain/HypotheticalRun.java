@@ -1,0 +1,239 @@
+package dev.usher.gateway.data.explain;
+
+import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.core.config.HttpListenerSettings;
+import dev.usher.gateway.core.config.ListenerSettings;
+import dev.usher.gateway.core.config.TcpListenerSettings;
+import dev.usher.gateway.core.config.UdpListenerSettings;
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.exchange.HashKeys;
+import dev.usher.gateway.core.exchange.PresentedToken;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.exchange.RoutableRequest;
+import dev.usher.gateway.core.exchange.RoutedExchange;
+import dev.usher.gateway.core.exchange.ServerName;
+import dev.usher.gateway.core.exchange.StageResult;
+import dev.usher.gateway.core.explain.Explanation;
+import dev.usher.gateway.core.explain.Explanation.DirectorVerdict;
+import dev.usher.gateway.core.explain.HypotheticalExchange;
+import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.gateway.core.snapshot.Token;
+import dev.usher.gateway.data.admit.Authoriser;
+import dev.usher.gateway.data.admit.ConnectionAdmission;
+import dev.usher.gateway.data.balance.DirectorQuery;
+import dev.usher.gateway.data.balance.DirectorQuery.Traffic;
+import dev.usher.gateway.data.decision.DecisionRecord;
+import dev.usher.gateway.data.listener.ListenerContext;
+import dev.usher.gateway.data.loop.EventLoopState;
+import dev.usher.gateway.data.relay.http.ErrorResponse;
+import dev.usher.gateway.data.relay.http.HttpHead;
+import dev.usher.gateway.data.relay.http.HttpHeadParser;
+import dev.usher.gateway.data.state.ClusterRotationReader;
+import dev.usher.gateway.data.state.DirectorChoice;
+import io.netty.buffer.Unpooled;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Takes a hypothetical exchange through the stages of a real one, without counting or connecting anything. Its
+/// handshake is taken to succeed. *Confined to one event loop.*
+final class HypotheticalRun {
+    /// Stands for a token that the cluster does not have.
+    private static final TokenDigest UNKNOWN_DIGEST = new TokenDigest(0, 0, 0, 0);
+
+    private final ListenerContext listener;
+    private final ListenerSettings settings;
+    private final EventLoopState state;
+    private final HypotheticalExchange asked;
+    private final Ticker ticker;
+    private final boolean isHttp;
+    private boolean accepted;
+    private boolean requestRead;
+    private @Nullable RoutedExchange routed;
+    private @Nullable AuthenticatedExchange authenticated;
+    private @Nullable DirectorChoice choice;
+    private @Nullable String detail;
+
+    HypotheticalRun(ListenerContext listener, EventLoopState state, HypotheticalExchange asked) {
+        this.listener = listener;
+        this.settings = listener.settings();
+        this.state = state;
+        this.asked = asked;
+        this.ticker = listener.ticker;
+        this.isHttp = listener.isHttp();
+    }
+
+    Explanation explain(ConnectionAdmission admission) {
+        RoutableRequest request =
+                isHttp ? parseRequest() : new ServerName(asked.host().toLowerCase(Locale.ROOT));
+        var cause = connect(admission);
+        cause = cause == null ? authorise(request) : cause;
+        cause = cause == null ? chooseDirector(Objects.requireNonNull(authenticated), request) : cause;
+        var builder =
+                new ExplanationBuilder(Explanation.Kind.HYPOTHETICAL, record(cause), state.clusters.currentSnapshot());
+        return builder.build(withCurrentDetails(builder.directors()));
+    }
+
+    /// By the parser of real requests, so that both are routed alike.
+    private HttpHead parseRequest() {
+        var version = asked.host().isEmpty() ? " HTTP/1.0" : " HTTP/1.1\r\nHost: " + asked.host();
+        var text = new StringBuilder("POST " + asked.path() + version + "\r\n");
+        asked.headers().forEach(line -> text.append(line).append("\r\n"));
+        var bytes = text.append("\r\n").toString().getBytes(StandardCharsets.UTF_8);
+        var head = new HttpHead(true);
+        if (HttpHeadParser.parse(
+                        Unpooled.wrappedBuffer(bytes), head, settings.limits().headerBytes())
+                != bytes.length) {
+            throw new IllegalArgumentException("host, path or headers: not valid in a request"
+                    + " (expected: a path that begins with /, headers as NAME: VALUE)");
+        }
+        return head;
+    }
+
+    private @Nullable RejectionCause connect(ConnectionAdmission admission) {
+        var refusal =
+                settings.protocol() instanceof UdpListenerSettings ? null : admission.peek(listener, asked.source());
+        if (refusal != null) {
+            return refuse(refusal.cause(), refusal.detail());
+        }
+        accepted = true;
+        var limit = listener.rates().peekHandshake(ticker.nanos());
+        return limit == null ? null : refuse(RejectionCause.RATE_LIMITED, limit);
+    }
+
+    private @Nullable RejectionCause authorise(RoutableRequest request) {
+        requestRead = isHttp;
+        var authoriser = new Authoriser(listener, state, null);
+        var result = authoriser.authorise(asked.source(), request, PresentedToken.Known.NONE);
+        Token token = null;
+        if (result instanceof StageResult.Rejected(var cause, var route) && cause == RejectionCause.TOKEN_MISSING) {
+            // A token's name means something only in the cluster that asks for it.
+            token = token(Objects.requireNonNull(route));
+            result = authoriser.authorise(asked.source(), request, new PresentedToken.Known(token));
+        }
+        return switch (result) {
+            case StageResult.Rejected(var cause, var rejectedRoute) -> {
+                routed = rejectedRoute;
+                yield refuse(cause, token == null ? authoriser.detail(cause) : tokenProblem(cause, token));
+            }
+            case StageResult.Passed(var passed) -> {
+                routed = passed.routed();
+                authenticated = passed;
+                var limit = authoriser.checkRate(passed, ticker.nanos());
+                yield limit == null ? null : refuse(RejectionCause.RATE_LIMITED, limit);
+            }
+        };
+    }
+
+    /// Null if none is sent.
+    private @Nullable Token token(RoutedExchange route) {
+        var sent = asked.token();
+        if (sent == null) {
+            return null;
+        }
+        var tokens = route.cluster().tokens();
+        var digest = sent.digest();
+        var found = digest == null
+                ? Stream.concat(tokens.tokens().stream(), tokens.revoked().tokens().stream())
+                        .filter(token -> token.name().equals(sent.name()))
+                        .max(Comparator.comparingLong(Token::expiresAtMillis))
+                        .orElse(null)
+                : tokens.find(digest.first(), digest.second(), digest.third(), digest.fourth());
+        return found == null
+                ? new Token(sent.name(), digest == null ? UNKNOWN_DIGEST : digest, 0, Set.of(), null)
+                : found;
+    }
+
+    private static @Nullable String tokenProblem(RejectionCause cause, Token token) {
+        return switch (cause) {
+            case TOKEN_UNKNOWN -> "the cluster has no token " + token.name();
+            case TOKEN_REVOKED -> "token " + token.name() + " was revoked";
+            case TOKEN_EXPIRED ->
+                "token " + token.name() + " expired on " + Instant.ofEpochMilli(token.expiresAtMillis());
+            case TOKEN_SCOPE -> "token " + token.name() + " is not valid at this listener or from this source";
+            default -> null;
+        };
+    }
+
+    private @Nullable RejectionCause chooseDirector(AuthenticatedExchange exchange, RoutableRequest request) {
+        var cluster =
+                Objects.requireNonNull(state.clusters.cluster(exchange.routed().cluster()));
+        var service = state.clusters.service(exchange.routed());
+        if (service == null) {
+            return refuse(
+                    cluster.noDirectorCause(null),
+                    "no Director has the service " + exchange.routed().service());
+        }
+        DirectorQuery query;
+        if (request instanceof HttpHead head) {
+            long target =
+                    state.clusters.reconnectTargets.find(exchange.routed(), head, cluster.balancingState(), false);
+            query = service.query(exchange, head, state.http.loop.unusualRequests.isUnusual(head, asked.source()))
+                    .reconnectingTo(target);
+        } else {
+            long key = followsPolicy() ? HashKeys.of(exchange, request) : 0;
+            query = service.picker().query(Traffic.ofDevices(settings.protocol()), key);
+        }
+        choice = service.picker().choose(query.hypothetical());
+        return choice.remaining() == 0 ? cluster.noDirectorCause(choice) : null;
+    }
+
+    /// Whether `balancing.policy` picks the Director. It does not for spread messages and flow exporters.
+    private boolean followsPolicy() {
+        return switch (settings.protocol()) {
+            case HttpListenerSettings _ -> true;
+            case TcpListenerSettings tcp ->
+                tcp.syslog() == null || !tcp.syslog().spread();
+            case UdpListenerSettings udp ->
+                udp.session() != UdpListenerSettings.SessionMode.NONE
+                        && udp.flows().protocol() == UdpListenerSettings.FlowProtocol.NONE;
+        };
+    }
+
+    private RejectionCause refuse(RejectionCause cause, @Nullable String text) {
+        detail = text;
+        return cause;
+    }
+
+    /// Adds what a record does not keep: the texts of health checks and ejections, and when they end.
+    private List<DirectorVerdict> withCurrentDetails(List<DirectorVerdict> verdicts) {
+        var service = routed == null ? null : state.clusters.service(routed);
+        var detailed = new ArrayList<>(verdicts);
+        for (int i = 0; service != null && i < verdicts.size(); i++) {
+            var verdict = verdicts.get(i);
+            var now = ClusterRotationReader.describe(service.rotation(), i, verdict.reason(), ticker);
+            var text = now.detail().isEmpty() ? verdict.detail() : now.detail();
+            detailed.set(
+                    i,
+                    new DirectorVerdict(
+                            verdict.name(),
+                            verdict.chosen(),
+                            now.weight(),
+                            verdict.reason(),
+                            text,
+                            now.untilEpochMillis()));
+        }
+        return detailed;
+    }
+
+    private DecisionRecord record(@Nullable RejectionCause cause) {
+        var picked = choice == null || choice.picked() < 0
+                ? null
+                : choice.directors().get(choice.picked());
+        var record = listener.newRecord(
+                        asked.source(), asked.source(), listener.protocol(accepted && settings.tls() != null))
+                .routed(routed, authenticated != null, authenticated == null ? null : authenticated.tokenName())
+                .director(picked == null ? null : picked.name(), choice, 0);
+        if (requestRead) {
+            record.request(null, "POST", asked.path()).response(cause == null ? 0 : ErrorResponse.status(cause), null);
+        }
+        return record.build(cause, detail);
+    }
+}

@@ -1,0 +1,52 @@
+package dev.usher.gateway.data.listener;
+
+import dev.usher.gateway.core.config.ListenerSettings;
+import dev.usher.gateway.data.limit.ListenerRateLimiters;
+import dev.usher.gateway.data.tls.ClientCertificateVerifier;
+import dev.usher.gateway.data.tls.ReloadableCertificates;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// The settings of a listener at one time, with what was made from them. A connection keeps the one that it began
+/// with. *Immutable,* except for the state of certificates and rate limits.
+///
+/// @param certificates null if the gateway does not terminate TLS
+/// @param generation grows with each change that open HTTP connections cannot follow
+record AppliedListenerSettings(
+        ListenerSettings settings,
+        @Nullable ReloadableCertificates certificates,
+        ListenerRateLimiters rates,
+        int generation) {
+
+    AppliedListenerSettings(ListenerSettings settings, @Nullable ReloadableCertificates certificates, long nowNanos) {
+        this(settings, certificates, new ListenerRateLimiters(settings.limits().rates(), nowNanos), 0);
+    }
+
+    AppliedListenerSettings replacedBy(
+            ListenerSettings next, @Nullable ReloadableCertificates nextCertificates, long nowNanos) {
+        var nextRates = next.limits().rates();
+        return new AppliedListenerSettings(
+                next,
+                nextCertificates,
+                nextRates.equals(settings.limits().rates()) ? rates : new ListenerRateLimiters(nextRates, nowNanos),
+                fixedPerConnection(settings).equals(fixedPerConnection(next)) ? generation : generation + 1);
+    }
+
+    private static List<Object> fixedPerConnection(ListenerSettings settings) {
+        var limits = settings.limits();
+        return List.of(
+                settings.protocol(),
+                Optional.ofNullable(settings.tls()),
+                settings.timeouts(),
+                limits.headerBytes(),
+                limits.bodyBytes(),
+                limits.bodyBytesPerSecondMin());
+    }
+
+    /// Null if clients are not asked for a certificate.
+    @Nullable
+    ClientCertificateVerifier clientVerifier() {
+        return certificates == null ? null : certificates.clientVerifier();
+    }
+}

@@ -1,0 +1,207 @@
+package dev.usher.gateway.data.listener;
+
+import dev.usher.foundation.log.LogThrottle;
+import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.core.config.HttpListenerSettings;
+import dev.usher.gateway.core.config.ListenerSettings;
+import dev.usher.gateway.core.config.ListenerSettings.TokenRequirement;
+import dev.usher.gateway.core.config.TcpListenerSettings;
+import dev.usher.gateway.core.config.UdpListenerSettings;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.exchange.StageResult;
+import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.net.IpAllowList;
+import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
+import dev.usher.gateway.core.snapshot.ListenerPolicy;
+import dev.usher.gateway.data.decision.DecisionHistory;
+import dev.usher.gateway.data.decision.DecisionRecord;
+import dev.usher.gateway.data.decision.DecisionRecordBuilder;
+import dev.usher.gateway.data.environment.DataPlaneDependencies;
+import dev.usher.gateway.data.limit.ListenerRateLimiters;
+import dev.usher.gateway.data.observability.ListenerMeters;
+import dev.usher.gateway.data.relay.http.ErrorResponse;
+import dev.usher.gateway.data.state.DeviceAccount;
+import dev.usher.gateway.data.tls.PresentedCertificate;
+import dev.usher.gateway.data.tls.ReloadableCertificates;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// What all connections of one listener share: settings, limits, meters and logs. It outlasts its socket, until the
+/// last of them has ended. *Thread-safe.*
+final class ListenerContext {
+    final ListenerName name;
+    public final Ticker ticker;
+    final ListenerMeters meters;
+    final ConnectionLimiter limiter;
+    final LogThrottle lossWarnings;
+    final LogThrottle stallWarnings;
+    final LogThrottle truncationWarnings;
+
+    private final DataPlaneDependencies shared;
+    private final DecisionHistory refusals;
+    private final Map<ListenerName, ListenerContext> listening;
+    private volatile AppliedListenerSettings setup;
+
+    /// Who sends PROXY headers to an HTTP listener. For a TCP listener these are the trusted proxies of its policy.
+    private volatile IpAllowList httpProxyHeaderSenders;
+
+    /// Routes and access rules for its last connections, once snapshots no longer have them.
+    private volatile @Nullable ListenerPolicy lastPolicy;
+
+    /// When its last connections are cut; null while it listens.
+    private volatile @Nullable Long closeDeadlineNanos;
+
+    ListenerContext(
+            ListenerSettings settings,
+            @Nullable ReloadableCertificates certificates,
+            DataPlaneDependencies shared,
+            DecisionHistory refusals,
+            Map<ListenerName, ListenerContext> listening) {
+        this.ticker = shared.ticker();
+        this.name = settings.name();
+        this.setup = new AppliedListenerSettings(settings, certificates, ticker.nanos());
+        this.httpProxyHeaderSenders = httpProxyHeaderSenders(settings);
+        this.refusals = refusals;
+        this.listening = listening;
+        this.shared = shared;
+        this.meters = shared.meters().listener(settings.name());
+        this.lossWarnings = new LogThrottle(ticker);
+        this.stallWarnings = new LogThrottle(ticker);
+        this.truncationWarnings = new LogThrottle(ticker);
+        this.limiter = new ConnectionLimiter(settings.limits(), this::sendsProxyHeaders);
+    }
+
+    AppliedListenerSettings setup() {
+        return setup;
+    }
+
+    public ListenerSettings settings() {
+        return setup.settings();
+    }
+
+    public ListenerRateLimiters rates() {
+        return setup.rates();
+    }
+
+    public boolean isHttp() {
+        return settings().protocol() instanceof HttpListenerSettings;
+    }
+
+    void update(ListenerSettings settings, @Nullable ReloadableCertificates certificates) {
+        setup = setup.replacedBy(settings, certificates, ticker.nanos());
+        httpProxyHeaderSenders = httpProxyHeaderSenders(settings);
+        limiter.setLimits(settings.limits());
+    }
+
+    private static IpAllowList httpProxyHeaderSenders(ListenerSettings settings) {
+        return IpAllowList.of(
+                settings.protocol() instanceof HttpListenerSettings http ? http.proxyHeaderSenders() : List.of());
+    }
+
+    /// Null until a snapshot has the listener.
+    @Nullable
+    ListenerPolicy policy(ConfigurationSnapshot snapshot) {
+        var last = lastPolicy;
+        return last == null ? snapshot.listener(name) : last;
+    }
+
+    public @Nullable ListenerPolicy policy() {
+        return policy(shared.snapshots().current());
+    }
+
+    void keepPolicy(boolean keep) {
+        lastPolicy = keep ? policy() : null;
+    }
+
+    public void open() {
+        listening.put(name, this);
+    }
+
+    /// @param limit when its last connections are cut
+    public void close(Duration limit) {
+        listening.remove(name, this);
+        closeDeadlineNanos = ticker.nanos() + limit.toNanos();
+    }
+
+    boolean isClosed() {
+        return closeDeadlineNanos != null;
+    }
+
+    boolean isPastDeadline(long nowNanos) {
+        var deadline = closeDeadlineNanos;
+        return deadline != null && nowNanos - deadline >= 0;
+    }
+
+    /// Why the certificate of a connection is not accepted now; null if it is.
+    @Nullable
+    String certificateProblem(PresentedCertificate certificate, ListenerPolicy policy, long nowMillis) {
+        boolean required = policy.tokenRequirement() == TokenRequirement.CLIENT_CERTIFICATE;
+        // A listener that was replaced follows its successor's access rules, and so its authorities too.
+        var owner = isClosed() && lastPolicy == null ? listening.getOrDefault(name, this) : this;
+        return certificate.check(owner.setup.clientVerifier(), required, nowMillis);
+    }
+
+    /// Whether `peer` must begin each connection with a PROXY header.
+    boolean sendsProxyHeaders(IpAddress peer) {
+        if (!(setup.settings().protocol() instanceof TcpListenerSettings)) {
+            return httpProxyHeaderSenders.contains(peer);
+        }
+        var policy = policy();
+        return policy != null && policy.trustedProxies().contains(peer);
+    }
+
+    public DeviceAccount acquireAccount(IpAddress source) {
+        return shared.meters().deviceAccounts().acquire(name, source);
+    }
+
+    public DecisionRecordBuilder newRecord(IpAddress peer, IpAddress source, String protocol) {
+        return new DecisionRecordBuilder(name, peer, source, protocol, ticker.epochMillis());
+    }
+
+    public boolean recordsExchanges() {
+        return shared.recordsExchanges();
+    }
+
+    /// Logs an ended exchange, and remembers it for `explain`.
+    ///
+    /// @param served gets it unless it has a cause
+    public void record(DecisionRecord record, DecisionHistory served) {
+        shared.accessLog().write(record.entry());
+        (record.entry().cause() == null ? served : refusals).add(record);
+    }
+
+    /// Counts and logs a connection that the gateway closed, except during a request.
+    ///
+    /// @param detail explains the cause to people; null if there is nothing to add
+    void recordRejection(IpAddress peer, RejectionCause cause, @Nullable String detail) {
+        recordRejection(peer, peer, new StageResult.Rejected<>(cause), false, detail);
+    }
+
+    /// The same for a connection of which more is known.
+    void recordRejection(
+            IpAddress peer,
+            IpAddress source,
+            StageResult.Rejected<?> rejected,
+            boolean usesTls,
+            @Nullable String detail) {
+        var cause = rejected.cause();
+        meters.rejected(cause);
+        var record = newRecord(peer, source, protocol(usesTls))
+                .routed(rejected.routed(), false, null)
+                .response(cause == RejectionCause.PLAIN_HTTP_ON_TLS ? ErrorResponse.status(cause) : 0, null);
+        record(record.build(cause, detail), refusals);
+    }
+
+    /// The protocol as the access log names it.
+    String protocol(boolean usesTls) {
+        var text = switch (setup.settings().protocol()) {
+            case HttpListenerSettings _ -> "HTTP/1.1";
+            case TcpListenerSettings tcp -> tcp.syslog() == null ? "TCP" : "syslog";
+            case UdpListenerSettings _ -> "UDP";
+        };
+        return usesTls ? text + " TLS" : text;
+    }
+}

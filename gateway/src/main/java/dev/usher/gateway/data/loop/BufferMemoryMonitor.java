@@ -1,0 +1,80 @@
+package dev.usher.gateway.data.loop;
+
+import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.data.relay.http.BodyCopyBudget;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// Reports whether buffer memory is scarce, so that new connections and requests are rejected before
+/// running exchanges fail.
+///
+/// It is scarce while more than half of it holds bytes that a peer has not yet read, and for a second after
+/// a buffer could not be allocated. *Thread-safe:* checked for every request, at the cost of one volatile
+/// read.
+final class BufferMemoryMonitor {
+
+    private static final long RECOVERY_NANOS = Duration.ofSeconds(1).toNanos();
+
+    /// What one connection may always hold.
+    private static final int HELD_BYTES_MIN = 256 * 1024;
+
+    private static final int HELD_BYTES_MAX = 8 * 1024 * 1024;
+    private static final int HELD_SHARE = 64;
+    private static final int BODY_COPY_SHARE = 8;
+
+    final BodyCopyBudget bodyCopies;
+
+    private final long limitBytes;
+    private final int heldBytesNormally;
+    private final Ticker ticker;
+    private final AtomicLong pendingBytes = new AtomicLong();
+    private volatile boolean scarce;
+    private volatile long lastFailureNanos;
+    private volatile boolean allocationFailed;
+    private volatile boolean plentiful = true;
+
+    /// @param availableBytes limit of all buffer memory
+    BufferMemoryMonitor(long availableBytes, Ticker ticker) {
+        this.limitBytes = availableBytes / 2;
+        this.heldBytesNormally = Math.clamp(availableBytes / HELD_SHARE, HELD_BYTES_MIN, HELD_BYTES_MAX);
+        this.ticker = ticker;
+        this.bodyCopies = new BodyCopyBudget(availableBytes / BODY_COPY_SHARE, this::plentiful);
+    }
+
+    boolean scarce() {
+        return scarce;
+    }
+
+    /// Whether more than three eighths of the memory hold bytes that wait.
+    boolean nearlyScarce() {
+        return scarce || pendingBytes.get() > limitBytes / 4 * 3;
+    }
+
+    /// Whether less than a quarter of the memory holds bytes that wait.
+    boolean plentiful() {
+        return plentiful;
+    }
+
+    /// How many bytes of one connection may wait for slow Directors: much less once all connections together hold a
+    /// quarter of the memory.
+    int heldBytesMax() {
+        return plentiful ? heldBytesNormally : HELD_BYTES_MIN;
+    }
+
+    void onAllocationFailure() {
+        lastFailureNanos = ticker.nanos();
+        allocationFailed = true;
+        scarce = true;
+    }
+
+    /// Adds the change of the bytes pending on one event loop. Called ten times a second by each, and for each batch
+    /// of syslog messages.
+    void addPendingBytes(long change) {
+        long total = pendingBytes.addAndGet(change);
+        if (allocationFailed && ticker.nanos() - lastFailureNanos >= RECOVERY_NANOS) {
+            allocationFailed = false;
+        }
+        scarce = allocationFailed || total > limitBytes;
+        plentiful = !scarce && total < limitBytes / 2;
+    }
+}

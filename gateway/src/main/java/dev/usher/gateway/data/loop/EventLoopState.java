@@ -1,0 +1,174 @@
+package dev.usher.gateway.data.loop;
+
+import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.core.exchange.AccessLogEntry;
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.decision.DecisionHistory;
+import dev.usher.gateway.data.decision.DecisionRecord;
+import dev.usher.gateway.data.environment.DataPlaneDependencies;
+import dev.usher.gateway.data.environment.NettyResources;
+import dev.usher.gateway.data.limit.OverloadGuard;
+import dev.usher.gateway.data.listener.ListenerContext;
+import dev.usher.gateway.data.relay.tcp.TcpRelay;
+import dev.usher.gateway.data.stage.TokenAuthenticationStage;
+import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.upstream.EventLoopClusters;
+import dev.usher.gateway.data.upstream.ReconnectTargets;
+import dev.usher.gateway.data.upstream.UpstreamPools;
+import io.netty.channel.EventLoop;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/// The connections and exchanges of one event loop, which it tells of snapshots, timeouts, failed Directors and the
+/// shutdown. *Confined to its event loop,* except the constructor.
+public final class EventLoopState {
+
+    private static final Duration PERIOD = Duration.ofMillis(100);
+
+    public final EventLoop eventLoop;
+    public final EventLoopClusters clusters;
+    public final HttpRelay http;
+    public final TokenAuthenticationStage tokenStage = new TokenAuthenticationStage();
+    public final EventLoopTokenUsage tokenUsage = new EventLoopTokenUsage();
+    public final DecisionHistory served;
+    public final ProcessCondition condition;
+    private final BufferMemoryMonitor memory;
+    private final Ticker ticker;
+    private final OverloadGuard.EventLoopLag lag;
+    private final UpstreamPools pools;
+    private final List<RelayGroup> relayGroups = new ArrayList<>();
+    private long periodicRuns;
+
+    EventLoopState(
+            DataPlaneDependencies shared,
+            NettyResources netty,
+            ProcessCondition condition,
+            ReconnectTargets targets,
+            EventLoop eventLoop) {
+        int count = (int)
+                StreamSupport.stream(netty.eventLoops().spliterator(), false).count();
+        this.ticker = shared.ticker();
+        this.condition = condition;
+        this.memory = condition.memory;
+        this.eventLoop = eventLoop;
+        this.served = new DecisionHistory(shared.options().explainHistory());
+        this.lag = condition.overload.addEventLoop(ticker.nanos() + PERIOD.toNanos());
+        var random = RandomGenerator.of("Xoroshiro128PlusPlus");
+        this.http = new HttpRelay(ticker, random, memory.heldBytesMax(), memory.bodyCopies);
+        this.pools = new UpstreamPools(http, netty, shared.clientCertificate(), eventLoop, count);
+        this.clusters = new EventLoopClusters(shared, pools, targets, count, this::reauthoriseLater);
+        var _ = Timers.on(eventLoop).every(PERIOD, this::runPeriodicTasks);
+    }
+
+    /// Visits the authorised TCP connections.
+    public void forEachTcpRelay(BiConsumer<AuthenticatedExchange, TcpRelay> action) {
+        relayGroups.forEach(group -> group.forEachTcpRelay(action));
+    }
+
+    /// Tells `traffic` of snapshots, failed Directors and the shutdown from now on.
+    void register(RelayGroup traffic) {
+        relayGroups.add(traffic);
+    }
+
+    /// The exchanges, TCP connections and UDP sessions that a shutdown waits for.
+    int inFlight() {
+        return http.clients.liveExchanges().size() + sumOverDevices(RelayGroup::inFlight);
+    }
+
+    /// Closes the connections of clients as soon as nothing is lost by that.
+    void closeDownstream() {
+        http.clients.closeIdle();
+        http.clients.closeWebSockets(_ -> true, RejectionCause.SHUTTING_DOWN);
+        relayGroups.forEach(RelayGroup::finish);
+    }
+
+    /// Closes the HTTP connections of a listener that is gone, as soon as nothing is lost by that.
+    void closeHttpConnections(ListenerContext listener) {
+        http.clients.closeIdle(connection -> connection.belongsTo(listener));
+        http.clients.closeWebSockets(exchange -> belongsTo(exchange, listener), RejectionCause.LISTENER_CHANGED);
+    }
+
+    void cutHttpExchanges(ListenerContext listener) {
+        http.clients.cut(exchange -> belongsTo(exchange, listener), RejectionCause.LISTENER_CHANGED);
+        closeHttpConnections(listener);
+    }
+
+    private static boolean belongsTo(RelayedExchange exchange, ListenerContext listener) {
+        return exchange.stages().connection().belongsTo(listener);
+    }
+
+    /// What was decided about the exchanges in flight, as far as they pass `filter`.
+    List<DecisionRecord> liveRecords(Predicate<AccessLogEntry> filter, int limit) {
+        var requests = http.clients.liveExchanges().stream()
+                .map(exchange -> exchange.stages().recorder().liveRecord(exchange.summary()));
+        return Stream.concat(requests, relayGroups.stream().flatMap(RelayGroup::liveRecords))
+                .filter(record -> filter.test(record.entry()))
+                .limit(limit)
+                .toList();
+    }
+
+    /// Cuts everything in flight, and returns how much that was.
+    int cutAll(RejectionCause cause) {
+        return http.clients.cut(_ -> true, cause) + sumOverDevices(traffic -> traffic.cutAll(cause));
+    }
+
+    private int sumOverDevices(ToIntFunction<RelayGroup> count) {
+        return relayGroups.stream().mapToInt(count).sum();
+    }
+
+    /// Closes the connections to `director` that no exchange uses, and its WebSockets.
+    void closeIdle(DirectorRuntimeState director) {
+        http.clients.closeWebSockets(exchange -> director.equals(exchange.director()), RejectionCause.DIRECTOR_DRAINED);
+        pools.closeIdle(director);
+    }
+
+    /// Cuts the exchanges in flight with `director`, and closes the connections to it: on those that broke without a
+    /// sign, later requests would wait in vain.
+    ///
+    /// @return how many were cut
+    int cut(DirectorRuntimeState director, RejectionCause cause) {
+        int count = http.clients.cut(exchange -> director.equals(exchange.director()), cause);
+        pools.closeIdle(director);
+        return count + sumOverDevices(traffic -> traffic.cut(director, cause));
+    }
+
+    /// Deferred, as a new snapshot may be noticed while a request is being authorised, and after a cut the connection
+    /// parses its next request.
+    private void reauthoriseLater() {
+        eventLoop.execute(() -> {
+            http.clients.liveExchanges().forEach(RelayedExchange::reauthorise);
+            relayGroups.forEach(RelayGroup::reauthorise);
+        });
+    }
+
+    private void runPeriodicTasks() {
+        clusters.currentSnapshot();
+        http.clients.checkTimeouts(memory.scarce(), memory.heldBytesMax());
+        memory.addPendingBytes(http.clients.takePendingBytesChange());
+        long nowNanos = ticker.nanos();
+        relayGroups.forEach(traffic -> traffic.runPeriodicTasks(nowNanos));
+        relayGroups.removeIf(RelayGroup::hasEnded);
+        clusters.updateShares(nowNanos);
+        lag.onRun(nowNanos, nowNanos + PERIOD.toNanos());
+        periodicRuns++;
+        if (periodicRuns % 5 == 0) {
+            pools.closeExpired();
+            long now = ticker.epochMillis();
+            for (var exchange : http.clients.liveExchanges()) {
+                var cause = exchange.stages().authoriser().expiry(exchange.authenticated(), now);
+                if (cause != null) {
+                    exchange.cut(cause);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package dev.usher.gateway.data.loop;
+
+import dev.usher.gateway.data.environment.DataPlaneDependencies;
+import dev.usher.gateway.data.environment.NettyResources;
+import dev.usher.gateway.data.upstream.ReconnectTargets;
+import io.netty.channel.EventLoop;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// The states of all event loops. *Thread-safe:* the map never changes, and each state is used on its own event loop.
+public final class EventLoops {
+
+    private final IdentityHashMap<EventLoop, EventLoopState> states = new IdentityHashMap<>();
+
+    public EventLoops(
+            DataPlaneDependencies shared, NettyResources netty, ProcessCondition condition, ReconnectTargets targets) {
+        for (var executor : netty.eventLoops()) {
+            var eventLoop = (EventLoop) executor;
+            states.put(eventLoop, new EventLoopState(shared, netty, condition, targets, eventLoop));
+        }
+    }
+
+    /// Runs `action` on each event loop, and does not wait for it.
+    public void execute(Consumer<EventLoopState> action) {
+        states.values().forEach(state -> state.eventLoop.execute(() -> action.accept(state)));
+    }
+
+    /// Like [#collect], and joins the lists.
+    public <T> CompletableFuture<List<T>> collectAll(Function<EventLoopState, List<T>> read) {
+        return collect(
+                read,
+                (one, other) -> Stream.concat(one.stream(), other.stream()).toList());
+    }
+
+    /// Reads the state of each event loop after it has applied the current snapshot, and so has cut all
+    /// exchanges that are no longer allowed.
+    <T> CompletableFuture<T> collect(Function<EventLoopState, T> read, BinaryOperator<T> combiner) {
+        return states.values().stream()
+                .map(state -> collect(state, read))
+                .reduce((one, other) -> one.thenCombine(other, combiner))
+                .orElseThrow();
+    }
+
+    private static <T> CompletableFuture<T> collect(EventLoopState state, Function<EventLoopState, T> read) {
+        try {
+            // The second task is queued behind the reauthorisation that a new snapshot schedules.
+            return CompletableFuture.runAsync(state.clusters::currentSnapshot, state.eventLoop)
+                    .thenApplyAsync(_ -> read.apply(state), state.eventLoop);
+        } catch (RejectedExecutionException closed) {
+            return CompletableFuture.failedFuture(closed);
+        }
+    }
+
+    List<EventLoopState> states() {
+        return List.copyOf(states.values());
+    }
+
+    EventLoopState stateOf(EventLoop eventLoop) {
+        var state = states.get(eventLoop);
+        if (state == null) {
+            throw new IllegalStateException("event loop: " + eventLoop + " (expected: one of the data plane)");
+        }
+        return state;
+    }
+}

@@ -1,0 +1,61 @@
+package dev.usher.gateway.data.loop;
+
+import dev.usher.foundation.log.LogThrottle;
+import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.environment.DataPlaneOptions;
+import dev.usher.gateway.data.limit.OverloadGuard;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.security.SecureRandom;
+import org.jspecify.annotations.Nullable;
+
+/// What all event loops must know of the process: whether memory is short, whether it is overloaded, and whether it
+/// shuts down. *Thread-safe.*
+public final class ProcessCondition {
+
+    private static final Logger LOG = System.getLogger(ProcessCondition.class.getName());
+
+    public final BufferMemoryMonitor memory;
+    public final OverloadGuard overload;
+    private final LogThrottle internalErrors;
+    private volatile boolean shuttingDown;
+
+    public ProcessCondition(DataPlaneOptions options, long bufferBytes, Ticker ticker) {
+        this.memory = new BufferMemoryMonitor(bufferBytes, ticker);
+        this.overload = new OverloadGuard(options.loadShedding(), options.heapExceedsPercent(), new SecureRandom());
+        this.internalErrors = new LogThrottle(ticker);
+    }
+
+    /// Why load is shed, for people; null if none is.
+    public @Nullable String overloadReason() {
+        return memory.scarce()
+                ? "the memory for buffers is nearly used up"
+                : overload.isShedding() ? overload.reason() : null;
+    }
+
+    public void beginShutdown() {
+        shuttingDown = true;
+    }
+
+    public boolean shuttingDown() {
+        return shuttingDown;
+    }
+
+    /// Logs an error of the gateway itself, at most one a second.
+    ///
+    /// @return the cause with which the exchange or connection ends
+    RejectionCause reportInternalError(Throwable error) {
+        if (error instanceof OutOfMemoryError) {
+            memory.onAllocationFailure();
+            internalErrors.log(suppressed -> LOG.log(
+                    Level.ERROR,
+                    "out of buffer memory; new requests are rejected for about a second: {0}{1}",
+                    error.getMessage(),
+                    suppressed));
+            return RejectionCause.OVERLOADED;
+        }
+        internalErrors.log(suppressed -> LOG.log(Level.ERROR, "internal error on a connection" + suppressed, error));
+        return RejectionCause.INTERNAL_ERROR;
+    }
+}

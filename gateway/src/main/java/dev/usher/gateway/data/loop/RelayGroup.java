@@ -1,0 +1,47 @@
+package dev.usher.gateway.data.loop;
+
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.decision.DecisionRecord;
+import dev.usher.gateway.data.relay.tcp.TcpRelay;
+import dev.usher.gateway.data.state.DirectorRuntimeState;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/// The TCP connections of one event loop, or one UDP socket: what the event loop tells them. *Confined to one event
+/// loop.*
+interface RelayGroup {
+    /// Called ten times a second, to check timeouts and whether the Directors in use may still be selected.
+    void runPeriodicTasks(long nowNanos);
+
+    /// Called after a new snapshot was applied: ends what is no longer allowed, and leaves Directors that are drained.
+    void reauthorise();
+
+    /// Leaves `director` at once, as it is down or the deadline of its drain has passed.
+    ///
+    /// @return how many connections or sessions it had
+    int cut(DirectorRuntimeState director, RejectionCause cause);
+
+    /// Called, maybe repeatedly, when the gateway shuts down and no longer listens: delivers what was accepted, and
+    /// ends.
+    void finish();
+
+    /// Ends everything at once.
+    ///
+    /// @return how many connections or sessions had not finished
+    int cutAll(RejectionCause cause);
+
+    /// How many connections or sessions a shutdown has to wait for.
+    int inFlight();
+
+    /// What was decided about each connection or session.
+    Stream<DecisionRecord> liveRecords();
+
+    /// Whether it has finished for good, and needs no more calls.
+    default boolean hasEnded() {
+        return false;
+    }
+
+    /// Visits its TCP connections, which may end meanwhile.
+    default void forEachTcpRelay(BiConsumer<AuthenticatedExchange, TcpRelay> action) {}
+}

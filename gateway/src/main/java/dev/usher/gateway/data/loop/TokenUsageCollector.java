@@ -1,0 +1,51 @@
+package dev.usher.gateway.data.loop;
+
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.gateway.core.status.TokenUsageProvider;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/// Collects token use and connection counts from all event loops. *Thread-safe:* each is read on its own
+/// thread.
+record TokenUsageCollector(EventLoops loops) implements TokenUsageProvider {
+
+    @Override
+    public CompletableFuture<Map<TokenDigest, Integer>> inFlightExchanges() {
+        return loops.collect(
+                state -> {
+                    var counts = new HashMap<TokenDigest, Integer>();
+                    state.http.clients.liveExchanges().forEach(exchange -> count(exchange.authenticated(), counts));
+                    state.forEachTcpRelay((exchange, _) -> count(exchange, counts));
+                    return counts;
+                },
+                TokenUsageCollector::sum);
+    }
+
+    @Override
+    public CompletableFuture<Map<TokenDigest, Integer>> takeCutExchanges(Set<TokenDigest> tokens) {
+        return loops.collect(state -> state.tokenUsage.takeCutExchanges(tokens), TokenUsageCollector::sum);
+    }
+
+    @Override
+    public CompletableFuture<Set<TokenDigest>> takeUsedTokens() {
+        return loops.collect(state -> state.tokenUsage.takeUsed(), (one, other) -> {
+            one.addAll(other);
+            return one;
+        });
+    }
+
+    private static void count(AuthenticatedExchange exchange, Map<TokenDigest, Integer> counts) {
+        var token = exchange.token();
+        if (token != null) {
+            counts.merge(token.digest(), 1, Integer::sum);
+        }
+    }
+
+    private static Map<TokenDigest, Integer> sum(Map<TokenDigest, Integer> one, Map<TokenDigest, Integer> other) {
+        other.forEach((token, count) -> one.merge(token, count, Integer::sum));
+        return one;
+    }
+}

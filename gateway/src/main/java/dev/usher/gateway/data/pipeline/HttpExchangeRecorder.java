@@ -1,0 +1,93 @@
+package dev.usher.gateway.data.pipeline;
+
+import dev.usher.gateway.core.exchange.AccessLogEntry.DeviceConnection;
+import dev.usher.gateway.core.exchange.AccessLogEntry.Timings;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.admit.Authoriser;
+import dev.usher.gateway.data.decision.DecisionRecord;
+import dev.usher.gateway.data.listener.AdmittedConnection;
+import dev.usher.gateway.data.loop.EventLoopState;
+import dev.usher.gateway.data.relay.http.ExchangeSummary;
+
+/// Counts and logs the requests of one connection. *Confined to one event loop.*
+record HttpExchangeRecorder(
+        AdmittedConnection connection, Authoriser authoriser, EventLoopState state, boolean accessLogEnabled)
+        implements ExchangeRecorder {
+
+    /// Longer paths are cut, as `explain` keeps thousands of them. The access log shows less.
+    private static final int REMEMBERED_PATH_MAX = 2_100;
+
+    @Override
+    public boolean recordsRequests() {
+        return connection.listener().recordsExchanges();
+    }
+
+    @Override
+    public void onEnded(ExchangeSummary summary) {
+        var meters = connection.listener().meters;
+        var routed = summary.routed();
+        var cause = summary.cause();
+        if (cause != null) {
+            meters.rejected(cause);
+        }
+        var exchangeMeters = routed == null
+                ? meters.unrouted()
+                : meters.forCluster(routed.cluster().name());
+        exchangeMeters.finished(summary.status(), summary.totalNanos(), summary.bytesIn(), summary.bytesOut());
+        var grpcStatus = summary.grpcStatus();
+        if (grpcStatus != null) {
+            exchangeMeters.grpcFinished(grpcStatus);
+        }
+        for (int i = 0; i < summary.retries(); i++) {
+            exchangeMeters.retried();
+        }
+        if (recordsRequests()) {
+            var record = record(summary, summary.timings());
+            connection.listener().record(record, state.served);
+            var span = summary.span();
+            if (span != null && span.isSampled()) {
+                span.end(record.entry());
+            }
+        }
+    }
+
+    @Override
+    public DecisionRecord liveRecord(ExchangeSummary summary) {
+        return record(summary, Timings.total(connection.listener().ticker.nanos() - summary.startedNanos()));
+    }
+
+    private DecisionRecord record(ExchangeSummary summary, Timings timings) {
+        var authenticated = summary.authenticatedOrNull();
+        var director = summary.director();
+        var path = summary.path();
+        path = path == null || path.length() <= REMEMBERED_PATH_MAX ? path : path.substring(0, REMEMBERED_PATH_MAX);
+        var subject = connection.certificate().subject();
+        var client = subject == null ? null : new DeviceConnection(null, 0, subject);
+        var token = authenticated == null ? null : authenticated.tokenName();
+        var detail = summary.detail() == null ? authoriser.detail(summary.cause()) : summary.detail();
+        return connection
+                .listener()
+                .newRecord(connection.peer(), summary.source(), summary.protocol())
+                .request(summary.requestId(), summary.method(), path)
+                .routed(summary.routed(), authenticated != null, token)
+                .director(director == null ? null : director.name(), summary.choice(), summary.retries())
+                .response(summary.status(), summary.grpcStatus())
+                .relayed(summary.bytesIn(), summary.bytesOut(), timings, client)
+                .build(summary.cause(), detail);
+    }
+
+    @Override
+    public void onEnded(RejectionCause cause) {
+        connection.recordRejection(cause, null);
+    }
+
+    @Override
+    public RejectionCause onInternalError(Throwable error) {
+        return state.condition.reportInternalError(error);
+    }
+
+    @Override
+    public void onDisconnected() {
+        connection.listener().meters.connectionClosed();
+    }
+}

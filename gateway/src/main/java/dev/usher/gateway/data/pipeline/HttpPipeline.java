@@ -1,0 +1,152 @@
+package dev.usher.gateway.data.pipeline;
+
+import dev.usher.gateway.core.config.ListenerTimeouts;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.admit.Authoriser;
+import dev.usher.gateway.data.admit.ConnectionAdmission;
+import dev.usher.gateway.data.environment.DataPlaneDependencies;
+import dev.usher.gateway.data.listener.AdmittedConnection;
+import dev.usher.gateway.data.listener.ListenerContext;
+import dev.usher.gateway.data.loop.EventLoopState;
+import dev.usher.gateway.data.loop.EventLoops;
+import dev.usher.gateway.data.relay.http.ErrorResponse;
+import dev.usher.gateway.data.relay.http.HttpExchange;
+import dev.usher.gateway.data.relay.http.TraceContextFields;
+import dev.usher.gateway.data.relay.tcp.ProxyHeaderDecoder;
+import dev.usher.gateway.data.state.InFlightSlot;
+import dev.usher.gateway.data.tls.UnencryptedAlertReader;
+import dev.usher.gateway.data.tracing.RequestTracer;
+import dev.usher.gateway.data.upstream.UpstreamConnector;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// The way of a request at an HTTP listener. Begin to read at [#serve]. *Thread-safe.*
+public record HttpPipeline(ConnectionAdmission admission, EventLoops loops, DataPlaneDependencies shared) {
+
+    /// Takes a connection from its accept, and each of its requests to the access log.
+    ///
+    /// @param eventLoop registers `channel` with an event loop, on which it stays
+    public void serve(ListenerContext listener, Channel channel, Executor eventLoop) {
+        // 1. The listener's allow-list and limits are checked on the accepting thread, before a byte is read.
+        if (!admission.admit(listener, channel)) {
+            return;
+        }
+        // 2. A listed proxy names the client.
+        eventLoop.execute(() -> readProxyHeader(listener, channel, connection -> {
+            var state = loops.stateOf(channel.eventLoop());
+            var settings = connection.setup().settings();
+            // 3. TLS ends here, with the client's certificate if one is asked for.
+            terminateTls(connection, channel, state);
+            // 4. Each request passes route, the cluster's allow-list and token.
+            var authoriser = new Authoriser(listener, state, connection);
+            // 5. Within its rate limits it goes to a Director, and to another one if that fails.
+            var dispatcher = new Dispatcher(
+                    authoriser, state, settings.timeouts(), shared.options().tracer());
+            // 6. However it ends, it is counted and written to the access log.
+            var recorder = new HttpExchangeRecorder(connection, authoriser, state, shared.accessLogEnabled());
+            // The relay parses HTTP/1 or HTTP/2, takes each request through steps 4 to 6, and moves the bodies.
+            var stages = new RequestStages(
+                    new ListenerHttpConnection(connection, state.condition), authoriser, dispatcher, recorder);
+            channel.pipeline().addLast(state.http.newClientHandler(stages, settings, connection.client()));
+        }));
+    }
+
+    private void readProxyHeader(ListenerContext listener, Channel channel, Consumer<AdmittedConnection> next) {
+        var peer = ConnectionAdmission.peer(channel);
+        if (listener.sendsProxyHeaders(peer)) {
+            awaitProxyHeader(listener, channel, client -> next.accept(AdmittedConnection.of(listener, peer, client)));
+            return;
+        }
+        if (!listener.settings().http().proxyHeaderSenders().isEmpty()) {
+            channel.pipeline().addLast(new ProxyHeaderDecoder(false, _ -> {
+                listener.recordRejection(peer, RejectionCause.ACL_DENIED, ProxyHeaderDecoder.UNLISTED);
+                channel.close();
+            }));
+        }
+        next.accept(AdmittedConnection.of(listener, peer, peer));
+    }
+
+    /// The connection may be silent for as long as a direct one before its first request.
+    private void awaitProxyHeader(ListenerContext listener, Channel channel, Consumer<IpAddress> next) {
+        var clients = loops.stateOf(channel.eventLoop()).http.clients;
+        ChannelFutureListener onEarlyClose = _ -> {
+            clients.addAwaitingProxyHeader(-1);
+            listener.meters.connectionClosed();
+        };
+        clients.addAwaitingProxyHeader(1);
+        channel.closeFuture().addListener(onEarlyClose);
+        var handler = new ProxyHeaderHandler(admission, listener, channel, addresses -> {
+            channel.closeFuture().removeListener(onEarlyClose);
+            clients.addAwaitingProxyHeader(-1);
+            next.accept(IpAddress.of(addresses.source().getAddress()));
+        });
+        handler.start(listener.settings().timeouts().header());
+    }
+
+    private static void terminateTls(AdmittedConnection connection, Channel channel, EventLoopState state) {
+        var certificates = connection.setup().certificates();
+        if (certificates == null) {
+            return;
+        }
+        var alerts = new UnencryptedAlertReader();
+        var timeout = connection.setup().settings().timeouts().handshake();
+        channel.pipeline()
+                .addLast(new HandshakeLimitHandler(connection.listener(), state, (cause, detail) -> {
+                    connection.recordRejection(cause, detail);
+                    channel.close();
+                }))
+                .addLast(alerts)
+                .addLast(certificates.tlsDetectingHandler(timeout, ctx -> rejectPlainHttp(connection, ctx)))
+                .addLast(new HandshakeResultHandler(connection, state.condition, alerts, connection::recordRejection));
+    }
+
+    /// Rejects plain HTTP on a TLS port, with a plain HTTP response, as that is all the client understands.
+    private static void rejectPlainHttp(AdmittedConnection connection, ChannelHandlerContext ctx) {
+        connection.recordRejection(RejectionCause.PLAIN_HTTP_ON_TLS, null);
+        ctx.writeAndFlush(ErrorResponse.plainHttpOnTls(ctx.alloc())).addListener(ChannelFutureListener.CLOSE);
+    }
+
+    private record Dispatcher(
+            Authoriser authoriser,
+            EventLoopState state,
+            ListenerTimeouts timeouts,
+            @Nullable RequestTracer tracer) implements RequestDispatcher {
+
+        @Override
+        public void connectUpstream(HttpExchange exchange) {
+            if (exchange.triedDirectors().all() == 0) {
+                var limit = authoriser.checkRate(exchange.authenticated(), state.http.loop.lastNanos());
+                if (limit != null) {
+                    exchange.summary().setDetail(limit);
+                    exchange.reject(RejectionCause.RATE_LIMITED);
+                    return;
+                }
+                startSpan(exchange);
+            }
+            new UpstreamConnector(state.clusters, timeouts, exchange).tryNextDirector();
+        }
+
+        private void startSpan(HttpExchange exchange) {
+            if (tracer != null) {
+                var span = tracer.start(name -> TraceContextFields.value(exchange.requestHead(), name));
+                TraceContextFields.replace(exchange.requestHead(), span);
+                exchange.summary().setSpan(span);
+            }
+        }
+
+        @Override
+        public boolean tryWithdrawRetry(HttpExchange exchange) {
+            return state.clusters.tryWithdrawRetry(exchange);
+        }
+
+        @Override
+        public void onDirectorFailure(InFlightSlot slot, String reason) {
+            state.clusters.recordRequestFailure(slot.endpoint(), reason);
+        }
+    }
+}

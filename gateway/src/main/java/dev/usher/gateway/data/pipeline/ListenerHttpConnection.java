@@ -1,0 +1,77 @@
+package dev.usher.gateway.data.pipeline;
+
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.listener.AdmittedConnection;
+import dev.usher.gateway.data.listener.ListenerContext;
+import dev.usher.gateway.data.loop.ProcessCondition;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
+
+/// Tells the HTTP relay what its listener knows of a connection. *Confined to one event loop.*
+final class ListenerHttpConnection implements AcceptedConnection {
+
+    private static final byte[] NO_LINE = {};
+
+    private final AdmittedConnection connection;
+    private final ListenerContext listener;
+    private final ProcessCondition condition;
+    private byte @Nullable [] certificateLine;
+
+    ListenerHttpConnection(AdmittedConnection connection, ProcessCondition condition) {
+        this.connection = connection;
+        this.listener = connection.listener();
+        this.condition = condition;
+    }
+
+    @Override
+    public boolean belongsTo(Object other) {
+        return listener.equals(other);
+    }
+
+    @Override
+    public byte[] clientCertificateLine() {
+        if (certificateLine == null) {
+            var subject = connection.certificate().subject();
+            certificateLine = subject == null
+                    ? NO_LINE
+                    : ("X-Usher-Client-Subject: " + escapeSubject(subject) + "\r\n")
+                            .getBytes(StandardCharsets.US_ASCII);
+        }
+        return certificateLine;
+    }
+
+    /// Writes each byte that is not printable ASCII as a backslash and two digits, which RFC 4514 allows.
+    private static String escapeSubject(String subject) {
+        var text = new StringBuilder();
+        for (byte each : subject.getBytes(StandardCharsets.UTF_8)) {
+            text.append(
+                    each >= ' ' && each <= '~'
+                            ? String.valueOf((char) each)
+                            : "\\" + HexFormat.of().withUpperCase().toHexDigits(each));
+        }
+        return text.toString();
+    }
+
+    @Override
+    public boolean isOutdated() {
+        return listener.isClosed()
+                || listener.setup().generation() != connection.setup().generation()
+                || connection.certificate().problem() != null;
+    }
+
+    @Override
+    public boolean closesAfterResponse() {
+        return condition.shuttingDown() || isOutdated();
+    }
+
+    @Override
+    public @Nullable RejectionCause tryAddRequest() {
+        return listener.limiter.tryAdd(connection.client());
+    }
+
+    @Override
+    public void removeRequests(int count) {
+        listener.limiter.remove(connection.client(), count);
+    }
+}

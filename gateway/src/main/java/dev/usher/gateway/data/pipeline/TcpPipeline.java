@@ -1,0 +1,87 @@
+package dev.usher.gateway.data.pipeline;
+
+import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.data.admit.ConnectionAdmission;
+import dev.usher.gateway.data.listener.ListenerContext;
+import dev.usher.gateway.data.loop.EventLoopState;
+import dev.usher.gateway.data.loop.EventLoops;
+import dev.usher.gateway.data.relay.tcp.ByteRelay;
+import dev.usher.gateway.data.relay.tcp.ProxyHeader;
+import dev.usher.gateway.data.relay.tcp.UrgentByte;
+import io.netty.channel.Channel;
+import io.netty.channel.epoll.EpollChannelOption;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/// The way of a connection at a TCP listener, up to its [TcpConnectionSetup]. *Thread-safe:* the map never changes.
+public final class TcpPipeline {
+    /// The connection of a Device that has vanished is closed after four minutes, instead of the kernel's two hours.
+    private static final int KEEPALIVE_IDLE_SECONDS = 120;
+
+    private static final int KEEPALIVE_INTERVAL_SECONDS = 30;
+    private static final int KEEPALIVE_PROBES = 4;
+
+    private final ConnectionAdmission admission;
+    private final EventLoops loops;
+    private final Map<EventLoopState, TcpExchangeRegistry> registries = new HashMap<>();
+
+    public TcpPipeline(ConnectionAdmission admission, EventLoops loops, Ticker ticker) {
+        this.admission = admission;
+        this.loops = loops;
+        loops.states().forEach(state -> registries.put(state, new TcpExchangeRegistry(ticker)));
+        registries.forEach((state, registry) -> state.eventLoop.execute(() -> state.register(registry)));
+    }
+
+    /// To be called before `listener` is bound. Blocks.
+    public void prepare(ListenerContext listener) throws IOException {
+        // Makes the listener's metrics exist before its first connection.
+        listener.meters.messages();
+        if (listener.settings().tcp().syslog() != null) {
+            UrgentByte.prepare();
+        } else if (listener.setup().certificates() == null) {
+            for (var each : registries.entrySet()) {
+                each.getValue().openSplicer(each.getKey().eventLoop);
+            }
+        }
+    }
+
+    /// Takes a connection from the accepting thread, as [HttpPipeline#serve] does.
+    public void serve(ListenerContext listener, Channel channel, Executor eventLoop) {
+        if (admission.admit(listener, channel)) {
+            eventLoop.execute(() -> start(listener, channel));
+        }
+    }
+
+    private void start(ListenerContext listener, Channel channel) {
+        var setup = listener.setup();
+        channel.closeFuture().addListener(_ -> listener.meters.connectionClosed());
+        channel.config().setOption(EpollChannelOption.TCP_KEEPIDLE, KEEPALIVE_IDLE_SECONDS);
+        channel.config().setOption(EpollChannelOption.TCP_KEEPINTVL, KEEPALIVE_INTERVAL_SECONDS);
+        channel.config().setOption(EpollChannelOption.TCP_KEEPCNT, KEEPALIVE_PROBES);
+        if (setup.settings().tcp().syslog() == null) {
+            ByteRelay.configureReads(channel, setup.certificates() != null);
+        }
+        if (!listener.sendsProxyHeaders(ConnectionAdmission.peer(channel))) {
+            newSetup(listener, channel, ProxyHeaderHandler.socketAddresses(channel))
+                    .startDirect();
+            return;
+        }
+        var settings = setup.settings();
+        var timeouts = settings.timeouts();
+        boolean clientSpeaksAtOnce = settings.tls() != null || settings.tcp().passesTlsThrough();
+        Consumer<ProxyHeader.Forwarded> next =
+                addresses -> newSetup(listener, channel, addresses).startProxied();
+        new ProxyHeaderHandler(admission, listener, channel, next)
+                .start(clientSpeaksAtOnce ? timeouts.header() : timeouts.idle());
+    }
+
+    private TcpConnectionSetup newSetup(ListenerContext listener, Channel channel, ProxyHeader.Forwarded addresses) {
+        var state = loops.stateOf(channel.eventLoop());
+        return new TcpConnectionSetup(
+                listener, state, Objects.requireNonNull(registries.get(state)), channel, addresses);
+    }
+}

@@ -1,0 +1,119 @@
+package dev.usher.gateway.data.server;
+
+import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.core.config.HttpListenerSettings;
+import dev.usher.gateway.core.config.ListenerSettings;
+import dev.usher.gateway.core.config.TcpListenerSettings;
+import dev.usher.gateway.core.config.UdpListenerSettings;
+import dev.usher.gateway.data.listener.ListenerContext;
+import dev.usher.gateway.data.loop.EventLoops;
+import dev.usher.gateway.data.tls.ReloadableCertificates;
+import java.io.IOException;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/// A listener whose socket is bound. Its methods block, and are not for an event loop. *Confined to one thread at a
+/// time.*
+public final class BoundListener {
+    /// A connection that was just accepted looks idle, and is not closed within this time.
+    private static final Duration FIRST_REQUEST_TIME = Duration.ofSeconds(1);
+
+    private final ListenerContext context;
+    private final EventLoops loops;
+    private final Binder binder;
+    private ListenerSocket socket;
+
+    interface Binder {
+        ListenerSocket bind() throws IOException;
+    }
+
+    /// @param predecessor has the same address, and passes its socket on; null to bind one
+    BoundListener(ListenerContext context, EventLoops loops, Binder binder, @Nullable BoundListener predecessor)
+            throws IOException {
+        this.context = context;
+        this.loops = loops;
+        this.binder = binder;
+        this.socket = predecessor == null ? binder.bind() : predecessor.socket.shareWith(context);
+    }
+
+    public int port() {
+        return socket.port();
+    }
+
+    /// Whether its socket is from systemd or from an earlier process. Closing it may then not free the address.
+    public boolean hasInheritedSocket() {
+        return socket.isInherited();
+    }
+
+    public ListenerSettings settings() {
+        return context.settings();
+    }
+
+    /// Null if the gateway does not terminate TLS.
+    public @Nullable ReloadableCertificates certificates() {
+        return context.setup().certificates();
+    }
+
+    public void start() {
+        context.open();
+        socket.start();
+    }
+
+    /// Whether [#update] can apply `next`. TCP connections and UDP sessions may last for months, so those that would
+    /// go on with another framing or without TLS get a new listener instead.
+    public boolean canBecome(ListenerSettings next) {
+        var now = settings();
+        return now.address().equals(next.address())
+                && switch (now.protocol()) {
+                    case HttpListenerSettings _ ->
+                        next.protocol() instanceof HttpListenerSettings && hasTls(now) == hasTls(next);
+                    case TcpListenerSettings tcp -> tcp.equals(next.protocol()) && hasTls(now) == hasTls(next);
+                    case UdpListenerSettings udp ->
+                        udp.equals(next.protocol()) && now.timeouts().equals(next.timeouts());
+                };
+    }
+
+    private static boolean hasTls(ListenerSettings settings) {
+        return settings.tls() != null;
+    }
+
+    /// Limits of connections and rates hold at once. If other settings differ, HTTP clients are asked to reconnect
+    /// after their next response; TCP connections keep their timeouts.
+    public void update(ListenerSettings next, @Nullable ReloadableCertificates certificates) {
+        context.update(next, certificates);
+    }
+
+    /// Whether its connections keep the routes and access rules that it has now, when a snapshot drops them.
+    public void keepPolicy(boolean keep) {
+        context.keepPolicy(keep);
+    }
+
+    /// Accepts nothing more, and waits until that is so; what was accepted goes on.
+    public void stopListening() {
+        socket.stop();
+    }
+
+    /// Frees its address for a listener that cannot be bound beside it.
+    public void releaseAddress() {
+        socket.release();
+    }
+
+    /// Undoes [#releaseAddress].
+    public void listenAgain() throws IOException {
+        socket = binder.bind();
+        socket.start();
+    }
+
+    /// Stops listening, and ends its connections as a shutdown would: as soon as that loses nothing, and after
+    /// `drainTimeout` in any case. Does not wait for them.
+    public void close(Duration drainTimeout) {
+        socket.stop();
+        var limit = drainTimeout.plus(FIRST_REQUEST_TIME);
+        context.close(limit);
+        for (var state : loops.states()) {
+            var timers = Timers.on(state.eventLoop);
+            timers.after(FIRST_REQUEST_TIME, () -> state.closeHttpConnections(context));
+            timers.after(limit, () -> state.cutHttpExchanges(context));
+        }
+    }
+}

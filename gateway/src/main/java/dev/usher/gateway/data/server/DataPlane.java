@@ -1,0 +1,203 @@
+package dev.usher.gateway.data.server;
+
+import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.core.config.ListenerSettings;
+import dev.usher.gateway.core.config.TcpListenerSettings;
+import dev.usher.gateway.core.config.UdpListenerSettings;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.explain.ExchangeExplainer;
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.status.TokenUsageProvider;
+import dev.usher.gateway.core.status.TrafficLedger;
+import dev.usher.gateway.data.admit.ConnectionAdmission;
+import dev.usher.gateway.data.admit.OpenFileBudget;
+import dev.usher.gateway.data.decision.DecisionHistory;
+import dev.usher.gateway.data.environment.DataPlaneDependencies;
+import dev.usher.gateway.data.environment.NettyResources;
+import dev.usher.gateway.data.explain.DataPlaneExplainer;
+import dev.usher.gateway.data.ingress.ProcessFiles;
+import dev.usher.gateway.data.limit.OverloadGuard;
+import dev.usher.gateway.data.listener.ListenerContext;
+import dev.usher.gateway.data.loop.EventLoopState;
+import dev.usher.gateway.data.loop.EventLoops;
+import dev.usher.gateway.data.loop.ProcessCondition;
+import dev.usher.gateway.data.loop.TokenUsageCollector;
+import dev.usher.gateway.data.pipeline.HttpPipeline;
+import dev.usher.gateway.data.pipeline.TcpPipeline;
+import dev.usher.gateway.data.rebalance.StreamRebalancer;
+import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.tls.ReloadableCertificates;
+import dev.usher.gateway.data.traffic.TrafficHistoryRecorder;
+import dev.usher.gateway.data.traffic.TrafficSample;
+import dev.usher.gateway.data.upstream.ReconnectTargets;
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/// The data plane of one gateway: binds listeners, counts and cuts exchanges.
+///
+/// It builds the parts, and none of them refers back to it. *Thread-safe.*
+public final class DataPlane {
+
+    private final DataPlaneDependencies shared;
+    private final NettyResources netty;
+    private final ProcessCondition condition;
+    private final EventLoops loops;
+    private final OpenFileBudget openFiles;
+    private final ConnectionAdmission admission;
+    private final HttpPipeline http;
+    private final TcpPipeline tcp;
+
+    /// The last exchanges that ended with a cause; kept apart, so that the many others do not displace them.
+    private final DecisionHistory refusals;
+
+    /// Those that listen now.
+    private final Map<ListenerName, ListenerContext> listeners = new ConcurrentHashMap<>();
+
+    private final StreamRebalancer rebalancer;
+    private final TrafficHistoryRecorder trafficRecorder;
+
+    public DataPlane(DataPlaneDependencies shared, NettyResources netty) {
+        this.shared = shared;
+        this.netty = netty;
+        var reconnectTargets = new ReconnectTargets();
+        this.condition = new ProcessCondition(shared.options(), netty.bufferBytes(), shared.ticker());
+        this.loops = new EventLoops(shared, netty, condition, reconnectTargets);
+        this.openFiles = new OpenFileBudget(shared, loops.states().size());
+        this.admission = new ConnectionAdmission(condition, openFiles);
+        this.http = new HttpPipeline(admission, loops, shared);
+        this.tcp = new TcpPipeline(admission, loops, shared.ticker());
+        this.refusals = new DecisionHistory(shared.options().explainHistory());
+        this.rebalancer = new StreamRebalancer(loops, condition, shared, reconnectTargets);
+        this.trafficRecorder = new TrafficHistoryRecorder(
+                shared.snapshots(),
+                shared.directorStates(),
+                shared.ticker(),
+                () -> loops.collect(state -> state.clusters.sampleTraffic(), TrafficSample::merge));
+    }
+
+    /// Starts what watches for overload and cleans up the rate limits. Both may take a while, so `timers` must not be
+    /// those of an event loop.
+    public void startLimits(Timers timers) {
+        timers.every(OverloadGuard.CHECK_INTERVAL, () -> {
+            condition.overload.check();
+            ProcessFiles.refreshLimit();
+            long nowNanos = shared.ticker().nanos();
+            listeners.values().forEach(listener -> listener.rates().removeUnused(nowNanos));
+        });
+    }
+
+    /// Logs a warning if the limits of the listeners that were started do not fit into the limit of open files.
+    public void warnIfOpenFilesAreTooFew() {
+        openFiles.warnIfExceededBy(listeners.values());
+    }
+
+    public boolean isSheddingLoad() {
+        return condition.overloadReason() != null;
+    }
+
+    /// Binds a listener, which accepts nothing before [BoundListener#start]. Blocks; not for an event loop.
+    ///
+    /// @param certificates null for a listener without TLS
+    /// @param predecessor has the same address, and passes its socket on; null to bind one
+    /// @throws IOException when the address cannot be bound
+    public BoundListener bind(
+            ListenerSettings settings,
+            @Nullable ReloadableCertificates certificates,
+            @Nullable BoundListener predecessor)
+            throws IOException {
+        var listener = new ListenerContext(settings, certificates, shared, refusals, listeners);
+        if (settings.protocol() instanceof TcpListenerSettings) {
+            tcp.prepare(listener);
+        }
+        return new BoundListener(listener, loops, () -> bindSocket(listener), predecessor);
+    }
+
+    private ListenerSocket bindSocket(ListenerContext listener) throws IOException {
+        return listener.settings().protocol() instanceof UdpListenerSettings
+                ? UdpListenerSocket.bind(listener, new UdpListenerSocket.Resources(netty, loops.states(), openFiles))
+                : TcpListenerSocket.bind(listener, netty, http, tcp);
+    }
+
+    public ExchangeExplainer explainer() {
+        return new DataPlaneExplainer(listeners, loops, admission, refusals, shared.snapshots());
+    }
+
+    /// What is missing for `source_address: transparent`; null if it works here. Blocks.
+    public @Nullable String transparentSourceProblem() {
+        return TransparentSocketCheck.problem(netty);
+    }
+
+    /// Cuts the exchanges in flight with `director`.
+    ///
+    /// @return how many were cut
+    public CompletableFuture<Integer> cut(DirectorRuntimeState director, RejectionCause cause) {
+        return loops.collect(state -> state.cut(director, cause), Integer::sum);
+    }
+
+    /// What happened to the exchanges of `cluster` since the previous call, or since it was added. Waits for no event
+    /// loop.
+    public TrafficLedger takeTrafficLedger(ClusterName cluster) {
+        return loops.states().stream()
+                .map(state -> state.clusters.takeTrafficLedger(cluster))
+                .reduce(TrafficLedger.EMPTY, TrafficLedger::plus);
+    }
+
+    EventLoops eventLoops() {
+        return loops;
+    }
+
+    public TrafficHistoryRecorder trafficRecorder() {
+        return trafficRecorder;
+    }
+
+    public StreamRebalancer rebalancer() {
+        return rebalancer;
+    }
+
+    public TokenUsageProvider tokenUsage() {
+        return new TokenUsageCollector(loops);
+    }
+
+    /// Closes the connections to `director` that no exchange uses, and its WebSockets, which would not end by
+    /// themselves.
+    public void closeIdleUpstream(DirectorRuntimeState director) {
+        loops.execute(state -> state.closeIdle(director));
+    }
+
+    /// From now on every connection is closed after its current response. New connections are accepted
+    /// until the listeners are closed.
+    public void beginShutdown() {
+        condition.beginShutdown();
+    }
+
+    /// Closes downstream connections that have no request in flight, WebSockets, and those of syslog.
+    public void closeIdleDownstream() {
+        loops.execute(EventLoopState::closeDownstream);
+    }
+
+    /// Number of exchanges in flight.
+    public CompletableFuture<Integer> inFlight() {
+        return loops.collect(EventLoopState::inFlight, Integer::sum);
+    }
+
+    /// Number of open downstream connections.
+    public CompletableFuture<Integer> downstreamConnections() {
+        return loops.collect(state -> state.http.clients.connections(), Integer::sum);
+    }
+
+    /// Number of HTTP connections that have not sent a request yet.
+    public CompletableFuture<Integer> connectionsAwaitingFirstRequest() {
+        return loops.collect(state -> state.http.clients.connectionsAwaitingFirstRequest(), Integer::sum);
+    }
+
+    /// Cuts all exchanges in flight.
+    ///
+    /// @return how many were cut
+    public CompletableFuture<Integer> cutAll() {
+        return loops.collect(state -> state.cutAll(RejectionCause.SHUTTING_DOWN), Integer::sum);
+    }
+}

@@ -1,0 +1,140 @@
+package dev.usher.gateway.data.server;
+
+import dev.usher.gateway.data.environment.NettyResources;
+import dev.usher.gateway.data.listener.ListenerContext;
+import dev.usher.gateway.data.pipeline.HttpPipeline;
+import dev.usher.gateway.data.pipeline.TcpPipeline;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.ServerChannel;
+import io.netty.util.AttributeKey;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/// One listener's use of a listening TCP socket, which passes from one listener to another without being closed.
+/// *Thread-safe.*
+final class TcpListenerSocket implements ListenerSocket {
+    private static final int BACKLOG = 4096;
+    private static final AttributeKey<Runnable> START = AttributeKey.valueOf("usher.start");
+
+    private final ListenerContext listener;
+    private final Acceptor acceptor;
+    private final Channel channel;
+    private final AtomicBoolean stopped = new AtomicBoolean();
+
+    /// Whether [ServerSockets#startAccepting] starts it.
+    private final boolean inherited;
+
+    private TcpListenerSocket(ListenerContext listener, Acceptor acceptor, Channel channel, boolean inherited) {
+        this.listener = listener;
+        this.acceptor = acceptor;
+        this.channel = channel;
+        this.inherited = inherited;
+        acceptor.users.incrementAndGet();
+    }
+
+    static TcpListenerSocket bind(ListenerContext listener, NettyResources netty, HttpPipeline http, TcpPipeline tcp)
+            throws IOException {
+        var address = listener.settings().address();
+        boolean inherited = netty.serverSockets().hasInheritedTcp(address);
+        var acceptor = new Acceptor(listener, http, tcp);
+        ChannelFactory<ServerChannel> channelFactory =
+                () -> netty.serverSockets().openTcp(address, netty.serverChannelFactory());
+        var bound = new ServerBootstrap()
+                .group(netty.acceptors(), netty.eventLoops())
+                .channelFactory(channelFactory)
+                .option(ChannelOption.AUTO_READ, false)
+                .option(ChannelOption.SO_BACKLOG, BACKLOG)
+                .option(ChannelOption.SO_REUSEADDR, true)
+                .childOption(ChannelOption.TCP_NODELAY, true)
+                .childOption(ChannelOption.SO_KEEPALIVE, true)
+                .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
+                .handler(acceptor)
+                .childHandler(new ConnectionStarter())
+                .bind(address.host(), address.port())
+                .awaitUninterruptibly();
+        if (!bound.isSuccess()) {
+            throw new IOException(bound.cause().getMessage(), bound.cause());
+        }
+        return new TcpListenerSocket(listener, acceptor, bound.channel(), inherited);
+    }
+
+    @Override
+    public int port() {
+        return ((InetSocketAddress) channel.localAddress()).getPort();
+    }
+
+    @Override
+    public boolean isInherited() {
+        return inherited;
+    }
+
+    @Override
+    public void start() {
+        acceptor.listener = listener;
+        if (!inherited) {
+            channel.config().setAutoRead(true);
+        }
+    }
+
+    @Override
+    public ListenerSocket shareWith(ListenerContext successor) {
+        return new TcpListenerSocket(successor, acceptor, channel, inherited);
+    }
+
+    @Override
+    public void stop() {
+        if (stopped.compareAndSet(false, true) && acceptor.users.decrementAndGet() == 0) {
+            channel.close().awaitUninterruptibly();
+        }
+    }
+
+    @Override
+    public void release() {
+        stop();
+    }
+
+    /// Hands each new connection to the listener that has the socket now.
+    private static final class Acceptor extends ChannelInboundHandlerAdapter {
+        private final AtomicInteger users = new AtomicInteger();
+        private final HttpPipeline http;
+        private final TcpPipeline tcp;
+        private volatile ListenerContext listener;
+
+        Acceptor(ListenerContext listener, HttpPipeline http, TcpPipeline tcp) {
+            this.http = http;
+            this.tcp = tcp;
+            this.listener = listener;
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext ctx, Object message) {
+            var connection = (Channel) message;
+            var current = listener;
+            Executor eventLoop = start -> {
+                connection.attr(START).set(start);
+                ctx.fireChannelRead(connection);
+            };
+            if (current.isHttp()) {
+                http.serve(current, connection, eventLoop);
+            } else {
+                tcp.serve(current, connection, eventLoop);
+            }
+        }
+    }
+
+    private static final class ConnectionStarter extends ChannelInitializer<Channel> {
+        @Override
+        protected void initChannel(Channel connection) {
+            connection.attr(START).getAndSet(null).run();
+        }
+    }
+}

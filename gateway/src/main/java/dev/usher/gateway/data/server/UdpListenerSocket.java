@@ -1,0 +1,199 @@
+package dev.usher.gateway.data.server;
+
+import dev.usher.gateway.core.config.UdpListenerSettings;
+import dev.usher.gateway.core.config.UdpListenerSettings.FlowProtocol;
+import dev.usher.gateway.data.admit.OpenFileBudget;
+import dev.usher.gateway.data.environment.NettyResources;
+import dev.usher.gateway.data.listener.ListenerContext;
+import dev.usher.gateway.data.loop.EventLoopState;
+import dev.usher.gateway.data.pipeline.UdpSocketPipeline;
+import dev.usher.gateway.data.relay.datagram.SourceSteering;
+import dev.usher.gateway.data.relay.datagram.UdpSocket;
+import io.netty.channel.IoEventLoop;
+import io.netty.channel.epoll.EpollIoHandler;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The sockets of a UDP listener, one for each event loop. The kernel gives all datagrams of one source address and
+/// port to the same socket (`SO_REUSEPORT`); with `flow`, all those of one address. *Thread-safe.*
+final class UdpListenerSocket implements ListenerSocket {
+    private static final Logger LOG = System.getLogger(UdpListenerSocket.class.getName());
+
+    private final ListenerContext listener;
+    private final NettyResources netty;
+    private final Resources resources;
+    private final List<UdpSocket> sockets;
+    private final List<UdpSocketPipeline> pipelines = new ArrayList<>();
+    private final boolean inherited;
+    private final int port;
+    private final int grantedBytes;
+    private volatile boolean started;
+
+    record Resources(NettyResources netty, List<EventLoopState> states, OpenFileBudget openFiles) {}
+
+    private UdpListenerSocket(ListenerContext listener, Resources resources, List<UdpSocket> sockets, boolean inherited)
+            throws IOException {
+        this.listener = listener;
+        this.resources = resources;
+        this.netty = resources.netty;
+        this.sockets = sockets;
+        this.inherited = inherited;
+        this.port = sockets.getFirst().localAddress().getPort();
+        this.grantedBytes = sockets.getFirst().grantedReceiveBufferBytes();
+        var states = resources.states;
+        for (var socket : sockets) {
+            pipelines.add(new UdpSocketPipeline(
+                    listener, states.get(pipelines.size() % states.size()), resources.openFiles, socket));
+        }
+    }
+
+    /// Uses all inherited sockets, however many event loops there are: the kernel goes on filling each of them.
+    static UdpListenerSocket bind(ListenerContext listener, Resources resources) throws IOException {
+        var netty = resources.netty;
+        if (!(netty.eventLoops().next() instanceof IoEventLoop loop && loop.isIoType(EpollIoHandler.class))) {
+            throw new IOException("protocol: udp needs Linux, with the native epoll transport");
+        }
+        var address = listener.settings().address();
+        var descriptors = netty.serverSockets().takeUdp(address);
+        int bufferBytes = bufferBytes(listener);
+        if (!descriptors.isEmpty()) {
+            var sockets = openAll(
+                    descriptors.size(), opened -> UdpSocket.inherit(descriptors.get(opened.size()), bufferBytes));
+            warnOfEarlierDrops(listener, sockets);
+            return new UdpListenerSocket(listener, resources, sockets, true);
+        }
+        var host = InetAddress.getByName(address.host());
+        var sockets = openAll(resources.states.size(), opened -> {
+            int port = opened.isEmpty()
+                    ? address.port()
+                    : opened.getFirst().localAddress().getPort();
+            return UdpSocket.listen(new InetSocketAddress(host, port), opened.isEmpty(), bufferBytes);
+        });
+        if (hasFlows(listener)) {
+            // Datagrams collect in the sockets from now on. A failure is reported at the start.
+            var _ = SourceSteering.byAddress(sockets);
+        }
+        return new UdpListenerSocket(listener, resources, sockets, false);
+    }
+
+    private interface SocketOpener {
+        UdpSocket openNext(List<UdpSocket> opened) throws IOException;
+    }
+
+    private static List<UdpSocket> openAll(int count, SocketOpener opener) throws IOException {
+        var opened = new ArrayList<UdpSocket>();
+        try {
+            while (opened.size() < count) {
+                opened.add(opener.openNext(opened));
+            }
+            return opened;
+        } catch (IOException failure) {
+            opened.forEach(UdpSocket::close);
+            throw failure;
+        }
+    }
+
+    private static int bufferBytes(ListenerContext listener) {
+        return ((UdpListenerSettings) listener.settings().protocol()).receiveBufferBytes();
+    }
+
+    private static boolean hasFlows(ListenerContext listener) {
+        return ((UdpListenerSettings) listener.settings().protocol()).flows().protocol() != FlowProtocol.NONE;
+    }
+
+    @Override
+    public int port() {
+        return port;
+    }
+
+    @Override
+    public boolean isInherited() {
+        return inherited;
+    }
+
+    @Override
+    public void start() {
+        started = true;
+        steer();
+        report(bufferBytes(listener));
+        sockets.forEach(netty.serverSockets()::addUdp);
+        if (inherited) {
+            netty.serverSockets().whenAccepting(() -> pipelines.forEach(UdpSocketPipeline::startListening));
+        } else {
+            pipelines.forEach(UdpSocketPipeline::startListening);
+        }
+    }
+
+    /// Inherited and shared sockets are steered as their last listener needed it.
+    private void steer() {
+        if (!hasFlows(listener)) {
+            SourceSteering.byAddressAndPort(sockets);
+        } else if (!SourceSteering.byAddress(sockets)) {
+            LOG.log(
+                    Level.WARNING,
+                    "listener {0}: the kernel refused SO_ATTACH_REUSEPORT_CBPF, so the flows of an exporter that sends"
+                            + " from several ports may reach a new Director before its sampling rates",
+                    listener.name);
+        }
+    }
+
+    @Override
+    public ListenerSocket shareWith(ListenerContext successor) throws IOException {
+        int bufferBytes = bufferBytes(successor);
+        var duplicates =
+                openAll(sockets.size(), opened -> sockets.get(opened.size()).duplicate(bufferBytes));
+        return new UdpListenerSocket(successor, resources, duplicates, inherited);
+    }
+
+    @Override
+    public void stop() {
+        sockets.forEach(netty.serverSockets()::removeUdp);
+        if (started) {
+            pipelines.forEach(UdpSocketPipeline::stopListening);
+        } else {
+            sockets.forEach(UdpSocket::close);
+        }
+    }
+
+    @Override
+    public void release() {
+        stop();
+        pipelines.forEach(UdpSocketPipeline::closeSocket);
+    }
+
+    private static void warnOfEarlierDrops(ListenerContext listener, List<UdpSocket> inherited) {
+        long drops = inherited.stream().mapToLong(UdpSocket::kernelDrops).sum();
+        if (drops > 0) {
+            LOG.log(
+                    Level.WARNING,
+                    "listener {0}: the kernel had dropped {1} datagrams at its sockets before this process started",
+                    listener.name,
+                    Long.toString(drops));
+        }
+    }
+
+    private void report(int askedBytes) {
+        var counters = listener.meters.datagrams();
+        for (var socket : sockets) {
+            // An inherited or shared socket has counted since it was bound.
+            long earlier = socket.kernelDrops();
+            counters.kernelDrops.add(() -> socket.kernelDrops() - earlier);
+        }
+        counters.receiveBufferAskedBytes.set(askedBytes);
+        counters.receiveBufferGrantedBytes.set(grantedBytes);
+        if (grantedBytes < askedBytes) {
+            LOG.log(
+                    Level.WARNING,
+                    "listener {0}: the kernel granted a receive_buffer of {1} bytes instead of {2}, so bursts may be"
+                            + " dropped; allow more with: sysctl -w net.core.rmem_max={2}",
+                    listener.name,
+                    Integer.toString(grantedBytes),
+                    Integer.toString(askedBytes));
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package dev.usher.gateway.data.traffic;
+
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.status.TrafficStep;
+import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.state.LatencyHistogram;
+import java.util.HashMap;
+import java.util.Map;
+
+/// What event loops measured since the previous sample. *Confined to one thread at a time.*
+final class TrafficSample {
+    private final Map<ClusterName, Measurements> clusters = new HashMap<>();
+    private final Map<DirectorRuntimeState, Measurements> directors = new HashMap<>();
+
+    /// A [TrafficStep] that is being added up.
+    static final class Measurements {
+        final LatencyHistogram latency = new LatencyHistogram();
+        long requests;
+        long failures;
+        int connections;
+        int inFlight;
+
+        /// Takes over all but requests and failures: those of a cluster are not the sum of its Directors' attempts.
+        void takeLoadFrom(Measurements other) {
+            other.latency.moveTo(latency);
+            connections += other.connections;
+            inFlight += other.inFlight;
+        }
+
+        private void add(Measurements other) {
+            takeLoadFrom(other);
+            requests += other.requests;
+            failures += other.failures;
+        }
+
+        TrafficStep toStep() {
+            return new TrafficStep(
+                    requests,
+                    failures,
+                    latency.percentileMicros(50),
+                    latency.percentileMicros(99),
+                    connections,
+                    inFlight);
+        }
+    }
+
+    Measurements of(ClusterName cluster) {
+        return clusters.computeIfAbsent(cluster, _ -> new Measurements());
+    }
+
+    Measurements of(DirectorRuntimeState director) {
+        return directors.computeIfAbsent(director, _ -> new Measurements());
+    }
+
+    /// Takes over the sample of another event loop.
+    TrafficSample merge(TrafficSample other) {
+        other.clusters.forEach((cluster, measured) -> of(cluster).add(measured));
+        other.directors.forEach((director, measured) -> of(director).add(measured));
+        return this;
+    }
+}

@@ -1,0 +1,171 @@
+package dev.usher.gateway.data.upstream;
+
+import dev.usher.gateway.core.config.ServiceSettings.Protocol;
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.exchange.HashKeys;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.model.ServiceName;
+import dev.usher.gateway.core.snapshot.Cluster;
+import dev.usher.gateway.core.status.ExclusionReason;
+import dev.usher.gateway.data.balance.DirectorPicker;
+import dev.usher.gateway.data.balance.DirectorQuery;
+import dev.usher.gateway.data.balance.DirectorQuery.Traffic;
+import dev.usher.gateway.data.relay.http.HttpHead;
+import dev.usher.gateway.data.relay.http.UpstreamConnectionPool;
+import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
+import dev.usher.gateway.data.state.ClusterBalancingState;
+import dev.usher.gateway.data.state.DirectorChoice;
+import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.state.EndpointOutlierDetector;
+import dev.usher.gateway.data.state.LatencyHistogram;
+import dev.usher.gateway.data.state.ServiceRotation;
+import dev.usher.gateway.data.state.TrafficCounters;
+import dev.usher.gateway.data.upstream.UpstreamPools.EndpointPools;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// A cluster of the current snapshot on one event loop: its balancing state, and the endpoints and
+/// connection pools of each service.
+///
+/// *Confined to one event loop.*
+final class ClusterConnectionPools {
+
+    /// The same for all snapshots with this cluster; other threads may take its counts.
+    final TrafficCounters traffic;
+
+    private final ClusterBalancingState balancingState;
+    private final Map<ServiceName, ServicePools> services = new HashMap<>();
+
+    /// One service of the cluster.
+    ///
+    /// @param pools one for each Director, in the cluster's order; null where it does not offer the service
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    record ServicePools(
+            Protocol protocol,
+            ServiceRotation rotation,
+            DirectorPicker picker,
+            @Nullable EndpointPools[] pools) {
+        EndpointOutlierDetector endpoints() {
+            return rotation.endpoints();
+        }
+
+        /// The endpoint that `consistent_hash` gives `key`, whatever its load; null with another policy.
+        @Nullable
+        EndpointHealth home(long key) {
+            int index = picker.home(key);
+            return index < 0 ? null : endpoints().endpoint(index);
+        }
+
+        /// The pool for `request` of the Director at `index`, which must offer the service.
+        UpstreamConnectionPool pool(int index, HttpHead request, boolean unusual) {
+            var both = Objects.requireNonNull(pools[index]);
+            return usesHttp2(request) ? both.http2(unusual) : both.http1();
+        }
+
+        /// Opens connections to `endpoint`, or is null if that is not one of this service.
+        @Nullable
+        UpstreamEndpoint connector(EndpointHealth endpoint) {
+            long bit = endpoints().bitOf(endpoint);
+            return bit == 0
+                    ? null
+                    : Objects.requireNonNull(pools[Long.numberOfTrailingZeros(bit)])
+                            .endpoint();
+        }
+
+        LatencyHistogram latency(int index) {
+            return Objects.requireNonNull(pools[index]).latency();
+        }
+
+        /// Describes a request, real or hypothetical, to the picker.
+        ///
+        /// @param unusual whether it must not share a connection with ordinary requests
+        public DirectorQuery query(AuthenticatedExchange exchange, HttpHead request, boolean unusual) {
+            long withoutHttp2 = 0;
+            if (usesHttp2(request)) {
+                for (int i = 0; i < pools.length; i++) {
+                    var both = pools[i];
+                    withoutHttp2 |= both != null && both.http2(unusual).suspended() ? 1L << i : 0;
+                }
+            }
+            var traffic = request.isWebSocketUpgrade() ? Traffic.WEBSOCKET : Traffic.REQUEST;
+            return picker.query(traffic, HashKeys.of(exchange, request))
+                    .http(HashKeys.ofChannel(exchange, request), withoutHttp2);
+        }
+
+        /// WebSockets use HTTP/1.1, as few servers know them by HTTP/2.
+        boolean usesHttp2(HttpHead request) {
+            return switch (protocol) {
+                case AUTO -> request.isGrpc();
+                case HTTP1 -> false;
+                case H2C, H2 -> !request.isWebSocketUpgrade();
+            };
+        }
+    }
+
+    ClusterConnectionPools(
+            ClusterBalancingState state,
+            TrafficCounters traffic,
+            RandomGenerator random,
+            long nowNanos,
+            UpstreamPools pools) {
+        this.traffic = traffic;
+        this.balancingState = state;
+        for (int i = 0; i < state.directorCount(); i++) {
+            var director = state.director(i);
+            for (var service : director.services().entrySet()) {
+                services.computeIfAbsent(service.getKey(), name -> createService(name, random, nowNanos)).pools[i] =
+                        pools.poolsOf(
+                                state.directorState(i),
+                                director.address(),
+                                service.getValue(),
+                                cluster().service(service.getKey()).tls());
+            }
+        }
+    }
+
+    private ServicePools createService(ServiceName name, RandomGenerator random, long nowNanos) {
+        var rotation = new ServiceRotation(balancingState, name, nowNanos);
+        rotation.updateShares(nowNanos);
+        return new ServicePools(
+                cluster().service(name).protocol(),
+                rotation,
+                new DirectorPicker(rotation, random),
+                new EndpointPools[balancingState.directorCount()]);
+    }
+
+    void updateShares(long nowNanos) {
+        services.values().forEach(service -> service.rotation.updateShares(nowNanos));
+    }
+
+    /// Why no Director could be picked.
+    ///
+    /// @param choice null if there was none, as no Director has the service
+    RejectionCause noDirectorCause(@Nullable DirectorChoice choice) {
+        if (choice != null && choice.hasExcluded(ExclusionReason.CIRCUIT_OPEN)) {
+            return RejectionCause.OVERLOADED;
+        }
+        if (choice != null
+                && choice.hasExcluded(ExclusionReason.NO_HTTP2)
+                && !choice.hasExcluded(ExclusionReason.OTHER_CHANNEL)) {
+            return RejectionCause.DIRECTOR_WITHOUT_HTTP2;
+        }
+        return balancingState.allUnchecked() ? RejectionCause.NOT_READY : RejectionCause.NO_HEALTHY_DIRECTOR;
+    }
+
+    Cluster cluster() {
+        return balancingState.cluster();
+    }
+
+    ClusterBalancingState balancingState() {
+        return balancingState;
+    }
+
+    /// Null when no Director offers the service.
+    @Nullable
+    ServicePools findService(ServiceName name) {
+        return services.get(name);
+    }
+}

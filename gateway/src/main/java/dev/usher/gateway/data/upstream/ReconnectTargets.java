@@ -1,0 +1,68 @@
+package dev.usher.gateway.data.upstream;
+
+import dev.usher.gateway.core.exchange.RoutedExchange;
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.ServiceName;
+import dev.usher.gateway.data.relay.http.HttpHead;
+import dev.usher.gateway.data.state.ClusterBalancingState;
+import dev.usher.gateway.data.state.DirectorRuntimeState;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// The Directors that the successors of moved streams go to. The balancing policy would send most of them back to
+/// where they came from.
+///
+/// *Thread-safe:* each queue is used under its key's lock in the map. Bounded by the moves that have not
+/// expired.
+final class ReconnectTargets {
+    private final ConcurrentHashMap<Key, ArrayDeque<Target>> targets = new ConcurrentHashMap<>();
+
+    /// @param path tells streams from short requests; empty for WebSockets
+    private record Key(ClusterName cluster, ServiceName service, String path) {
+        static Key of(RoutedExchange routed, HttpHead head) {
+            return new Key(routed.cluster().name(), routed.service(), head.isWebSocketUpgrade() ? "" : head.path());
+        }
+    }
+
+    private record Target(DirectorRuntimeState director, long sinceNanos) {}
+
+    /// Sends the next exchange that is like `moved` to `director`.
+    void add(RelayedExchange moved, DirectorRuntimeState director, long now) {
+        targets.compute(Key.of(moved.authenticated().routed(), moved.requestHead()), (_, existing) -> {
+            var queue = existing == null ? new ArrayDeque<Target>() : existing;
+            queue.add(new Target(director, now));
+            return queue;
+        });
+    }
+
+    /// The target of `request` as a bit set of indexes; 0 if it has none.
+    ///
+    /// @param take whether the request is real, and so uses the target up
+    public long find(RoutedExchange routed, HttpHead request, ClusterBalancingState cluster, boolean take) {
+        if (targets.isEmpty() || !request.mayBecomeStream()) {
+            return 0;
+        }
+        var taken = new ArrayList<DirectorRuntimeState>();
+        targets.computeIfPresent(Key.of(routed, request), (_, queue) -> {
+            taken.add((take ? queue.remove() : queue.element()).director());
+            return queue.isEmpty() ? null : queue;
+        });
+        for (int i = 0; i < cluster.directorCount(); i++) {
+            if (taken.contains(cluster.directorState(i))) {
+                return 1L << i;
+            }
+        }
+        return 0;
+    }
+
+    /// Forgets the targets of Agents that did not come back to this gateway.
+    void expire(long addedBeforeNanos) {
+        for (var key : targets.keySet()) {
+            targets.computeIfPresent(key, (_, queue) -> {
+                queue.removeIf(target -> addedBeforeNanos - target.sinceNanos() > 0);
+                return queue.isEmpty() ? null : queue;
+            });
+        }
+    }
+}

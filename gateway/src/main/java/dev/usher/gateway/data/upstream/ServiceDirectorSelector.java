@@ -1,0 +1,156 @@
+package dev.usher.gateway.data.upstream;
+
+import dev.usher.gateway.core.config.HealthSettings;
+import dev.usher.gateway.core.config.ListenerProtocol;
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.exchange.HashKeys;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.exchange.ServerName;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.balance.DirectorQuery.Traffic;
+import dev.usher.gateway.data.relay.device.DirectorSelector;
+import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
+import dev.usher.gateway.data.state.DirectorChoice;
+import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.state.TrafficCounters;
+import dev.usher.gateway.data.upstream.ClusterConnectionPools.ServicePools;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Selects among the Directors of the service that a TCP connection or a UDP socket is routed to. *Confined to one
+/// event loop.*
+final class ServiceDirectorSelector implements DirectorSelector {
+    private final EventLoopClusters clusters;
+    private final Traffic traffic;
+    private AuthenticatedExchange exchange;
+    private @Nullable DirectorChoice lastChoice;
+
+    public ServiceDirectorSelector(
+            EventLoopClusters clusters, AuthenticatedExchange exchange, ListenerProtocol protocol) {
+        this.traffic = Traffic.ofDevices(protocol);
+        this.clusters = clusters;
+        this.exchange = exchange;
+    }
+
+    /// Selects from another cluster or service from now on.
+    void reroute(AuthenticatedExchange next) {
+        exchange = next;
+    }
+
+    /// Null before the first pick.
+    @Nullable
+    DirectorChoice lastChoice() {
+        return lastChoice;
+    }
+
+    @Override
+    public @Nullable EndpointHealth pick(Set<DirectorRuntimeState> avoided) {
+        return pick(avoided, HashKeys.of(exchange, ServerName.NONE));
+    }
+
+    @Override
+    public @Nullable EndpointHealth pickFor(IpAddress source) {
+        return pick(Set.of(), HashKeys.of(source));
+    }
+
+    private @Nullable EndpointHealth pick(Set<DirectorRuntimeState> avoided, long key) {
+        var service = service();
+        if (service == null) {
+            return null;
+        }
+        var cluster = service.rotation().cluster();
+        long lastResort = 0;
+        for (int i = 0; !avoided.isEmpty() && i < cluster.directorCount(); i++) {
+            lastResort |= avoided.contains(cluster.directorState(i)) ? 1L << i : 0;
+        }
+        lastChoice =
+                service.picker().choose(service.picker().query(traffic, key).tried(0, lastResort));
+        int index = lastChoice.picked();
+        return index < 0 ? null : service.endpoints().endpoint(index);
+    }
+
+    @Override
+    public @Nullable EndpointHealth home(IpAddress source) {
+        var service = service();
+        return service == null ? null : service.home(HashKeys.of(source));
+    }
+
+    @Override
+    public int share(@Nullable EndpointHealth endpoint) {
+        var service = service();
+        long bit = service == null || endpoint == null ? 0 : service.endpoints().bitOf(endpoint);
+        return service == null || bit == 0 ? 1 : service.rotation().shares()[Long.numberOfTrailingZeros(bit)];
+    }
+
+    @Override
+    public List<EndpointHealth> selectable() {
+        var service = service();
+        var found = new ArrayList<EndpointHealth>();
+        if (service != null) {
+            for (long bits = service.rotation().inRotation(); bits != 0; bits &= bits - 1) {
+                found.add(service.endpoints().endpoint(Long.numberOfTrailingZeros(bits)));
+            }
+        }
+        return found;
+    }
+
+    @Override
+    public boolean isSelectable(EndpointHealth endpoint) {
+        var service = service();
+        return service != null
+                && (service.rotation().inRotation() & service.endpoints().bitOf(endpoint)) != 0;
+    }
+
+    @Override
+    public boolean contains(EndpointHealth endpoint) {
+        var service = service();
+        return service != null && service.endpoints().bitOf(endpoint) != 0;
+    }
+
+    @Override
+    public boolean hasUnchecked() {
+        var cluster = cluster();
+        return cluster != null && cluster.balancingState().anyUnchecked();
+    }
+
+    @Override
+    public HealthSettings healthSettings() {
+        var cluster = cluster();
+        return (cluster == null ? exchange.routed().cluster() : cluster.cluster()).health();
+    }
+
+    @Override
+    public RejectionCause noDirectorCause() {
+        var cluster = cluster();
+        if (cluster == null || !cluster.cluster().enabled()) {
+            return RejectionCause.CLUSTER_DISABLED;
+        }
+        return cluster.noDirectorCause(lastChoice);
+    }
+
+    @Override
+    public void count(TrafficCounters.Count count, long amount) {
+        var cluster = cluster();
+        if (cluster != null) {
+            cluster.traffic.add(count, amount);
+        }
+    }
+
+    /// Opens TCP connections to `endpoint`; null if that no longer belongs to the service.
+    @Nullable
+    UpstreamEndpoint connector(EndpointHealth endpoint) {
+        var service = service();
+        return service == null ? null : service.connector(endpoint);
+    }
+
+    private @Nullable ClusterConnectionPools cluster() {
+        return clusters.cluster(exchange.routed().cluster());
+    }
+
+    private @Nullable ServicePools service() {
+        return clusters.service(exchange.routed());
+    }
+}

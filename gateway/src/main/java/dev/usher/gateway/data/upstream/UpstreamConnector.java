@@ -1,0 +1,134 @@
+package dev.usher.gateway.data.upstream;
+
+import dev.usher.gateway.core.config.ListenerTimeouts;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.relay.http.DirectorStream;
+import dev.usher.gateway.data.relay.http.HttpExchange;
+import dev.usher.gateway.data.relay.http.UpstreamConnectionPool;
+import dev.usher.gateway.data.relay.socket.ConnectFailure;
+import dev.usher.gateway.data.state.InFlightSlot;
+import dev.usher.gateway.data.upstream.ClusterConnectionPools.ServicePools;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Picks a Director for an exchange and connects to it; tries the next Director if one cannot be reached.
+///
+/// *Confined to one event loop.*
+final class UpstreamConnector implements UpstreamConnectionPool.ConnectCallback {
+
+    private final EventLoopClusters clusters;
+
+    private final ListenerTimeouts timeouts;
+    private final HttpExchange exchange;
+    private @Nullable InFlightSlot slot;
+    private @Nullable RejectionCause failure;
+
+    UpstreamConnector(EventLoopClusters clusters, ListenerTimeouts timeouts, HttpExchange exchange) {
+        this.clusters = clusters;
+
+        this.timeouts = timeouts;
+        this.exchange = exchange;
+    }
+
+    /// Calls [HttpExchange#onConnected] or [HttpExchange#reject], now or later.
+    void tryNextDirector() {
+        var routed = exchange.authenticated().routed();
+        var cluster = clusters.cluster(routed.cluster());
+        if (cluster == null) {
+            exchange.reject(RejectionCause.CLUSTER_DISABLED);
+            return;
+        }
+        var balancing = cluster.balancingState();
+        if (exchange.triedDirectors().all() == 0) {
+            balancing.retryBudget().deposit();
+            exchange.summary().countStart(cluster.traffic, exchange.requestHead());
+        }
+        var service = cluster.findService(routed.service());
+        boolean unusual = service != null && service.usesHttp2(exchange.requestHead()) && exchange.isUnusual();
+        int index = service == null ? -1 : choose(service, unusual);
+        if (service == null || index < 0) {
+            exchange.reject(orEarlierFailure(cluster.noDirectorCause(
+                    service == null ? null : exchange.summary().choice())));
+            return;
+        }
+        if (exchange.triedDirectors().all() != 0) {
+            exchange.summary().countRetry();
+        }
+        exchange.triedDirectors().add(index);
+        exchange.summary().recordLatencyIn(service.latency(index));
+        slot = InFlightSlot.acquire(service.endpoints().endpoint(index));
+        service.pool(index, exchange.requestHead(), unusual).connect(timeouts.connect(), this);
+    }
+
+    /// A Director that did not fail, but could not take the request, is picked again only if there is no other.
+    private int choose(ServicePools service, boolean unusual) {
+        var tried = exchange.triedDirectors();
+        var request = exchange.requestHead();
+        var query = service.query(exchange.authenticated(), request, unusual)
+                .tried(tried.all() & ~tried.selectableAgain(), tried.selectableAgain());
+        if (tried.all() == 0) {
+            var routed = exchange.authenticated().routed();
+            query.reconnectingTo(clusters.reconnectTargets.find(
+                    routed, request, service.rotation().cluster(), true));
+        }
+        var choice = service.picker().choose(query);
+        exchange.summary().setChoice(choice);
+        return choice.picked();
+    }
+
+    private RejectionCause orEarlierFailure(RejectionCause cause) {
+        if (cause == RejectionCause.DIRECTOR_WITHOUT_HTTP2) {
+            return cause;
+        }
+        if (failure != null) {
+            return failure;
+        }
+        if (exchange.triedDirectors().all() != 0) {
+            return RejectionCause.DIRECTOR_RESET;
+        }
+
+        if (cause == RejectionCause.OVERLOADED) {
+            exchange.summary().setDetail("every available Director has circuit_breaker.max_in_flight exchanges");
+        }
+        return cause;
+    }
+
+    @Override
+    public void onConnected(DirectorStream stream) {
+        try {
+            exchange.onConnected(stream, Objects.requireNonNull(slot));
+        } catch (RuntimeException | OutOfMemoryError error) {
+            // The caller is a Netty future, which would only log the error.
+            exchange.onInternalError(error);
+        }
+    }
+
+    @Override
+    public void onConnectFailure(ConnectFailure connectFailure) {
+        var failedSlot = Objects.requireNonNull(slot);
+        var cause = connectFailure.cause();
+        var reason = connectFailure.reason();
+        slot = null;
+        failedSlot.release(cause.directorFailed());
+        if (cause.directorFailed()) {
+            clusters.recordConnectFailure(failedSlot.endpoint(), connectFailure);
+        }
+        if (!exchange.isLive()) {
+            return;
+        }
+        if (cause == RejectionCause.OVERLOADED) {
+            failure = failure == null ? cause : failure;
+        } else {
+            failure = cause;
+            exchange.summary().connectFailed(failedSlot.director(), reason);
+            if (cause == RejectionCause.DIRECTOR_WITHOUT_HTTP2) {
+                clusters.logWithoutHttp2(failedSlot.endpoint(), reason);
+            }
+            if (!clusters.tryWithdrawRetry(exchange)) {
+                exchange.reject(failure);
+                return;
+            }
+        }
+        tryNextDirector();
+    }
+}

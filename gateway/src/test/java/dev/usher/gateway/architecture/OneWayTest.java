@@ -1,0 +1,76 @@
+package dev.usher.gateway.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import dev.usher.gateway.core.exchange.AccessLogEntry;
+import dev.usher.gateway.data.admit.Authoriser;
+import dev.usher.gateway.data.balance.DirectorPicker;
+import dev.usher.gateway.data.limit.ListenerRateLimiters;
+import dev.usher.gateway.data.limit.OverloadGuard;
+import dev.usher.gateway.data.stage.AclStage;
+import dev.usher.gateway.data.stage.RouteStage;
+import dev.usher.gateway.data.stage.TokenAuthenticationStage;
+import dev.usher.gateway.data.state.DirectorChoice;
+import dev.usher.gateway.data.state.ServiceRotation;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// The order of the stages, the choice of a Director and the entry of the access log each stand in one place, so that
+/// no protocol, and not `explain`, can drift from the others.
+class OneWayTest {
+
+    private static final JavaClasses CLASSES = new ClassFileImporter()
+            .withImportOption(new ImportOption.DoNotIncludeTests())
+            .importPackages("dev.usher.gateway.data", "dev.usher.gateway.core.exchange");
+
+    @Test
+    void onlyTheAuthoriserRunsTheStages() {
+        assertThat(callers(RouteStage.class, "route")).containsOnly("Authoriser.runStages");
+        assertThat(callers(AclStage.class, "checkClusterAccess")).containsOnly("Authoriser.runStages");
+        assertThat(callers(TokenAuthenticationStage.class, "[a-z].*"))
+                .containsOnly("Authoriser.authenticate", "Authoriser.expiry");
+        assertThat(callers(ListenerRateLimiters.class, ".*Request")).containsOnly("Authoriser.checkRate");
+        assertThat(callers(OverloadGuard.class, ".*Request")).containsOnly("Authoriser.isShed");
+    }
+
+    /// The status of a cluster shows who is in rotation, and picks nobody.
+    @Test
+    void onlyOneFunctionChoosesADirector() {
+        assertThat(callers(ServiceRotation.class, "startChoice"))
+                .containsOnly("DirectorPicker.choose", "ClusterRotationReader.read");
+        assertThat(callers(DirectorChoice.class, "setPicked|exclude.*|prefer"))
+                .isNotEmpty()
+                .allMatch(caller -> caller.startsWith("DirectorPicker.") || caller.startsWith("ServiceRotation."));
+    }
+
+    @Test
+    void allProtocolsAndExplainUseBoth() {
+        assertThat(callers(Authoriser.class, "<init>"))
+                .containsOnly(
+                        "HttpPipeline.serve",
+                        "TcpConnectionSetup.<init>",
+                        "UdpSocketPipeline.<init>",
+                        "HypotheticalRun.authorise");
+        assertThat(callers(DirectorPicker.class, "choose"))
+                .containsOnly(
+                        "UpstreamConnector.choose", "ServiceDirectorSelector.pick", "HypotheticalRun.chooseDirector");
+    }
+
+    @Test
+    void onlyOneFunctionMakesEntriesOfTheAccessLog() {
+        assertThat(callers(AccessLogEntry.class, "<init>")).containsOnly("DecisionRecordBuilder.build");
+    }
+
+    /// The methods of other classes that call, or refer to, the members whose names match `pattern`.
+    private static List<String> callers(Class<?> type, String pattern) {
+        return CLASSES.get(type).getAccessesToSelf().stream()
+                .filter(access -> access.getName().matches(pattern))
+                .filter(access -> !access.getOriginOwner().isEquivalentTo(type))
+                .map(access -> access.getOriginOwner().getSimpleName() + "."
+                        + access.getOrigin().getName())
+                .toList();
+    }
+}
