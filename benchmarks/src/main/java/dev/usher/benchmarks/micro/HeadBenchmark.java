@@ -1,7 +1,7 @@
 package dev.usher.benchmarks.micro;
 
-import dev.usher.gateway.data.relay.http.HttpHead;
-import dev.usher.gateway.data.relay.http.HttpHeadParser;
+import dev.usher.gateway.data.relay.http.message.HttpHead;
+import dev.usher.gateway.data.relay.http.message.HttpHeadParser;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;

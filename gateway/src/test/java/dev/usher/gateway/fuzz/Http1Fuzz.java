@@ -1,6 +1,6 @@
 package dev.usher.gateway.fuzz;
 
-import dev.usher.gateway.data.relay.http.Http1ParserChecks;
+import dev.usher.gateway.data.relay.http.h1.Http1ParserChecks;
 
 /// Jazzer target: heads and chunked bodies of HTTP/1.1. [Http1ParserChecks] says what must hold.
 public final class Http1Fuzz {

@@ -1,6 +1,6 @@
 package dev.usher.gateway.fuzz;
 
-import dev.usher.gateway.data.relay.http.Http2ParserChecks;
+import dev.usher.gateway.data.relay.http.h2.Http2ParserChecks;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http2.Http2Flags;

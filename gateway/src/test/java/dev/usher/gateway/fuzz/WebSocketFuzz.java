@@ -1,6 +1,6 @@
 package dev.usher.gateway.fuzz;
 
-import dev.usher.gateway.data.relay.http.WebSocketTrackerChecks;
+import dev.usher.gateway.data.relay.http.websocket.WebSocketTrackerChecks;
 
 /// Jazzer target: the frames of a WebSocket. [WebSocketTrackerChecks] says what must hold.
 public final class WebSocketFuzz {

@@ -8,7 +8,7 @@ import dev.usher.gateway.core.explain.Explanation.Stage;
 import dev.usher.gateway.core.explain.Explanation.StageVerdict;
 import dev.usher.gateway.core.explain.Explanation.Verdict;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
-import dev.usher.gateway.data.relay.http.ErrorResponse;
+import dev.usher.gateway.data.relay.http.message.ErrorResponse;
 import dev.usher.gateway.data.state.DirectorChoice;
 import java.util.ArrayList;
 import java.util.List;

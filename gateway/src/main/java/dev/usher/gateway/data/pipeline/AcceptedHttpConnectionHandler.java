@@ -2,8 +2,8 @@ package dev.usher.gateway.data.pipeline;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.data.relay.http.ErrorResponse;
-import dev.usher.gateway.data.relay.http.Http1DownstreamHandler;
+import dev.usher.gateway.data.relay.http.exchange.RequestStages;
+import dev.usher.gateway.data.relay.http.message.ErrorResponse;
 import dev.usher.gateway.data.relay.tcp.ProxyHeaderDecoder;
 import dev.usher.gateway.data.tls.PresentedCertificate;
 import dev.usher.gateway.data.tls.UnencryptedAlertReader;
@@ -32,7 +32,7 @@ final class AcceptedHttpConnectionHandler {
 
     /// The connection may be silent for as long as a direct one before its first request.
     private static void awaitProxyHeader(ListenerContext listener, Channel channel) {
-        var http = listener.dataPlane.stateOf(channel.eventLoop()).httpState;
+        var http = listener.dataPlane.stateOf(channel.eventLoop()).httpState.clients;
         ChannelFutureListener onEarlyClose = _ -> {
             http.addAwaitingProxyHeader(-1);
             listener.meters.connectionClosed();
@@ -69,7 +69,8 @@ final class AcceptedHttpConnectionHandler {
                     .addLast(new HandshakeResultHandler(
                             listener, alerts, clientCertificate, requestPipeline::recordRejection));
         }
-        channel.pipeline().addLast(new Http1DownstreamHandler(state.httpState, requestPipeline, settings, client));
+        var stages = new RequestStages(requestPipeline, requestPipeline, requestPipeline, requestPipeline);
+        channel.pipeline().addLast(state.httpState.newClientHandler(stages, settings, client));
     }
 
     /// Rejects plain HTTP on a TLS port, with a plain HTTP response, as that is all the client understands.

@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.pipeline;
 
 import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.data.relay.http.BodyCopyBudget;
+import dev.usher.gateway.data.relay.http.exchange.BodyCopyBudget;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 

@@ -3,7 +3,7 @@ package dev.usher.gateway.data.pipeline;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.relay.http.ErrorResponse;
+import dev.usher.gateway.data.relay.http.message.ErrorResponse;
 import dev.usher.gateway.data.relay.tcp.TcpPeer;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpResponseStatus;

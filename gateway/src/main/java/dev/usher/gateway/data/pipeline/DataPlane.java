@@ -187,12 +187,12 @@ public final class DataPlane {
 
     /// Number of open downstream connections.
     public CompletableFuture<Integer> downstreamConnections() {
-        return collect(state -> state.httpState.connections(), Integer::sum);
+        return collect(state -> state.httpState.clients.connections(), Integer::sum);
     }
 
     /// Number of HTTP connections that have not sent a request yet.
     public CompletableFuture<Integer> connectionsAwaitingFirstRequest() {
-        return collect(state -> state.httpState.connectionsAwaitingFirstRequest(), Integer::sum);
+        return collect(state -> state.httpState.clients.connectionsAwaitingFirstRequest(), Integer::sum);
     }
 
     /// Cuts all exchanges in flight.

@@ -14,8 +14,9 @@ import dev.usher.gateway.data.explain.DecisionHistory;
 import dev.usher.gateway.data.explain.DecisionRecord;
 import dev.usher.gateway.data.limit.OverloadGuard;
 import dev.usher.gateway.data.pipeline.ClusterConnectionPools.ServicePools;
-import dev.usher.gateway.data.relay.http.HttpEventLoopState;
-import dev.usher.gateway.data.relay.http.HttpExchange;
+import dev.usher.gateway.data.relay.http.HttpRelay;
+import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
+import dev.usher.gateway.data.relay.http.exchange.RelayedExchange;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.data.relay.tcp.SocketSplicer;
 import dev.usher.gateway.data.state.ClusterBalancingState;
@@ -59,7 +60,7 @@ final class EventLoopState {
     final DecisionHistory served;
     private final RandomGenerator random = RandomGenerator.of("Xoroshiro128PlusPlus");
     private final OverloadGuard.EventLoopLag lag;
-    final HttpEventLoopState httpState;
+    final HttpRelay httpState;
     final TcpExchangeRegistry tcpExchanges;
     private final UpstreamPools pools;
     private final List<RelayGroup> relayGroups = new ArrayList<>();
@@ -82,7 +83,7 @@ final class EventLoopState {
         this.eventLoopCount = eventLoopCount;
         this.served = new DecisionHistory(shared.options().explainHistory());
         this.lag = dataPlane.overload.addEventLoop(shared.ticker().nanos() + PERIOD.toNanos());
-        this.httpState = new HttpEventLoopState(shared.ticker(), random, memory.heldBytesMax(), memory.bodyCopies);
+        this.httpState = new HttpRelay(shared.ticker(), random, memory.heldBytesMax(), memory.bodyCopies);
         this.pools = new UpstreamPools(httpState, netty, shared.clientCertificate(), eventLoop, eventLoopCount);
         this.tcpExchanges = new TcpExchangeRegistry(shared.ticker());
         register(tcpExchanges);
@@ -110,35 +111,35 @@ final class EventLoopState {
 
     /// The exchanges, TCP connections and UDP sessions that a shutdown waits for.
     int inFlight() {
-        return httpState.liveExchanges().size() + sumOverDevices(RelayGroup::inFlight);
+        return httpState.clients.liveExchanges().size() + sumOverDevices(RelayGroup::inFlight);
     }
 
     /// Closes the connections of clients as soon as nothing is lost by that.
     void closeDownstream() {
-        httpState.closeIdle();
-        httpState.closeWebSockets(_ -> true, RejectionCause.SHUTTING_DOWN);
+        httpState.clients.closeIdle();
+        httpState.clients.closeWebSockets(_ -> true, RejectionCause.SHUTTING_DOWN);
         relayGroups.forEach(RelayGroup::finish);
     }
 
     /// Closes the HTTP connections of a listener that is gone, as soon as nothing is lost by that.
     void closeHttpConnections(ListenerContext listener) {
-        httpState.closeIdle(callbacks -> HttpRequestPipeline.of(callbacks).belongsTo(listener));
-        httpState.closeWebSockets(exchange -> belongsTo(exchange, listener), RejectionCause.LISTENER_CHANGED);
+        httpState.clients.closeIdle(connection -> connection.belongsTo(listener));
+        httpState.clients.closeWebSockets(exchange -> belongsTo(exchange, listener), RejectionCause.LISTENER_CHANGED);
     }
 
     void cutHttpExchanges(ListenerContext listener) {
-        httpState.cut(exchange -> belongsTo(exchange, listener), RejectionCause.LISTENER_CHANGED);
+        httpState.clients.cut(exchange -> belongsTo(exchange, listener), RejectionCause.LISTENER_CHANGED);
         closeHttpConnections(listener);
     }
 
-    private static boolean belongsTo(HttpExchange exchange, ListenerContext listener) {
-        return HttpRequestPipeline.of(exchange.callbacks).belongsTo(listener);
+    private static boolean belongsTo(RelayedExchange exchange, ListenerContext listener) {
+        return exchange.stages().connection().belongsTo(listener);
     }
 
     /// What was decided about the exchanges in flight, as far as they pass `filter`.
     List<DecisionRecord> liveRecords(Predicate<AccessLogEntry> filter, int limit) {
-        var http = httpState.liveExchanges().stream()
-                .map(exchange -> HttpRequestPipeline.of(exchange.callbacks).liveRecord(exchange));
+        var http = httpState.clients.liveExchanges().stream()
+                .map(exchange -> exchange.stages().recorder().liveRecord(exchange.summary()));
         return Stream.concat(http, relayGroups.stream().flatMap(RelayGroup::liveRecords))
                 .filter(record -> filter.test(record.entry()))
                 .limit(limit)
@@ -147,7 +148,7 @@ final class EventLoopState {
 
     /// Cuts everything in flight, and returns how much that was.
     int cutAll(RejectionCause cause) {
-        return httpState.cut(_ -> true, cause) + sumOverDevices(traffic -> traffic.cutAll(cause));
+        return httpState.clients.cut(_ -> true, cause) + sumOverDevices(traffic -> traffic.cutAll(cause));
     }
 
     private int sumOverDevices(ToIntFunction<RelayGroup> count) {
@@ -255,7 +256,8 @@ final class EventLoopState {
 
     /// Closes the connections to `director` that no exchange uses, and its WebSockets.
     void closeIdle(DirectorRuntimeState director) {
-        httpState.closeWebSockets(exchange -> director.equals(exchange.director()), RejectionCause.DIRECTOR_DRAINED);
+        httpState.clients.closeWebSockets(
+                exchange -> director.equals(exchange.director()), RejectionCause.DIRECTOR_DRAINED);
         pools.closeIdle(director);
     }
 
@@ -264,7 +266,7 @@ final class EventLoopState {
     ///
     /// @return how many were cut
     int cut(DirectorRuntimeState director, RejectionCause cause) {
-        int count = httpState.cut(exchange -> director.equals(exchange.director()), cause);
+        int count = httpState.clients.cut(exchange -> director.equals(exchange.director()), cause);
         pools.closeIdle(director);
         return count + sumOverDevices(traffic -> traffic.cut(director, cause));
     }
@@ -291,7 +293,7 @@ final class EventLoopState {
         // Deferred: this may run while a request is being authorised, and after a cut the connection parses
         // its next request.
         eventLoop.execute(() -> {
-            httpState.liveExchanges().forEach(HttpExchange::reauthorise);
+            httpState.clients.liveExchanges().forEach(RelayedExchange::reauthorise);
             relayGroups.forEach(RelayGroup::reauthorise);
         });
     }
@@ -320,8 +322,8 @@ final class EventLoopState {
 
     private void runPeriodicTasks() {
         currentSnapshot();
-        httpState.checkTimeouts(memory.scarce(), memory.heldBytesMax());
-        memory.addPendingBytes(httpState.takePendingBytesChange());
+        httpState.clients.checkTimeouts(memory.scarce(), memory.heldBytesMax());
+        memory.addPendingBytes(httpState.clients.takePendingBytesChange());
         long nowNanos = shared.ticker().nanos();
         relayGroups.forEach(traffic -> traffic.runPeriodicTasks(nowNanos));
         relayGroups.removeIf(RelayGroup::hasEnded);
@@ -331,15 +333,12 @@ final class EventLoopState {
         if (periodicRuns % 5 == 0) {
             pools.closeExpired();
             long now = shared.ticker().epochMillis();
-            httpState.cut(
-                    exchange -> TokenAuthenticationStage.expired(exchange.authenticated(), now),
-                    RejectionCause.TOKEN_EXPIRED);
-            httpState.cut(
-                    exchange -> HttpRequestPipeline.of(exchange.callbacks).hasInvalidCertificate(exchange, now),
-                    RejectionCause.CLIENT_CERTIFICATE_INVALID);
-            httpState.cut(
-                    exchange -> HttpRequestPipeline.of(exchange.callbacks).hasUnlistedProxy(),
-                    RejectionCause.LISTENER_CHANGED);
+            for (var exchange : httpState.clients.liveExchanges()) {
+                var cause = exchange.stages().authoriser().expiry(exchange.authenticated(), now);
+                if (cause != null) {
+                    exchange.cut(cause);
+                }
+            }
         }
     }
 }

@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.pipeline;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.relay.http.UnfinishedInputBudget;
+import dev.usher.gateway.data.relay.http.message.UnfinishedInputBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -21,7 +21,7 @@ final class HandshakeLimitHandler extends ChannelInboundHandlerAdapter {
     HandshakeLimitHandler(
             ListenerContext listener, EventLoopState state, BiConsumer<RejectionCause, String> onRefused) {
         this.listener = listener;
-        this.share = state.httpState.unfinishedInput.new Share();
+        this.share = state.httpState.loop.unfinishedInput.new Share();
         this.onRefused = onRefused;
     }
 

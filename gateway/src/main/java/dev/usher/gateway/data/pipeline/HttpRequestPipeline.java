@@ -9,13 +9,18 @@ import dev.usher.gateway.core.net.IpAllowList;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.data.acl.AclStage;
+import dev.usher.gateway.data.auth.TokenAuthenticationStage;
 import dev.usher.gateway.data.explain.DecisionRecord;
 import dev.usher.gateway.data.observability.ListenerMeters;
-import dev.usher.gateway.data.relay.http.AccessTokenExtractor;
-import dev.usher.gateway.data.relay.http.HttpExchange;
-import dev.usher.gateway.data.relay.http.HttpHead;
-import dev.usher.gateway.data.relay.http.HttpRelayCallbacks;
-import dev.usher.gateway.data.relay.http.TraceContextFields;
+import dev.usher.gateway.data.relay.http.exchange.AcceptedConnection;
+import dev.usher.gateway.data.relay.http.exchange.ExchangeRecorder;
+import dev.usher.gateway.data.relay.http.exchange.ExchangeSummary;
+import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
+import dev.usher.gateway.data.relay.http.exchange.RequestAuthoriser;
+import dev.usher.gateway.data.relay.http.exchange.RequestDispatcher;
+import dev.usher.gateway.data.relay.http.message.AccessTokenExtractor;
+import dev.usher.gateway.data.relay.http.message.HttpHead;
+import dev.usher.gateway.data.relay.http.message.TraceContextFields;
 import dev.usher.gateway.data.route.RouteStage;
 import dev.usher.gateway.data.state.InFlightSlot;
 import dev.usher.gateway.data.tls.PresentedCertificate;
@@ -30,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /// applies the rate limits, and counts and logs every ended exchange.
 ///
 /// *Confined to one event loop.*
-final class HttpRequestPipeline implements HttpRelayCallbacks {
+final class HttpRequestPipeline implements AcceptedConnection, RequestAuthoriser, RequestDispatcher, ExchangeRecorder {
     private static final IpAllowList NO_PROXIES = IpAllowList.of(List.of());
     private static final byte[] NO_LINE = {};
 
@@ -66,12 +71,8 @@ final class HttpRequestPipeline implements HttpRelayCallbacks {
         this.certificate = certificate;
     }
 
-    /// The data plane gives its connections no other callbacks.
-    static HttpRequestPipeline of(HttpRelayCallbacks callbacks) {
-        return (HttpRequestPipeline) callbacks;
-    }
-
-    boolean belongsTo(ListenerContext other) {
+    @Override
+    public boolean belongsTo(Object other) {
         return listener.equals(other);
     }
 
@@ -109,10 +110,15 @@ final class HttpRequestPipeline implements HttpRelayCallbacks {
         return text.toString();
     }
 
-    boolean hasInvalidCertificate(HttpExchange exchange, long nowMillis) {
-        return listener.certificateProblem(
-                        certificate, exchange.authenticated().routed().listener(), nowMillis)
-                != null;
+    @Override
+    public @Nullable RejectionCause expiry(AuthenticatedExchange exchange, long nowMillis) {
+        if (TokenAuthenticationStage.expired(exchange, nowMillis)) {
+            return RejectionCause.TOKEN_EXPIRED;
+        }
+        if (listener.certificateProblem(certificate, exchange.routed().listener(), nowMillis) != null) {
+            return RejectionCause.CLIENT_CERTIFICATE_INVALID;
+        }
+        return hasUnlistedProxy() ? RejectionCause.LISTENER_CHANGED : null;
     }
 
     /// Whether the client's address is from a proxy that is no longer in `proxy_protocol.accept_from`.
@@ -121,7 +127,7 @@ final class HttpRequestPipeline implements HttpRelayCallbacks {
     }
 
     @Override
-    public boolean isConnectionOutdated() {
+    public boolean isOutdated() {
         return listener.isClosed()
                 || listener.setup().generation() != setup.generation()
                 || certificate.problem() != null;
@@ -252,7 +258,7 @@ final class HttpRequestPipeline implements HttpRelayCallbacks {
                 .countRequest(
                         exchange.summary().source(),
                         token == null ? certificate.id() : token.digest(),
-                        state.httpState.lastNanos());
+                        state.httpState.loop.lastNanos());
     }
 
     @Override
@@ -266,9 +272,8 @@ final class HttpRequestPipeline implements HttpRelayCallbacks {
     }
 
     @Override
-    public void onEnded(HttpExchange exchange) {
-        var summary = exchange.summary();
-        var routed = exchange.routed();
+    public void onEnded(ExchangeSummary summary) {
+        var routed = summary.routed();
         var cause = summary.cause();
         if (cause != null) {
             meters.rejected(cause);
@@ -285,7 +290,7 @@ final class HttpRequestPipeline implements HttpRelayCallbacks {
             exchangeMeters.retried();
         }
         if (shared.recordsExchanges()) {
-            var record = record(exchange, summary.timings());
+            var record = record(summary, summary.timings());
             listener.record(record, state);
             var span = summary.span();
             if (span != null && span.isSampled()) {
@@ -294,25 +299,23 @@ final class HttpRequestPipeline implements HttpRelayCallbacks {
         }
     }
 
-    DecisionRecord liveRecord(HttpExchange exchange) {
+    @Override
+    public DecisionRecord liveRecord(ExchangeSummary summary) {
         return record(
-                exchange,
-                new AccessLogEntry.Timings(
-                        -1, -1, -1, shared.ticker().nanos() - exchange.summary().startedNanos()));
+                summary, new AccessLogEntry.Timings(-1, -1, -1, shared.ticker().nanos() - summary.startedNanos()));
     }
 
-    private DecisionRecord record(HttpExchange exchange, AccessLogEntry.Timings timings) {
+    private DecisionRecord record(ExchangeSummary summary, AccessLogEntry.Timings timings) {
         return DecisionRecord.of(
-                accessLogEntry(exchange, timings),
-                exchange.routed(),
-                exchange.authenticatedOrNull() != null,
-                exchange.summary().choice());
+                accessLogEntry(summary, timings),
+                summary.routed(),
+                summary.authenticatedOrNull() != null,
+                summary.choice());
     }
 
-    private AccessLogEntry accessLogEntry(HttpExchange exchange, AccessLogEntry.Timings timings) {
-        var summary = exchange.summary();
-        var authenticated = exchange.authenticatedOrNull();
-        var routed = exchange.routed();
+    private AccessLogEntry accessLogEntry(ExchangeSummary summary, AccessLogEntry.Timings timings) {
+        var authenticated = summary.authenticatedOrNull();
+        var routed = summary.routed();
         var token = authenticated == null ? null : authenticated.token();
         var director = summary.director();
         var path = summary.path();
@@ -373,6 +376,6 @@ final class HttpRequestPipeline implements HttpRelayCallbacks {
 
     @Override
     public boolean closesAfterResponse() {
-        return dataPlane.shuttingDown() || isConnectionOutdated();
+        return dataPlane.shuttingDown() || isOutdated();
     }
 }

@@ -17,7 +17,7 @@ import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.data.explain.DecisionRecord;
 import dev.usher.gateway.data.ingress.ConnectionLimiter;
 import dev.usher.gateway.data.observability.ListenerMeters;
-import dev.usher.gateway.data.relay.http.ErrorResponse;
+import dev.usher.gateway.data.relay.http.message.ErrorResponse;
 import dev.usher.gateway.data.tls.PresentedCertificate;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
 import java.util.List;

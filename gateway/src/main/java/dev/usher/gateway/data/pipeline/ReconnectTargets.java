@@ -3,8 +3,7 @@ package dev.usher.gateway.data.pipeline;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.data.balance.RebalancePlanner;
-import dev.usher.gateway.data.relay.http.HttpExchange;
-import dev.usher.gateway.data.relay.http.LongLivedStreamCloser;
+import dev.usher.gateway.data.relay.http.exchange.RelayedExchange;
 import dev.usher.gateway.data.state.ClusterBalancingState;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import java.util.ArrayDeque;
@@ -21,7 +20,7 @@ final class ReconnectTargets {
 
     /// @param path tells streams from short requests; empty for WebSockets
     private record Key(ClusterName cluster, ServiceName service, String path) {
-        static Key of(HttpExchange exchange) {
+        static Key of(RelayedExchange exchange) {
             var routed = exchange.authenticated().routed();
             var head = exchange.requestHead();
             return new Key(routed.cluster().name(), routed.service(), head.isWebSocketUpgrade() ? "" : head.path());
@@ -31,7 +30,7 @@ final class ReconnectTargets {
     private record Target(DirectorRuntimeState director, long sinceNanos) {}
 
     /// Sends the next exchange that is like `moved` to `director`.
-    void add(HttpExchange moved, DirectorRuntimeState director, long now) {
+    void add(RelayedExchange moved, DirectorRuntimeState director, long now) {
         targets.compute(Key.of(moved), (_, existing) -> {
             var queue = existing == null ? new ArrayDeque<Target>() : existing;
             queue.add(new Target(director, now));
@@ -40,8 +39,8 @@ final class ReconnectTargets {
     }
 
     /// Reduces `candidates`, a bit set of indexes, to the target of `exchange`, if it has one among them.
-    long narrow(long candidates, ClusterBalancingState cluster, HttpExchange exchange) {
-        if (targets.isEmpty() || !LongLivedStreamCloser.mayBecomeStream(exchange.requestHead())) {
+    long narrow(long candidates, ClusterBalancingState cluster, RelayedExchange exchange) {
+        if (targets.isEmpty() || !exchange.requestHead().mayBecomeStream()) {
             return candidates;
         }
         var taken = new ArrayList<DirectorRuntimeState>();

@@ -11,8 +11,7 @@ import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.data.balance.RebalancePlanner;
 import dev.usher.gateway.data.balance.RebalancePlanner.StreamLoad;
 import dev.usher.gateway.data.observability.GatewayMeters;
-import dev.usher.gateway.data.relay.http.HttpExchange;
-import dev.usher.gateway.data.relay.http.LongLivedStreamCloser;
+import dev.usher.gateway.data.relay.http.exchange.RelayedExchange;
 import dev.usher.gateway.data.state.ClusterRotationReader;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
@@ -193,16 +192,16 @@ public final class StreamRebalancer {
     /// With `consistent_hash` a stream moves only to the Director that its key belongs to, and only if it is elsewhere.
     private List<Census> count(EventLoopState state) {
         var counts = new HashMap<EndpointKey, Census>();
-        for (var exchange : state.httpState.liveExchanges()) {
+        for (var exchange : state.httpState.clients.liveExchanges()) {
             var director = exchange.director();
-            if (director != null && LongLivedStreamCloser.isStream(exchange)) {
+            if (director != null && exchange.isStream()) {
                 var endpoint = new EndpointKey(
                         director, exchange.authenticated().routed().service());
                 var census = counts.computeIfAbsent(endpoint, key -> new Census(key, state.eventLoop));
                 census.streams++;
                 var home = home(
                         state, exchange.authenticated(), HashKeys.of(exchange.authenticated(), exchange.requestHead()));
-                if (LongLivedStreamCloser.canMove(exchange) && !director.equals(home)) {
+                if (exchange.canMove() && !director.equals(home)) {
                     census.movable.add((target, now) -> move(exchange, home == null ? target : null, now));
                 }
             }
@@ -230,12 +229,12 @@ public final class StreamRebalancer {
     }
 
     /// @param target null to leave that to the balancing policy
-    private void move(HttpExchange exchange, @Nullable DirectorRuntimeState target, long now) {
-        if (LongLivedStreamCloser.isStream(exchange) && LongLivedStreamCloser.canMove(exchange)) {
+    private void move(RelayedExchange exchange, @Nullable DirectorRuntimeState target, long now) {
+        if (exchange.isStream() && exchange.canMove()) {
             if (target != null) {
                 targets.add(exchange, target, now);
             }
-            LongLivedStreamCloser.move(exchange);
+            exchange.move();
         }
     }
 

@@ -17,7 +17,10 @@ record TokenUsageCollector(DataPlane dataPlane) implements TokenUsageProvider {
         return dataPlane.collect(
                 state -> {
                     var counts = new HashMap<TokenDigest, Integer>();
-                    state.httpState.liveExchanges().forEach(exchange -> count(exchange.authenticated(), counts));
+                    state.httpState
+                            .clients
+                            .liveExchanges()
+                            .forEach(exchange -> count(exchange.authenticated(), counts));
                     state.tcpExchanges.forEach(exchange -> count(exchange.authenticated(), counts));
                     return counts;
                 },

@@ -3,10 +3,8 @@ package dev.usher.gateway.data.pipeline;
 import dev.usher.foundation.address.HostLookup;
 import dev.usher.gateway.core.snapshot.DirectorTls;
 import dev.usher.gateway.data.ingress.ProcessFiles;
-import dev.usher.gateway.data.relay.http.Http1ConnectionPool;
-import dev.usher.gateway.data.relay.http.Http2ConnectionPool;
-import dev.usher.gateway.data.relay.http.HttpEventLoopState;
-import dev.usher.gateway.data.relay.http.UpstreamConnectionPool;
+import dev.usher.gateway.data.relay.http.HttpRelay;
+import dev.usher.gateway.data.relay.http.exchange.UpstreamConnectionPool;
 import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.LatencyHistogram;
@@ -34,7 +32,7 @@ final class UpstreamPools {
     /// Longer, as a server that closes an HTTP/2 connection tells which requests it has not processed.
     private static final Duration HTTP2_IDLE = Duration.ofSeconds(60);
 
-    private final HttpEventLoopState loop;
+    private final HttpRelay loop;
     private final Bootstrap bootstrap;
     private final @Nullable KeyManager clientCertificate;
     private final UpstreamConnectionPool.Limits http1Limits;
@@ -65,9 +63,9 @@ final class UpstreamPools {
         }
 
         private void createPools() {
-            http1 = new Http1ConnectionPool(loop, endpoint, http1Limits);
-            http2 = new Http2ConnectionPool(loop, endpoint, http2Limits);
-            unusualHttp2 = new Http2ConnectionPool(loop, endpoint, http2Limits);
+            http1 = loop.newHttp1Pool(endpoint, http1Limits);
+            http2 = loop.newHttp2Pool(endpoint, http2Limits);
+            unusualHttp2 = loop.newHttp2Pool(endpoint, http2Limits);
         }
 
         /// After a change of address, exchanges in flight finish on their connections, and further ones get new pools.
@@ -102,7 +100,7 @@ final class UpstreamPools {
     }
 
     UpstreamPools(
-            HttpEventLoopState loop,
+            HttpRelay loop,
             NettyResources netty,
             @Nullable KeyManager clientCertificate,
             EventLoop eventLoop,

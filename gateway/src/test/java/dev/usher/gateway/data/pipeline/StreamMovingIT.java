@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.config.RebalanceSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.relay.http.LongLivedStreamCloser;
+import dev.usher.gateway.data.relay.http.exchange.RelayedExchange;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.RawHttp2Connection;
@@ -104,11 +104,11 @@ class StreamMovingIT {
     }
 
     private static int moveAll(EventLoopState state) {
-        var movable = state.httpState.liveExchanges().stream()
-                .filter(LongLivedStreamCloser::isStream)
-                .filter(LongLivedStreamCloser::canMove)
+        var movable = state.httpState.clients.liveExchanges().stream()
+                .filter(RelayedExchange::isStream)
+                .filter(RelayedExchange::canMove)
                 .toList();
-        movable.forEach(LongLivedStreamCloser::move);
+        movable.forEach(RelayedExchange::move);
         return movable.size();
     }
 

@@ -1,6 +1,10 @@
 package dev.usher.gateway.data.relay.http;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.relay.http.grpc.GrpcErrorResponse;
+import dev.usher.gateway.data.relay.http.message.ErrorResponse;
+import dev.usher.gateway.data.relay.http.message.RpcStatus;
+import dev.usher.gateway.data.relay.http.websocket.CloseFrames;
 import dev.usher.gateway.upgrade.surface.SurfaceList;
 import java.nio.charset.StandardCharsets;
 
@@ -20,9 +24,9 @@ public final class CauseStatuses {
                     cause.code(),
                     "retry_after",
                     status != 0 && ErrorResponse.of(cause, 0).fields().containsKey("Retry-After"));
-            list.put(cause.code(), "grpc", GrpcErrorResponse.statusCode(cause));
+            list.put(cause.code(), "grpc", RpcStatus.code(cause));
             list.put(cause.code(), "retry_info", trailer.contains("grpc-status-details-bin"));
-            list.put(cause.code(), "websocket", WebSocketRelay.closeCode(cause));
+            list.put(cause.code(), "websocket", CloseFrames.closeCode(cause));
         }
         return list;
     }

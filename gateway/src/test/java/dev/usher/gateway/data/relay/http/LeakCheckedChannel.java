@@ -10,17 +10,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// A channel in memory that knows all its buffers, so that a leak fails the very input that causes it.
-final class LeakCheckedChannel extends AbstractByteBufAllocator implements AutoCloseable {
+public final class LeakCheckedChannel extends AbstractByteBufAllocator implements AutoCloseable {
 
-    final EmbeddedChannel channel = new EmbeddedChannel();
+    public final EmbeddedChannel channel = new EmbeddedChannel();
     private final List<ByteBuf> buffers = new ArrayList<>();
 
-    LeakCheckedChannel() {
+    public LeakCheckedChannel() {
         channel.config().setAllocator(this);
     }
 
     /// A buffer like one that a read returns, with the piece of `bytes` that begins at `start`.
-    ByteBuf piece(byte[] bytes, int start, int pieceBytes) {
+    public ByteBuf piece(byte[] bytes, int start, int pieceBytes) {
         return heapBuffer(pieceBytes + 16).writeBytes(bytes, start, Math.min(pieceBytes, bytes.length - start));
     }
 

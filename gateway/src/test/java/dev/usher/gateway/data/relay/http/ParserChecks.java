@@ -4,17 +4,17 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Assertions for fuzz targets, which make millions of them: AssertJ would take most of their time.
-final class ParserChecks {
+public final class ParserChecks {
 
     private ParserChecks() {}
 
-    static void requireEqual(String what, @Nullable Object actual, @Nullable Object expected) {
+    public static void requireEqual(String what, @Nullable Object actual, @Nullable Object expected) {
         if (!Objects.equals(actual, expected)) {
             throw new AssertionError(what + ": " + actual + " (expected: " + expected + ")");
         }
     }
 
-    static void requireAtMost(String what, long actual, long limit) {
+    public static void requireAtMost(String what, long actual, long limit) {
         if (actual > limit) {
             throw new AssertionError(what + ": " + actual + " (expected: at most " + limit + ")");
         }

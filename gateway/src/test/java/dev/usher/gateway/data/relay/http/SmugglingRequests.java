@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// Malformed and ambiguous requests, known from attacks on HTTP parsers, and unusual but valid ones.
-final class SmugglingRequests {
+public final class SmugglingRequests {
 
     private SmugglingRequests() {}
 
-    static List<String> requestLines() {
+    public static List<String> requestLines() {
         return List.of(
                 "GET  / HTTP/1.1",
                 "GET /  HTTP/1.1",
@@ -75,7 +75,7 @@ final class SmugglingRequests {
                 "GET //a@b HTTP/1.1 HTTP/1.1");
     }
 
-    static List<String> fields() {
+    public static List<String> fields() {
         return List.of(
                 "X-A : b",
                 "X-A\t: b",
@@ -127,7 +127,7 @@ final class SmugglingRequests {
                 "Content-Length: 0");
     }
 
-    static List<String> framings() {
+    public static List<String> framings() {
         var lengths = Stream.of(
                 "+5",
                 "-1",
@@ -220,7 +220,7 @@ final class SmugglingRequests {
                 "identity\r\nTransfer-Encoding: chunked");
     }
 
-    static List<String> heads() {
+    public static List<String> heads() {
         return List.of(
                 "GET / HTTP/1.1\r\n\r\n",
                 "GET / HTTP/1.1\r\nX-A: b\r\n\r\n",
@@ -259,7 +259,7 @@ final class SmugglingRequests {
                 "<34>1 2026-01-01T00:00:00Z host app - - - syslog\n\n");
     }
 
-    static List<String> chunks() {
+    public static List<String> chunks() {
         return List.of(
                 "\r\nabc\r\n0\r\n\r\n",
                 "x\r\nabc\r\n0\r\n\r\n",
@@ -300,7 +300,7 @@ final class SmugglingRequests {
                 "\u00b2\r\nab\r\n0\r\n\r\n");
     }
 
-    static List<String> trailers() {
+    public static List<String> trailers() {
         return List.of(
                 "X-A : b",
                 " X-A: b",
@@ -315,7 +315,7 @@ final class SmugglingRequests {
                 "X: " + "y".repeat(9000));
     }
 
-    static List<String> unusualButValid() {
+    public static List<String> unusualButValid() {
         return List.of(
                 "\r\nGET / HTTP/1.1\r\nHost: a\r\n\r\n",
                 "\r\n\r\nGET / HTTP/1.1\r\nHost: a\r\n\r\n",

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.core.config.ListenerLimits;
 import dev.usher.gateway.core.config.ListenerTimeouts;
+import dev.usher.gateway.data.relay.http.h2.frame.Http2FrameWriter;
+import dev.usher.gateway.data.relay.http.message.UnfinishedInputBudget;
 import dev.usher.gateway.testkit.SampleExchanges;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -13,7 +15,6 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ class StrangerFloodTest {
     private static final String HEAD = "GET / HTTP/1.1\r\nHost: a\r\n";
     private static final String LARGE = HEAD + "A: " + "a".repeat(16_000);
 
-    private final HttpEventLoopState loop = new HttpEventLoopState(new FakeTicker(), new Random(7), 100_000);
+    private final HttpRelay relay = TestRelays.create(new FakeTicker(), 100_000);
     private final List<EmbeddedChannel> connections = new ArrayList<>();
 
     @AfterEach
@@ -49,7 +50,7 @@ class StrangerFloodTest {
     void unfinishedHeaderBlocksOfHttp2CountToo() {
         var settings = "\0\0\0\4\0\0\0\0\0";
         var headersWithoutEnd = "\0\100\0\1\0\0\0\0\1" + "a".repeat(16_384);
-        var start = new String(Http2Connection.PREFACE, US_ASCII) + settings + headersWithoutEnd;
+        var start = Http2FrameWriter.PREFACE + settings + headersWithoutEnd;
 
         assertThat(received(send(start)) + received(send(start)) + received(send(start)))
                 .doesNotContain(UnfinishedInputBudget.EXHAUSTED);
@@ -69,9 +70,8 @@ class StrangerFloodTest {
     }
 
     private EmbeddedChannel send(String text) {
-        var connection = new EmbeddedChannel(new Http1DownstreamHandler(
-                loop,
-                new RejectingCallbacks(),
+        var connection = new EmbeddedChannel(relay.newClientHandler(
+                new RejectingStages().all(),
                 SampleExchanges.listenerSettings(
                         new ListenerLimits(1, 1, 32 * 1024, Long.MAX_VALUE),
                         new ListenerTimeouts(LIMIT, LIMIT, LIMIT, LIMIT, LIMIT)),

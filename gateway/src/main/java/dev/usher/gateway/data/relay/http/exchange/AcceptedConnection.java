@@ -1,0 +1,30 @@
+package dev.usher.gateway.data.relay.http.exchange;
+
+import dev.usher.gateway.core.exchange.RejectionCause;
+import org.jspecify.annotations.Nullable;
+
+/// What a listener knows and limits of one client connection.
+public interface AcceptedConnection {
+
+    /// Whether `listener` has accepted the connection. The relay does not know the type of listeners.
+    boolean belongsTo(Object listener);
+
+    /// The header line that tells Directors of the client's certificate; empty if it has none.
+    byte[] clientCertificateLine();
+
+    /// Whether the connection began with settings or a certificate that no longer hold, so that the client should
+    /// open another.
+    boolean isOutdated();
+
+    /// Whether the connection is outdated, or the gateway is shutting down.
+    boolean closesAfterResponse();
+
+    /// Counts one more request at the same time on this connection against the limits for connections.
+    ///
+    /// @return null, or which limit is reached
+    @Nullable
+    RejectionCause tryAddRequest();
+
+    /// Called when fewer requests share the connection.
+    void removeRequests(int count);
+}

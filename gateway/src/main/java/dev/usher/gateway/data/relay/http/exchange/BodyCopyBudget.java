@@ -1,0 +1,30 @@
+package dev.usher.gateway.data.relay.http.exchange;
+
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+
+/// Limits the memory for large bodies that are kept only so that their requests can be repeated. *Thread-safe:* all
+/// event loops share one atomic number, because one loop's part could be less than one body.
+public final class BodyCopyBudget {
+    private final long bytesMax;
+    private final BooleanSupplier memoryPlentiful;
+    private final AtomicLong usedBytes = new AtomicLong();
+
+    /// @param memoryPlentiful nothing is granted while it is false
+    public BodyCopyBudget(long bytesMax, BooleanSupplier memoryPlentiful) {
+        this.bytesMax = bytesMax;
+        this.memoryPlentiful = memoryPlentiful;
+    }
+
+    boolean tryTake(int bytes) {
+        boolean granted = usedBytes.addAndGet(bytes) <= bytesMax && memoryPlentiful.getAsBoolean();
+        if (!granted) {
+            release(bytes);
+        }
+        return granted;
+    }
+
+    void release(int bytes) {
+        usedBytes.addAndGet(-bytes);
+    }
+}

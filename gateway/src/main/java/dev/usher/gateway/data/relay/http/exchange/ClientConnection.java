@@ -1,0 +1,24 @@
+package dev.usher.gateway.data.relay.http.exchange;
+
+import java.util.function.Consumer;
+
+/// A client's connection, as its event loop sees it. *Confined to one event loop.*
+public interface ClientConnection {
+
+    /// Calls `action` with each exchange; some may have ended.
+    void forEachExchange(Consumer<RelayedExchange> action);
+
+    /// Bytes in buffers that were received and not yet sent on or processed.
+    long pendingBytes();
+
+    /// Ends what has taken too long.
+    ///
+    /// @param memoryShort whether buffer memory is short, so that clients which do not read get less time
+    void checkTimeout(long now, boolean memoryShort);
+
+    /// Whether it is open, and the head of its first request has not arrived yet.
+    boolean awaitsFirstRequest();
+
+    /// Closes the connection if it has no exchange. If it has, the last response tells the client to close it.
+    void closeWhenIdle();
+}

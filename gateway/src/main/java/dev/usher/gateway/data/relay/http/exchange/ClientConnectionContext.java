@@ -1,0 +1,32 @@
+package dev.usher.gateway.data.relay.http.exchange;
+
+import dev.usher.gateway.core.config.ListenerSettings;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.relay.http.message.ForwardingHeaders;
+
+/// What all exchanges of one client connection share.
+///
+/// @param peer the address at the other end of the connection, or the one in its PROXY header
+public record ClientConnectionContext(
+        HttpEventLoopState loop,
+        RequestStages stages,
+        ListenerSettings settings,
+        IpAddress peer,
+        ForwardingHeaders forwardingHeaders) {
+
+    public ClientConnectionContext(
+            HttpEventLoopState loop, RequestStages stages, ListenerSettings settings, IpAddress peer) {
+        this(
+                loop,
+                stages,
+                settings,
+                peer,
+                ForwardingHeaders.of(peer, settings, stages.connection()::clientCertificateLine));
+    }
+
+    /// Records that the gateway closes the connection outside a request.
+    public void recordClose(RejectionCause cause) {
+        stages.recorder().onEnded(cause);
+    }
+}

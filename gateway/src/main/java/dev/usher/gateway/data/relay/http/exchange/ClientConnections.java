@@ -1,0 +1,146 @@
+package dev.usher.gateway.data.relay.http.exchange;
+
+import dev.usher.gateway.core.exchange.RejectionCause;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/// The client connections of one event loop, and the exchanges in flight on them. *Confined to one event loop.*
+///
+/// Timeouts are checked periodically for all connections, so a request needs no timer.
+public final class ClientConnections {
+
+    /// Time between the ends of two WebSockets that need not end at once.
+    private static final long CLOSE_PACE_NANOS = Duration.ofMillis(5).toNanos();
+
+    private final HttpEventLoopState loop;
+    private final ArrayList<Registration> connections = new ArrayList<>();
+    private int awaitingProxyHeader;
+    private long pendingBytes;
+    private long reportedPendingBytes;
+
+    public ClientConnections(HttpEventLoopState loop) {
+        this.loop = loop;
+    }
+
+    /// Closes connections and ends exchanges whose timeout expired; to be called a few times a second.
+    ///
+    /// @param memoryShort whether buffer memory is short, so that clients which do not read get less time
+    /// @param newHeldBytesMax how many bytes of one connection may wait for slow Directors
+    public void checkTimeouts(boolean memoryShort, int newHeldBytesMax) {
+        loop.heldBytesMax = newHeldBytesMax;
+        long now = loop.readClock();
+        pendingBytes = 0;
+        forEachConnection(connection -> {
+            pendingBytes += connection.pendingBytes();
+            connection.checkTimeout(now, memoryShort);
+        });
+    }
+
+    /// Change of the bytes in buffers, as of the last timeout check, since the previous call.
+    public long takePendingBytesChange() {
+        long difference = pendingBytes - reportedPendingBytes;
+        reportedPendingBytes = pendingBytes;
+        return difference;
+    }
+
+    public void closeIdle() {
+        forEachConnection(ClientConnection::closeWhenIdle);
+    }
+
+    /// The same for the connections that pass `filter`.
+    public void closeIdle(Predicate<AcceptedConnection> filter) {
+        connections.stream()
+                .filter(registration -> filter.test(registration.accepted))
+                .toList()
+                .forEach(registration -> registration.connection.closeWhenIdle());
+    }
+
+    /// Calls `action` with each connection; it may close that one.
+    private void forEachConnection(Consumer<ClientConnection> action) {
+        for (int i = connections.size() - 1; i >= 0; i--) {
+            action.accept(connections.get(i).connection);
+        }
+    }
+
+    /// The exchanges in flight.
+    ///
+    /// Finding those of a token or a Director walks all connections: rare, where an index would cost every
+    /// exchange.
+    public List<RelayedExchange> liveExchanges() {
+        var live = new ArrayList<RelayedExchange>();
+        for (var registration : connections) {
+            registration.connection.forEachExchange(exchange -> {
+                if (exchange.isLive()) {
+                    live.add(exchange);
+                }
+            });
+        }
+        return live;
+    }
+
+    /// Cuts the exchanges in flight that match `filter`, and returns how many.
+    public int cut(Predicate<RelayedExchange> filter, RejectionCause cause) {
+        var matching = liveExchanges().stream().filter(filter).toList();
+        matching.forEach(exchange -> exchange.cut(cause));
+        return matching.size();
+    }
+
+    /// Closes the WebSockets that match `filter`: slowly, so that their clients do not all reconnect at once.
+    public void closeWebSockets(Predicate<RelayedExchange> filter, RejectionCause cause) {
+        long delayNanos = 0;
+        for (var exchange : liveExchanges()) {
+            if (exchange.isWebSocket() && filter.test(exchange)) {
+                exchange.cutAfter(delayNanos, cause);
+                delayNanos += CLOSE_PACE_NANOS;
+            }
+        }
+    }
+
+    public int connections() {
+        return connections.size();
+    }
+
+    /// Counts connections that have no HTTP handler yet, so that a shutdown waits for their first request too.
+    public void addAwaitingProxyHeader(int change) {
+        awaitingProxyHeader += change;
+    }
+
+    public int connectionsAwaitingFirstRequest() {
+        return awaitingProxyHeader
+                + (int) connections.stream()
+                        .filter(registration -> registration.connection.awaitsFirstRequest())
+                        .count();
+    }
+
+    /// The place of a connection in the list.
+    public static final class Registration {
+
+        private final ClientConnection connection;
+        private final AcceptedConnection accepted;
+        private int index;
+
+        private Registration(ClientConnection connection, AcceptedConnection accepted, int index) {
+            this.accepted = accepted;
+            this.connection = connection;
+            this.index = index;
+        }
+    }
+
+    public Registration add(ClientConnection connection, AcceptedConnection accepted) {
+        var registration = new Registration(connection, accepted, connections.size());
+        connections.add(registration);
+        return registration;
+    }
+
+    /// Moves the last connection to the free place in the list.
+    public void remove(Registration registration) {
+        var last = connections.removeLast();
+        if (!last.equals(registration)) {
+            connections.set(registration.index, last);
+            last.index = registration.index;
+        }
+    }
+}

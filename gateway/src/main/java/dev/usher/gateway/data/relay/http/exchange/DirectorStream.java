@@ -1,0 +1,35 @@
+package dev.usher.gateway.data.relay.http.exchange;
+
+import dev.usher.gateway.data.relay.bytes.RelaySink;
+import dev.usher.gateway.data.relay.http.message.BodySink;
+import dev.usher.gateway.data.relay.http.message.HttpHead;
+
+/// The Director's side of one exchange, in the protocol that the Director speaks: takes the request from its
+/// [HttpExchange], and passes the response to it.
+public interface DirectorStream extends BodySink, RelaySink {
+
+    /// Writes the head of a request; its body follows.
+    ///
+    /// @param bodyBytesHere how many bytes of the body follow at once
+    void startRequest(HttpExchange exchange, HttpHead request, int bodyBytesHere);
+
+    /// Resumes or pauses reading what the Director sends.
+    void setReading(boolean enabled);
+
+    /// Whether the Director takes more than a few bytes now.
+    boolean isWritable();
+
+    /// Bytes written and not sent yet.
+    long pendingBytes();
+
+    /// Bytes of the response's body that were received, with their framing.
+    long receivedBytes();
+
+    /// Whether the protocol lets a Director tell that it has not processed a request, which another one may then get.
+    boolean reportsUnprocessed();
+
+    /// Detaches the exchange, which later responses do not reach.
+    ///
+    /// @param requestComplete whether the Director has received the whole request
+    void release(boolean requestComplete);
+}

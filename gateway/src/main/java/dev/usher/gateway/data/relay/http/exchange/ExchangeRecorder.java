@@ -1,0 +1,31 @@
+package dev.usher.gateway.data.relay.http.exchange;
+
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.explain.DecisionRecord;
+
+/// Counts and logs the exchanges of one connection, and its end.
+public interface ExchangeRecorder {
+
+    /// Whether the access log is on, which needs exact times.
+    boolean accessLogEnabled();
+
+    /// Whether method, path and request id are needed when an exchange ends.
+    boolean recordsRequests();
+
+    /// Logs an error of the gateway itself.
+    ///
+    /// @return the cause by which the exchange ends
+    RejectionCause onInternalError(Throwable error);
+
+    /// Counts and logs an ended exchange.
+    void onEnded(ExchangeSummary summary);
+
+    /// Called when the gateway closed a connection outside a request.
+    void onEnded(RejectionCause cause);
+
+    /// Counts a closed connection.
+    void onDisconnected();
+
+    /// What was decided so far about an exchange in flight.
+    DecisionRecord liveRecord(ExchangeSummary summary);
+}

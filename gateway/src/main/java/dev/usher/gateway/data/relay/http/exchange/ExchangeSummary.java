@@ -1,0 +1,306 @@
+package dev.usher.gateway.data.relay.http.exchange;
+
+import dev.usher.gateway.core.exchange.AccessLogEntry.Timings;
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.exchange.RequestSpan;
+import dev.usher.gateway.core.exchange.RoutedExchange;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.relay.http.message.HttpHead;
+import dev.usher.gateway.data.relay.http.message.RpcStatus;
+import dev.usher.gateway.data.state.DirectorChoice;
+import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.state.LatencyHistogram;
+import dev.usher.gateway.data.state.TrafficCounters;
+import dev.usher.gateway.data.state.TrafficCounters.Count;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Timings, byte counts and outcome of one exchange, for metrics and the access log. Its exchange fills in
+/// what its fields say. *Confined to one event loop.*
+public final class ExchangeSummary {
+    /// A method may be as long as the whole head, and thousands are kept for `explain` and in spans.
+    private static final int METHOD_LENGTH_MAX = 32;
+
+    /// UNKNOWN, RESOURCE_EXHAUSTED, INTERNAL and UNAVAILABLE.
+    private static final Set<Integer> GRPC_REFUSALS = Set.of(2, 8, 13, 14);
+
+    private static final int GRPC_UNAVAILABLE = 14;
+
+    /// The client's address, as reported by trusted proxies.
+    IpAddress source;
+
+    private @Nullable String method;
+    private @Nullable String path;
+    private final String protocol;
+    private final long startedNanos;
+    private final long headCompleteNanos;
+    private final boolean grpc;
+
+    private @Nullable String requestId;
+    private @Nullable DirectorChoice choice;
+    private @Nullable RequestSpan span;
+
+    @Nullable
+    AuthenticatedExchange authenticated;
+
+    @Nullable
+    RoutedExchange rejectedRoute;
+
+    @Nullable
+    RejectionCause cause;
+
+    @Nullable
+    String detail;
+
+    @Nullable
+    DirectorRuntimeState director;
+
+    long authorisedNanos = -1;
+    long connectedNanos = -1;
+    long respondedNanos = -1;
+    long endedNanos;
+    long bytesIn;
+    long bytesOut;
+    int status;
+
+    private @Nullable Integer grpcStatus;
+
+    /// Whether the Director answered a gRPC call with UNAVAILABLE and did not say when to try again.
+    boolean grpcUnavailable;
+
+    /// Whether the Director answered to the end, or both sides closed the WebSocket.
+    boolean completed;
+
+    /// Whether the Director has said that it did not process the current attempt.
+    boolean unprocessed;
+
+    /// Whether the response has server-sent events.
+    boolean eventStream;
+
+    private int retries;
+
+    /// Null until the exchange is authorised.
+    private @Nullable TrafficCounters traffic;
+
+    /// Of the endpoint that was tried last.
+    private @Nullable LatencyHistogram latency;
+
+    ExchangeSummary(HttpHead request, IpAddress peer, boolean usesTls, long startedNanos, long headCompleteNanos) {
+        this.source = peer;
+        this.protocol = protocol(request, usesTls);
+        this.startedNanos = startedNanos;
+        this.headCompleteNanos = headCompleteNanos;
+        this.grpc = request.isGrpc;
+    }
+
+    private static String protocol(HttpHead request, boolean usesTls) {
+        if (request.isHttp2) {
+            return usesTls ? "HTTP/2 TLS" : "HTTP/2";
+        }
+        if (request.isHttp10) {
+            return usesTls ? "HTTP/1.0 TLS" : "HTTP/1.0";
+        }
+        return usesTls ? "HTTP/1.1 TLS" : "HTTP/1.1";
+    }
+
+    /// Creates the strings that only recorded requests need.
+    void keepRequestLine(HttpHead request) {
+        if (request.methodEnd > 0) {
+            method = request.method(METHOD_LENGTH_MAX);
+            path = request.path();
+            requestId = request.requestId();
+        }
+    }
+
+    /// Null until the request is authorised.
+    public @Nullable AuthenticatedExchange authenticatedOrNull() {
+        return authenticated;
+    }
+
+    /// What is known of its route; null when it ended before its cluster was known.
+    public @Nullable RoutedExchange routed() {
+        return authenticated == null ? rejectedRoute : authenticated.routed();
+    }
+
+    /// Records a Director that could not be connected; another one may be tried.
+    public void connectFailed(DirectorRuntimeState newDirector, String reason) {
+        director = newDirector;
+        detail = reason;
+    }
+
+    /// Says more about the cause that the exchange is about to end with.
+    public void setDetail(String text) {
+        detail = text;
+    }
+
+    public void setCause(RejectionCause newCause) {
+        cause = newCause;
+    }
+
+    public void setCompleted(boolean delivered) {
+        completed = delivered;
+    }
+
+    /// @param withDetails which say when to try again: then the Director is only busy
+    public void setGrpcStatus(int code, boolean withDetails) {
+        grpcStatus = code;
+        grpcUnavailable = code == GRPC_UNAVAILABLE && !withDetails;
+    }
+
+    public void setChoice(DirectorChoice latest) {
+        choice = latest;
+    }
+
+    /// The latest choice of a Director; null before the first.
+    public @Nullable DirectorChoice choice() {
+        return choice;
+    }
+
+    public void setSpan(RequestSpan started) {
+        span = started;
+    }
+
+    /// Null unless the request is traced.
+    public @Nullable RequestSpan span() {
+        return span;
+    }
+
+    public long startedNanos() {
+        return startedNanos;
+    }
+
+    public void countRetry() {
+        retries++;
+        count(Count.RETRIED);
+    }
+
+    /// Counts the exchange in `counters`, and from now on what happens to it.
+    public void countStart(TrafficCounters counters, HttpHead request) {
+        traffic = counters;
+        count(grpc || request.isWebSocketUpgrade() ? Count.STREAMS_IN : Count.REQUESTS_IN);
+    }
+
+    public void recordLatencyIn(LatencyHistogram histogram) {
+        latency = histogram;
+    }
+
+    void onResponseStart(int newStatus, long now, RelayedRequest request) {
+        status = newStatus;
+        respondedNanos = now;
+        if (traffic != null && request.complete()) {
+            traffic.recordWait(now - request.completeNanos());
+            if (latency != null && cause == null) {
+                // Time spent on earlier attempts is not this Director's.
+                latency.record(Math.min(now - request.completeNanos(), now - connectedNanos));
+            }
+        }
+    }
+
+    /// Called when a Director that got the request no longer serves it.
+    void onAttemptEnd() {
+        if (!completed && !unprocessed) {
+            count(Count.POSSIBLY_DUPLICATED);
+        }
+        unprocessed = false;
+    }
+
+    /// An exchange that its client abandoned is neither handed over nor failed.
+    void onEnd(long now) {
+        endedNanos = now;
+        if (isServerError() || cause != null && !completed) {
+            count(Count.FAILED);
+        } else if (completed) {
+            count(Count.HANDED_OVER);
+        }
+    }
+
+    /// Whether the Director has answered that it is busy or has failed, as opposed to a mistake in the request.
+    boolean isRefusal() {
+        return completed
+                && (status == 429 || status >= 500 || grpcStatus != null && GRPC_REFUSALS.contains(grpcStatus));
+    }
+
+    private boolean isServerError() {
+        return status >= 500 || grpcUnavailable;
+    }
+
+    private void count(Count count) {
+        if (traffic != null) {
+            traffic.increment(count);
+        }
+    }
+
+    /// The client's address, as reported by trusted proxies.
+    public IpAddress source() {
+        return source;
+    }
+
+    /// Null when requests are not recorded, or the head could not be parsed.
+    public @Nullable String method() {
+        return method;
+    }
+
+    /// The path without its query; null when [#method()] is.
+    public @Nullable String path() {
+        return path;
+    }
+
+    public String protocol() {
+        return protocol;
+    }
+
+    public @Nullable String requestId() {
+        return requestId;
+    }
+
+    /// Why it was rejected or ended early; null for a regular end.
+    public @Nullable RejectionCause cause() {
+        return cause;
+    }
+
+    /// Explains the cause in plain text.
+    public @Nullable String detail() {
+        return detail;
+    }
+
+    /// The Director that was tried last; null when none was.
+    public @Nullable DirectorRuntimeState director() {
+        return director;
+    }
+
+    /// The response's status; 0 when none was sent.
+    public int status() {
+        return status;
+    }
+
+    /// The status of a gRPC call; null when none was sent.
+    public @Nullable Integer grpcStatus() {
+        return grpc && cause != null ? Integer.valueOf(RpcStatus.code(cause)) : grpcStatus;
+    }
+
+    public long bytesIn() {
+        return bytesIn;
+    }
+
+    public long bytesOut() {
+        return bytesOut;
+    }
+
+    public int retries() {
+        return retries;
+    }
+
+    public long totalNanos() {
+        return endedNanos - startedNanos;
+    }
+
+    /// Duration of each stage; -1 for stages that were not reached.
+    public Timings timings() {
+        return new Timings(
+                authorisedNanos == -1 ? -1 : authorisedNanos - headCompleteNanos,
+                connectedNanos == -1 ? -1 : connectedNanos - authorisedNanos,
+                respondedNanos == -1 || connectedNanos == -1 ? -1 : respondedNanos - connectedNanos,
+                totalNanos());
+    }
+}

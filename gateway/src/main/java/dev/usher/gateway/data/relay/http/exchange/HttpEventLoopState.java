@@ -1,0 +1,71 @@
+package dev.usher.gateway.data.relay.http.exchange;
+
+import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.data.relay.http.message.AccessTokenExtractor;
+import dev.usher.gateway.data.relay.http.message.HttpHead;
+import dev.usher.gateway.data.relay.http.message.UnfinishedInputBudget;
+import java.util.ArrayDeque;
+import java.util.random.RandomGenerator;
+
+/// The clock, the budgets and the reused heads that the connections of one event loop share. *Confined to one event
+/// loop.*
+public final class HttpEventLoopState {
+
+    /// Heads that are kept for reuse.
+    private static final int SPARE_HEADS_MAX = 256;
+
+    /// The head that is being parsed.
+    public HttpHead requestHead = new HttpHead(true);
+
+    private final ArrayDeque<HttpHead> spareHeads = new ArrayDeque<>();
+    public final HttpHead responseHead = new HttpHead(false);
+
+    public final UnusualRequestDetector unusualRequests = new UnusualRequestDetector();
+    final AccessTokenExtractor credential = new AccessTokenExtractor();
+    public final UnfinishedInputBudget unfinishedInput;
+    final BodyCopyBudget bodyCopies;
+    public final RandomGenerator random;
+    public final Ticker ticker;
+
+    private long lastNanos;
+
+    /// How many bytes of one HTTP/2 connection may wait for slow Directors.
+    public int heldBytesMax;
+
+    public HttpEventLoopState(Ticker ticker, RandomGenerator random, int heldBytesMax, BodyCopyBudget bodyCopies) {
+        this.bodyCopies = bodyCopies;
+        this.ticker = ticker;
+        this.random = random;
+        this.heldBytesMax = heldBytesMax;
+        this.unfinishedInput = new UnfinishedInputBudget(heldBytesMax);
+        this.lastNanos = ticker.nanos();
+    }
+
+    /// Reads the clock; every handler does so when it begins to read, so that [#lastNanos] is exact enough for
+    /// timeouts.
+    public long readClock() {
+        lastNanos = ticker.nanos();
+        return lastNanos;
+    }
+
+    /// When the clock was read last: at the beginning of the current event, or for a rare one up to 100 ms ago, when
+    /// timeouts were checked. Reading it a dozen times for each request would take 5 % of the CPU time.
+    public long lastNanos() {
+        return lastNanos;
+    }
+
+    /// Gives the head that was parsed last to its exchange, which returns it with [#recycle].
+    HttpHead takeRequestHead() {
+        var taken = requestHead;
+        var spare = spareHeads.pollLast();
+        requestHead = spare == null ? new HttpHead(true) : spare;
+        return taken;
+    }
+
+    /// Takes back the head of an ended exchange.
+    void recycle(HttpHead head) {
+        if (head.hasFullSize() && spareHeads.size() < SPARE_HEADS_MAX) {
+            spareHeads.addLast(head);
+        }
+    }
+}

@@ -1,0 +1,301 @@
+package dev.usher.gateway.data.relay.http.exchange;
+
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.exchange.StageResult;
+import dev.usher.gateway.data.relay.http.message.BodySink;
+import dev.usher.gateway.data.relay.http.message.ErrorResponse;
+import dev.usher.gateway.data.relay.http.message.ForwardingHeaders;
+import dev.usher.gateway.data.relay.http.message.HttpHead;
+import dev.usher.gateway.data.relay.http.message.RefusalStyle;
+import dev.usher.gateway.data.state.InFlightSlot;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// One request and its response, from the parsed request head to the access log or to an open WebSocket.
+///
+/// A request is retried on another Director only while none of it was sent, or when it is idempotent or unprocessed
+/// and still in memory; never after a byte of the response was sent to the client, and not on a third Director after
+/// two failed with it. *Confined to one event loop.*
+public final class HttpExchange extends RelayedExchange {
+
+    /// An exchange passes through these in order, but may end at any time.
+    private enum State {
+        AUTHORISING,
+        /// The body is held until a Director is connected. A retry returns here.
+        CONNECTING,
+        AWAITING_RESPONSE,
+        /// The client has got the head of the Director's response, so the request cannot be retried.
+        RESPONDING,
+        /// It was logged, or continues as an [UpgradedExchange].
+        ENDED
+    }
+
+    public final boolean headRequest;
+    private final TriedDirectors triedDirectors = new TriedDirectors();
+    private State state = State.AUTHORISING;
+    private int bodyBytesHere;
+    private @Nullable SlowClientDetector slowClient;
+
+    /// Why the response counts as a failure of the Director; null if it does not.
+    private @Nullable String failureReason;
+
+    /// Takes over the head that was parsed last.
+    public HttpExchange(
+            ClientStream client, ClientConnectionContext context, long startedNanos, long headCompleteNanos) {
+        super(client, context, startedNanos, headCompleteNanos);
+        this.headRequest = request.head().methodIs("HEAD");
+        if (stages().recorder().recordsRequests()) {
+            summary.keepRequestLine(request.head());
+        }
+    }
+
+    @Override
+    public boolean isLive() {
+        return state != State.AUTHORISING && state != State.ENDED;
+    }
+
+    @Override
+    protected boolean hasEnded() {
+        return state == State.ENDED;
+    }
+
+    @Override
+    protected boolean isWebSocket() {
+        return false;
+    }
+
+    public ForwardingHeaders forwardingHeaders() {
+        return context.forwardingHeaders();
+    }
+
+    public TriedDirectors triedDirectors() {
+        return triedDirectors;
+    }
+
+    /// Where the client's stream writes the request's body.
+    public BodySink requestBody() {
+        return request;
+    }
+
+    /// Authorises the request and requests a connection to a Director. The body may follow at once.
+    ///
+    /// @param bodyBytes how many bytes of the body were received with the head
+    public void start(int bodyBytes) {
+        if (request.head().contentLength > context.settings().limits().bodyBytes()) {
+            reject(RejectionCause.BODY_TOO_LARGE);
+            return;
+        }
+        bodyBytesHere = bodyBytes;
+        switch (judge(false)) {
+            case StageResult.Rejected<AuthenticatedExchange>(var cause, var routed) -> {
+                summary.rejectedRoute = routed;
+                reject(cause);
+            }
+            case StageResult.Passed<AuthenticatedExchange>(var result) -> {
+                state = State.CONNECTING;
+                summary.authenticated = result;
+                summary.authorisedNanos = now();
+                if (!context.settings().http().forwardsCredentials()) {
+                    context.loop().credential.hideFromDirector(request.head(), result.token() != null);
+                }
+                client.onAuthorised();
+                stages().dispatcher().connectUpstream(this);
+            }
+        }
+    }
+
+    /// Sends what was received of the request; called when a Director is connected.
+    public void onConnected(DirectorStream stream, InFlightSlot taken) {
+        if (state == State.ENDED) {
+            taken.release(false);
+            stream.release(true);
+            return;
+        }
+        state = State.AWAITING_RESPONSE;
+        cancelObsoleteCut();
+        director = stream;
+        slot = taken;
+        summary.director = taken.director();
+        summary.connectedNanos = now();
+        stream.startRequest(this, request.head(), request.heldBytes() == 0 ? bodyBytesHere : request.heldBytes());
+        request.sendTo(stream, stream.reportsUnprocessed());
+        client.onDirectorConnected(stream.isWritable());
+    }
+
+    public boolean waitsForConnection() {
+        return state == State.CONNECTING;
+    }
+
+    /// Forwards the head of the final response.
+    ///
+    /// @param lengthKnown whether the head says how long the body is, or that there is none
+    /// @param responseBytesHere how many bytes of the body were received with it
+    public void onResponseHead(HttpHead response, boolean lengthKnown, int responseBytesHere) {
+        state = State.RESPONDING;
+        onResponseStart(response.status);
+        summary.eventStream = !lengthKnown && request.head().methodIs("GET") && response.isEventStream();
+        request.releaseCopy();
+        if (isServerFailure(response.status) && !response.hasField("retry-after")) {
+            failureReason = "answered " + response.status;
+        }
+        client.writeResponseHead(response, lengthKnown, responseBytesHere);
+    }
+
+    private void onResponseStart(int status) {
+        postponeCut();
+        summary.onResponseStart(status, now(), request);
+    }
+
+    /// 502 to 504 count as failures of the Director; with Retry-After it is only busy, which is neither a
+    /// failure nor a success.
+    private static boolean isServerFailure(int status) {
+        return status >= 502 && status <= 504;
+    }
+
+    public void onResponseEnd() {
+        summary.completed = true;
+        if (slot != null) {
+            slot.endpoint().recordResponse(summary.isRefusal());
+        }
+        if (failureReason != null) {
+            reportFailure(failureReason);
+        } else if (slot != null && !isServerFailure(summary.status) && !summary.grpcUnavailable) {
+            slot.endpoint().recordSuccess();
+        }
+        client.flush();
+        finish(false, request.complete());
+        client.onExchangeEnd();
+    }
+
+    /// Whether the request might break a connection that it shares with others.
+    public boolean isUnusual() {
+        return context.loop().unusualRequests.isUnusual(request.head(), summary.source);
+    }
+
+    /// Hands both sides over to the WebSocket that the Director has agreed to.
+    public UpgradedExchange upgrade(HttpHead response) {
+        state = State.RESPONDING;
+        onResponseStart(response.status);
+        Objects.requireNonNull(slot).endpoint().recordSuccess();
+        slot.setIdle(true);
+        request.compactHead();
+        var webSocket = client.upgrade();
+        state = State.ENDED;
+        slot = null;
+        director = null;
+        return webSocket;
+    }
+
+    @Override
+    protected void onDirectorLost(RejectionCause cause, ResponseFailure kind) {
+        boolean mayRepeat = triedDirectors.recordFailure(kind) && state != State.RESPONDING && request.mayRepeat(kind);
+        if (mayRepeat
+                && (triedDirectors.isFreeRepeat(kind) || stages().dispatcher().tryWithdrawRetry(this))) {
+            state = State.CONNECTING;
+            stages().dispatcher().connectUpstream(this);
+        } else {
+            reject(cause);
+        }
+    }
+
+    @Override
+    public void checkDeadlines(long now) {
+        boolean onlyWaits = request.complete() && state != State.RESPONDING;
+        request.expireCopy(now);
+        if (slot != null && director != null) {
+            slot.recordProgress(
+                    client.receivedBytes(), director.receivedBytes(), onlyWaits || director.pendingBytes() > 0);
+            slowClient = slowClient == null ? new SlowClientDetector(context.settings(), client, now) : slowClient;
+            var problem = slowClient.check(request, director.receivedBytes(), now);
+            if (problem != null) {
+                reject(RejectionCause.SLOW_CLIENT, problem);
+            }
+        }
+        // If it were cut while it only waits, the client would repeat a request that the Director is processing.
+        var due = isLive() && !onlyWaits ? takeDueCut(now) : null;
+        if (due != null) {
+            cut(due);
+        }
+    }
+
+    /// A gRPC call with a deadline ends by itself.
+    @Override
+    public boolean isStream() {
+        return state == State.RESPONDING
+                && (summary.eventStream
+                        || client.isGrpcStream() && !request.head().hasField("grpc-timeout"));
+    }
+
+    /// Some gRPC clients report a partial message as INTERNAL, and do not retry.
+    @Override
+    public boolean canMove() {
+        var grace = authenticated().routed().cluster().rebalance().grace();
+        return !client.isWithinGrpcMessage()
+                && pendingBytes() == 0
+                && context.loop().lastNanos() - summary.authorisedNanos >= grace.toNanos();
+    }
+
+    /// An event stream ends regularly.
+    @Override
+    public void move() {
+        if (summary.eventStream) {
+            summary.cause = RejectionCause.REBALANCED;
+            client.end(BodySink.NO_TRAILER);
+            onResponseEnd();
+        } else {
+            super.move();
+        }
+    }
+
+    @Override
+    public void onClientDisconnect() {
+        if (state != State.ENDED) {
+            summary.detail = "client disconnected";
+            finish(false, false);
+        }
+    }
+
+    /// Answers with an error response if none was started, else ends the client's stream.
+    @Override
+    public void reject(RejectionCause cause) {
+        if (state == State.ENDED) {
+            return;
+        }
+        summary.cause = cause;
+        boolean fault = director != null && cause.directorFailed();
+        boolean responseWritten =
+                state != State.RESPONDING && ErrorResponse.status(cause) != 0 && writeErrorResponse(cause);
+        finish(fault, false);
+        if (responseWritten) {
+            client.flush();
+            client.onExchangeEnd();
+        } else {
+            client.abort(cause);
+        }
+    }
+
+    /// @return false when there is no memory for the response
+    private boolean writeErrorResponse(RejectionCause cause) {
+        var style = RefusalStyle.of(request.head());
+        try {
+            summary.bytesOut =
+                    client.writeError(cause, ErrorResponse.detail(cause, summary.detail), style, request.id());
+        } catch (OutOfMemoryError error) {
+            return false;
+        }
+        onResponseStart(style.status(cause));
+        return true;
+    }
+
+    @Override
+    protected void finish(boolean directorFailed, boolean reusable) {
+        state = State.ENDED;
+        recordEnd(client.receivedBytes(), directorFailed, reusable);
+    }
+
+    @Override
+    protected long bytesFromDirector(DirectorStream stream) {
+        return stream.receivedBytes();
+    }
+}

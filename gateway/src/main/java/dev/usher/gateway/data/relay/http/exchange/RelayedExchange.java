@@ -1,0 +1,352 @@
+package dev.usher.gateway.data.relay.http.exchange;
+
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.exchange.StageResult;
+import dev.usher.gateway.data.relay.http.message.ForwardedAddressParser;
+import dev.usher.gateway.data.relay.http.message.HttpHead;
+import dev.usher.gateway.data.relay.http.message.RequestRule;
+import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.state.InFlightSlot;
+import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// What a request ([HttpExchange]) and an open WebSocket share: their two sides, their authorisation and their end. An
+/// exchange decides; [ClientStream] and [DirectorStream] speak the protocols.
+///
+/// It is live from its authorisation to its end, and ends exactly once, whichever side fails. While it is
+/// live it can be cut: when its token is revoked, an allow-list forbids it, a drain reaches its deadline, or
+/// its Director goes down. *Confined to one event loop.*
+public abstract class RelayedExchange {
+
+    /// How long a request, and then its response, may still take after the route was changed.
+    private static final long ROUTE_CHANGE_NANOS = Duration.ofMillis(300).toNanos();
+
+    protected final ClientStream client;
+    protected final ClientConnectionContext context;
+    protected final ExchangeSummary summary;
+    final RelayedRequest request;
+    protected @Nullable InFlightSlot slot;
+    protected @Nullable DirectorStream director;
+    private boolean fromTrustedProxy;
+    private boolean routeChanged;
+
+    /// Why the exchange is cut at [#cutNanos]; null if it may take as long as it needs.
+    private @Nullable RejectionCause cutCause;
+
+    private long cutNanos;
+
+    RelayedExchange(ClientStream client, ClientConnectionContext context, long startedNanos, long headCompleteNanos) {
+        this.client = client;
+        this.context = context;
+        this.request = new RelayedRequest(context.loop(), client.allocator());
+        this.summary = new ExchangeSummary(
+                request.head(), context.peer(), context.settings().tls() != null, startedNanos, headCompleteNanos);
+    }
+
+    /// Continues `handshake` with its Director and its scheduled cut.
+    protected RelayedExchange(RelayedExchange handshake) {
+        this.client = handshake.client;
+        this.context = handshake.context;
+        this.request = handshake.request;
+        this.summary = handshake.summary;
+        this.slot = handshake.slot;
+        this.director = handshake.director;
+        this.cutCause = handshake.cutCause;
+        this.cutNanos = handshake.cutNanos;
+    }
+
+    /// Whether it was authorised and has not ended.
+    public abstract boolean isLive();
+
+    /// Whether it is an open WebSocket, event stream or gRPC stream.
+    public abstract boolean isStream();
+
+    /// Whether a stream can end now.
+    public abstract boolean canMove();
+
+    /// Ends the exchange, and tells the client why. Does nothing when it has ended already.
+    public abstract void reject(RejectionCause cause);
+
+    public abstract void onClientDisconnect();
+
+    /// Does what is due by `now`; called a few times a second.
+    public abstract void checkDeadlines(long now);
+
+    protected abstract boolean isWebSocket();
+
+    protected abstract boolean hasEnded();
+
+    /// Called after a Director was released that has failed or must go.
+    protected abstract void onDirectorLost(RejectionCause cause, ResponseFailure kind);
+
+    /// Enters the last state and calls [#recordEnd]; called exactly once.
+    protected abstract void finish(boolean directorFailed, boolean reusable);
+
+    protected abstract long bytesFromDirector(DirectorStream stream);
+
+    public RequestStages stages() {
+        return context.stages();
+    }
+
+    public ExchangeSummary summary() {
+        return summary;
+    }
+
+    public HttpHead requestHead() {
+        return request.head();
+    }
+
+    /// Where the Director's stream writes the response's body.
+    public ClientStream client() {
+        return client;
+    }
+
+    /// The source, target and token with which it was authorised.
+    public AuthenticatedExchange authenticated() {
+        return Objects.requireNonNull(summary.authenticated, "not authorised yet");
+    }
+
+    /// The Director that serves it, or null while none does.
+    public @Nullable DirectorRuntimeState director() {
+        return slot == null ? null : slot.director();
+    }
+
+    /// Whether the client is a proxy whose forwarding fields are believed.
+    public boolean isFromTrustedProxy() {
+        return fromTrustedProxy;
+    }
+
+    public boolean responseStarted() {
+        return summary.status != 0;
+    }
+
+    public void flushToDirector() {
+        if (director != null) {
+            director.flush();
+        }
+    }
+
+    /// Bytes received from the client that the Director has not got yet.
+    public long pendingBytes() {
+        return request.heldBytes() + (director == null ? 0 : director.pendingBytes());
+    }
+
+    /// Resumes or pauses reading from the Director when the client's writability changes.
+    public void setDirectorReading(boolean enabled) {
+        if (director != null) {
+            director.setReading(enabled);
+        }
+    }
+
+    /// Runs the stages that decide whether the request is allowed, and where it goes.
+    ///
+    /// @param again whether the request was allowed before
+    StageResult<AuthenticatedExchange> judge(boolean again) {
+        var authoriser = stages().authoriser();
+        var proxies = authoriser.trustedProxies();
+        fromTrustedProxy = proxies.contains(context.peer());
+        var source = fromTrustedProxy
+                ? ForwardedAddressParser.clientAddress(
+                        request.head(), context.forwardingHeaders().usesForwardedHeader(), context.peer(), proxies)
+                : context.peer();
+        if (source == null) {
+            summary.detail = RequestRule.FORWARDED_ADDRESS.text;
+            return new StageResult.Rejected<>(RejectionCause.BAD_REQUEST);
+        }
+        summary.source = source;
+        var credential = context.loop().credential;
+        credential.find(request.head());
+        var result = again
+                ? authoriser.authoriseAgain(authenticated(), source, request.head(), credential)
+                : authoriser.authorise(source, request.head(), credential);
+        if (result instanceof StageResult.Rejected<?>(var cause, var _) && cause == RejectionCause.BAD_REQUEST) {
+            // The stages have no other rule with this cause.
+            summary.detail = RequestRule.PARENT_SEGMENT.text;
+        }
+        return result;
+    }
+
+    /// Checks whether the exchange is still allowed, and still goes to the same place, after the configuration
+    /// has changed; ends it if not.
+    public void reauthorise() {
+        if (hasEnded()) {
+            return;
+        }
+        switch (judge(true)) {
+            case StageResult.Rejected<AuthenticatedExchange>(var cause, var _) -> cut(cause);
+            case StageResult.Passed<AuthenticatedExchange>(var result) -> onAuthorisedAgain(result);
+        }
+    }
+
+    private void onAuthorisedAgain(AuthenticatedExchange result) {
+        var before = authenticated().routed();
+        var route = result.routed();
+        routeChanged = !route.service().equals(before.service())
+                || !route.cluster().name().equals(before.cluster().name());
+        if (!routeChanged) {
+            summary.authenticated = result;
+        }
+        if (routeChanged && summary.cause != null) {
+            // The stages have not checked whether the cluster of this draining WebSocket still allows it.
+            cut(RejectionCause.ROUTE_CHANGED);
+        } else if (routeChanged || slot != null && !slot.endpoint().belongsTo(route.cluster())) {
+            cutAfter(isWebSocket() ? 0 : ROUTE_CHANGE_NANOS, RejectionCause.ROUTE_CHANGED);
+        } else {
+            cancelObsoleteCut();
+        }
+    }
+
+    /// Ends a live exchange early. If its Director is lost, another one may get the request.
+    public void cut(RejectionCause cause) {
+        boolean failed = cause.directorFailed();
+        if (failed || cause == RejectionCause.DIRECTOR_DRAINED && !isWebSocket()) {
+            releaseDirector(failed ? "marked down by health checks" : "the drain's deadline passed", failed);
+            onDirectorLost(cause, ResponseFailure.DIRECTOR_FAILED);
+        } else {
+            reject(cause);
+        }
+    }
+
+    /// Ends a stream so that its Agent opens it again: a WebSocket with 1012, a gRPC stream with UNAVAILABLE.
+    public void move() {
+        cutAfter(0, RejectionCause.REBALANCED);
+    }
+
+    /// Cuts the exchange after `nanos`, unless it will end earlier.
+    void cutAfter(long nanos, RejectionCause cause) {
+        if (summary.cause != null) {
+            return;
+        }
+        long now = context.loop().ticker.nanos();
+        if (cutCause == null || now + nanos - cutNanos < 0) {
+            cutCause = cause;
+            cutNanos = now + nanos;
+        }
+        checkDeadlines(now);
+    }
+
+    /// Cancels a cut for a route that was changed back, or for an endpoint that no longer serves the exchange.
+    void cancelObsoleteCut() {
+        if (!routeChanged && cutCause == RejectionCause.ROUTE_CHANGED) {
+            cutCause = null;
+        }
+    }
+
+    /// Gives a response that has just begun its own time before a scheduled cut.
+    void postponeCut() {
+        cutNanos = context.loop().lastNanos() + ROUTE_CHANGE_NANOS;
+    }
+
+    /// Returns the cause of the scheduled cut if its time has come, once; else null.
+    protected @Nullable RejectionCause takeDueCut(long now) {
+        if (cutCause == null || now - cutNanos < 0) {
+            return null;
+        }
+        var due = cutCause;
+        cutCause = null;
+        return due;
+    }
+
+    /// Rejects it with a `detail` for the access log.
+    public void reject(RejectionCause cause, @Nullable String detail) {
+        summary.detail = detail;
+        reject(cause);
+    }
+
+    /// Ends the exchange because a timeout of the client or the Director expired.
+    ///
+    /// @param heldBack whether the client is not being read, because the Director does not take the body
+    public void onTimeout(RejectionCause cause, boolean heldBack) {
+        boolean noResponse = cause == RejectionCause.DIRECTOR_TIMEOUT;
+        if (noResponse || heldBack && !responseStarted()) {
+            summary.detail = noResponse ? "no response in time" : "stopped reading the request";
+            reportFailure(summary.detail);
+            reject(RejectionCause.DIRECTOR_TIMEOUT);
+        } else {
+            reject(
+                    cause,
+                    cause == RejectionCause.OVERLOADED ? "read nothing while memory was short" : "no data in time");
+        }
+    }
+
+    /// Called when the client's stream had to be closed, as the client has violated its protocol.
+    public void onClientError(String problem) {
+        if (!hasEnded()) {
+            summary.cause = RejectionCause.BAD_REQUEST;
+            summary.detail = problem;
+            finish(false, false);
+        }
+    }
+
+    /// Ends the exchange because of an error in the gateway itself, not in client or Director.
+    ///
+    /// @return false when the exchange had already ended
+    public boolean onInternalError(Throwable error) {
+        if (hasEnded()) {
+            return false;
+        }
+        client.closeAfterExchange();
+        reject(stages().recorder().onInternalError(error), error.toString());
+        return true;
+    }
+
+    /// Called when the Director will not answer, or not completely.
+    public void onResponseFailure(ResponseFailure kind, String reason) {
+        // A Director may reset a WebSocket that the gateway is closing.
+        boolean fault = kind.isDirectorsFault() && summary.cause == null;
+        if (fault) {
+            reportFailure(reason);
+        }
+        summary.unprocessed = kind.isUnprocessed();
+        releaseDirector(reason, fault);
+        onDirectorLost(RejectionCause.DIRECTOR_RESET, kind);
+    }
+
+    void reportFailure(String reason) {
+        if (slot != null) {
+            stages().dispatcher().onDirectorFailure(slot, reason);
+        }
+    }
+
+    private void releaseDirector(String reason, boolean fault) {
+        if (slot != null) {
+            slot.release(fault);
+            slot = null;
+        }
+        detach(false);
+        summary.detail = reason;
+    }
+
+    /// Logs the exchange and releases its Director.
+    protected void recordEnd(long bytesFromClient, boolean directorFailed, boolean reusable) {
+        detach(reusable);
+        summary.bytesIn = bytesFromClient;
+        summary.onEnd(now());
+        stages().recorder().onEnded(summary);
+        request.release();
+        if (slot != null) {
+            slot.release(directorFailed || summary.isRefusal());
+        }
+    }
+
+    private void detach(boolean reusable) {
+        var stream = director;
+        if (stream != null) {
+            director = null;
+            request.onDirectorLost();
+            summary.onAttemptEnd();
+            if (responseStarted() && summary.bytesOut == 0) {
+                summary.bytesOut = bytesFromDirector(stream);
+            }
+            stream.release(reusable);
+        }
+    }
+
+    /// The exact time where it is used: for the access log, and for exchanges that end otherwise than by a response.
+    long now() {
+        var loop = context.loop();
+        return stages().recorder().accessLogEnabled() || summary.cause != null ? loop.readClock() : loop.lastNanos();
+    }
+}

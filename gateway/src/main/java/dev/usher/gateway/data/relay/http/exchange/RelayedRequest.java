@@ -1,0 +1,219 @@
+package dev.usher.gateway.data.relay.http.exchange;
+
+import dev.usher.gateway.data.relay.http.message.BodySink;
+import dev.usher.gateway.data.relay.http.message.HttpHead;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import java.time.Duration;
+import java.util.ArrayList;
+import org.jspecify.annotations.Nullable;
+
+/// The request of one exchange on its way to a Director.
+///
+/// Its body is held in memory until a Director is connected, and until the response begins if the request may be
+/// repeated: a short one because it is idempotent, and also a large one, within the [BodyCopyBudget], because the
+/// Director can refuse to process it. *Confined to one event loop.*
+final class RelayedRequest implements BodySink {
+
+    /// A body is held in pieces of this size, so that it is not copied again as it grows. The first needs no budget.
+    private static final int PIECE_BYTES = 64 * 1024;
+
+    /// The largest message that gRPC servers take by default, with its prefix.
+    private static final int REPEATED_BYTES_MAX = 4 * 1024 * 1024 + 5;
+
+    /// A Director refuses a request when it reads the head. Streams that last for hours must not keep the budget.
+    private static final long BUDGET_NANOS_MAX = Duration.ofSeconds(10).toNanos();
+
+    private final HttpEventLoopState loop;
+    private final ByteBufAllocator allocator;
+    private final boolean idempotent;
+    private HttpHead head;
+    private @Nullable BodySink director;
+    private boolean directorReportsUnprocessed;
+    private @Nullable ArrayList<ByteBuf> fullPieces;
+    private @Nullable ByteBuf lastPiece;
+    private int heldBytes;
+    private int budgetBytes;
+    private long sentNanos;
+    private byte[] trailer = NO_TRAILER;
+    private boolean complete;
+    private long completeNanos;
+
+    /// Whether everything received so far is held.
+    private boolean held = true;
+
+    /// Takes over the head that was parsed last.
+    RelayedRequest(HttpEventLoopState loop, ByteBufAllocator allocator) {
+        this.loop = loop;
+        this.allocator = allocator;
+        this.head = loop.takeRequestHead();
+        this.idempotent = head.isIdempotent();
+        if (head.methodEnd > 0) {
+            head.ensureRequestId(loop.random);
+        }
+    }
+
+    HttpHead head() {
+        return head;
+    }
+
+    /// Null if its head could not be parsed.
+    @Nullable
+    String id() {
+        return head.methodEnd > 0 ? head.requestId() : null;
+    }
+
+    /// Whether the client has sent all of it.
+    boolean complete() {
+        return complete;
+    }
+
+    /// When it became [#complete].
+    long completeNanos() {
+        return completeNanos;
+    }
+
+    /// Whether it may be sent to another Director: always if the last one has not processed it, as far as everything
+    /// received so far is held.
+    boolean mayRepeat(ResponseFailure failure) {
+        return held && (failure.isUnprocessed() || idempotent && complete);
+    }
+
+    /// Sends what was received of the body to a Director, and from now on what follows.
+    void sendTo(BodySink stream, boolean reportsUnprocessed) {
+        director = stream;
+        directorReportsUnprocessed = reportsUnprocessed;
+        sentNanos = loop.lastNanos();
+        for (int i = 0; fullPieces != null && i < fullPieces.size(); i++) {
+            stream.write(fullPieces.get(i).duplicate(), PIECE_BYTES);
+        }
+        if (lastPiece != null) {
+            stream.write(lastPiece.duplicate(), lastPiece.readableBytes());
+        }
+        if (complete) {
+            stream.end(trailer);
+        }
+        if (!tryKeep(heldBytes)) {
+            releaseCopy();
+        }
+    }
+
+    /// Whether so many bytes of the body are kept although the Director has got them; takes the budget for them.
+    private boolean tryKeep(int bytes) {
+        if (!directorReportsUnprocessed) {
+            return idempotent && bytes <= PIECE_BYTES;
+        }
+        if (bytes <= PIECE_BYTES) {
+            return true;
+        }
+        int missing = (bytes - 1) / PIECE_BYTES * PIECE_BYTES - budgetBytes;
+        if (Math.max(bytes, head.contentLength) > REPEATED_BYTES_MAX
+                || missing > 0 && !loop.bodyCopies.tryTake(missing)) {
+            return false;
+        }
+        budgetBytes += missing;
+        return true;
+    }
+
+    @Override
+    public void write(ByteBuf in, int count) {
+        if (held && count > 0) {
+            hold(in, count);
+        }
+        if (director == null) {
+            in.skipBytes(count);
+        } else {
+            director.write(in, count);
+        }
+    }
+
+    private void hold(ByteBuf in, int count) {
+        if (director != null && !tryKeep(heldBytes + count)) {
+            releaseCopy();
+            return;
+        }
+        for (int copied = 0; copied < count; ) {
+            var piece = pieceWithRoom(count);
+            int bytes = Math.min(count - copied, PIECE_BYTES - piece.readableBytes());
+            piece.writeBytes(in, in.readerIndex() + copied, bytes);
+            copied += bytes;
+        }
+        heldBytes += count;
+    }
+
+    private ByteBuf pieceWithRoom(int expectedBytes) {
+        if (lastPiece == null) {
+            lastPiece = allocator.directBuffer(Math.min(expectedBytes, PIECE_BYTES));
+        } else if (lastPiece.readableBytes() == PIECE_BYTES) {
+            var next = allocator.directBuffer(PIECE_BYTES);
+            fullPieces = fullPieces == null ? new ArrayList<>() : fullPieces;
+            fullPieces.add(lastPiece);
+            lastPiece = next;
+        }
+        return lastPiece;
+    }
+
+    @Override
+    public void end(byte[] newTrailer) {
+        complete = true;
+        completeNanos = loop.lastNanos();
+        trailer = newTrailer;
+        if (director != null) {
+            director.end(newTrailer);
+        }
+    }
+
+    int heldBytes() {
+        return heldBytes;
+    }
+
+    void onDirectorLost() {
+        director = null;
+    }
+
+    /// Releases a large body that its Director has not refused for long.
+    void expireCopy(long nowNanos) {
+        if (budgetBytes > 0 && director != null && nowNanos - sentNanos >= BUDGET_NANOS_MAX) {
+            releaseCopy();
+        }
+    }
+
+    /// Releases what was kept for sending it again.
+    void releaseCopy() {
+        if (held) {
+            releaseBody();
+            if (!head.hasFullSize()) {
+                compactHead();
+            }
+        }
+    }
+
+    private void releaseBody() {
+        held = false;
+        heldBytes = 0;
+        if (lastPiece != null) {
+            lastPiece.release();
+            lastPiece = null;
+        }
+        if (fullPieces != null) {
+            fullPieces.forEach(ByteBuf::release);
+            fullPieces = null;
+        }
+        if (budgetBytes > 0) {
+            loop.bodyCopies.release(budgetBytes);
+            budgetBytes = 0;
+        }
+    }
+
+    /// Reduces the memory that the head needs, for an exchange that may last for days.
+    void compactHead() {
+        var compact = head.compactCopy();
+        loop.recycle(head);
+        head = compact;
+    }
+
+    void release() {
+        releaseBody();
+        loop.recycle(head);
+    }
+}

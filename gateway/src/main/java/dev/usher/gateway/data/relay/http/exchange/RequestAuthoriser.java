@@ -1,0 +1,34 @@
+package dev.usher.gateway.data.relay.http.exchange;
+
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.exchange.StageResult;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.net.IpAllowList;
+import dev.usher.gateway.data.relay.http.message.AccessTokenExtractor;
+import dev.usher.gateway.data.relay.http.message.HttpHead;
+import org.jspecify.annotations.Nullable;
+
+/// Decides whether the requests of one connection are allowed, and to which cluster they go.
+public interface RequestAuthoriser {
+
+    /// The proxies whose forwarding fields are believed on this listener.
+    IpAllowList trustedProxies();
+
+    /// Authorises one request: route, allow-list of the cluster, token.
+    ///
+    /// @param source the client's address, as reported by trusted proxies
+    /// @param request valid during the call only
+    /// @param credential valid during the call only
+    StageResult<AuthenticatedExchange> authorise(IpAddress source, HttpHead request, AccessTokenExtractor credential);
+
+    /// Checks after a change of the configuration whether a request in flight would still be authorised.
+    ///
+    /// @param previous the result of the last check
+    StageResult<AuthenticatedExchange> authoriseAgain(
+            AuthenticatedExchange previous, IpAddress source, HttpHead request, AccessTokenExtractor credential);
+
+    /// Why an exchange in flight is no longer allowed, for example as its token has expired; null while it is.
+    @Nullable
+    RejectionCause expiry(AuthenticatedExchange exchange, long nowMillis);
+}

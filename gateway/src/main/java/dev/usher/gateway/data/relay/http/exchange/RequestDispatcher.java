@@ -1,0 +1,19 @@
+package dev.usher.gateway.data.relay.http.exchange;
+
+import dev.usher.gateway.data.state.InFlightSlot;
+
+/// Finds a Director for an authorised request, and another one when that fails.
+public interface RequestDispatcher {
+
+    /// Picks a Director and connects to it. Calls [HttpExchange#onConnected] or
+    /// [HttpExchange#reject], now or later.
+    void connectUpstream(HttpExchange exchange);
+
+    /// Whether an exchange may be retried after its Director failed; if so, withdraws a retry from the
+    /// budget.
+    boolean tryWithdrawRetry(HttpExchange exchange);
+
+    /// Called when a Director closed the connection early, sent a malformed response, timed out, or
+    /// answered 502 to 504.
+    void onDirectorFailure(InFlightSlot slot, String reason);
+}

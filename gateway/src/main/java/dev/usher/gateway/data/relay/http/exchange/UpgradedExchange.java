@@ -1,0 +1,19 @@
+package dev.usher.gateway.data.relay.http.exchange;
+
+import dev.usher.gateway.data.relay.http.message.HttpHead;
+import io.netty.buffer.ByteBuf;
+
+/// A WebSocket, as the connection to its Director sees it.
+public interface UpgradedExchange {
+
+    /// Forwards the Director's consent. From now on both sides send frames.
+    void open(HttpHead response);
+
+    void onDirectorBytes(ByteBuf in);
+
+    void onDirectorHalfClose();
+
+    void onResponseFailure(ResponseFailure kind, String reason);
+
+    boolean onInternalError(Throwable error);
+}

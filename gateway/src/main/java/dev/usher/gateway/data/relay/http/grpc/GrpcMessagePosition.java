@@ -1,0 +1,55 @@
+package dev.usher.gateway.data.relay.http.grpc;
+
+import io.netty.buffer.ByteBuf;
+
+/// Follows the length-prefixed messages of a gRPC response. A position is a `long` that starts at 0, so that a call
+/// needs no object for it. *Stateless.*
+public final class GrpcMessagePosition {
+    private static final int PREFIX_BYTES = 5;
+
+    /// From the lowest bits: bytes of the message that are to come, bytes of its prefix that were seen, messages.
+    private static final long REMAINING_MASK = 0xffff_ffffL;
+
+    private static final int PREFIX_SHIFT = 32;
+    private static final int MESSAGES_SHIFT = 40;
+
+    private GrpcMessagePosition() {}
+
+    /// The position after the next `count` bytes of `in`, which stay unread.
+    public static long advance(long position, ByteBuf in, int count) {
+        long remaining = position & REMAINING_MASK;
+        int prefix = prefixBytes(position);
+        long messages = messages(position);
+        int offset = 0;
+        while (offset < count) {
+            if (prefix < PREFIX_BYTES) {
+                // The mask drops the first byte, which is a flag.
+                remaining = ((remaining << 8) | in.getUnsignedByte(in.readerIndex() + offset)) & REMAINING_MASK;
+                offset++;
+                prefix++;
+            } else {
+                int skipped = (int) Math.min(remaining, count - offset);
+                remaining -= skipped;
+                offset += skipped;
+            }
+            if (prefix == PREFIX_BYTES && remaining == 0) {
+                prefix = 0;
+                messages = Math.min(2, messages + 1);
+            }
+        }
+        return (messages << MESSAGES_SHIFT) | ((long) prefix << PREFIX_SHIFT) | remaining;
+    }
+
+    /// The number of complete messages; 2 for any more.
+    public static int messages(long position) {
+        return (int) (position >>> MESSAGES_SHIFT);
+    }
+
+    public static boolean atBoundary(long position) {
+        return prefixBytes(position) == 0;
+    }
+
+    private static int prefixBytes(long position) {
+        return (int) (position >>> PREFIX_SHIFT) & 0xff;
+    }
+}

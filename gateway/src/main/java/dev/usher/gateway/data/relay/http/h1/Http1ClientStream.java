@@ -1,0 +1,301 @@
+package dev.usher.gateway.data.relay.http.h1;
+
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.relay.http.exchange.ClientConnectionContext;
+import dev.usher.gateway.data.relay.http.exchange.ClientStream;
+import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
+import dev.usher.gateway.data.relay.http.exchange.RelayedExchange;
+import dev.usher.gateway.data.relay.http.exchange.UpgradedExchange;
+import dev.usher.gateway.data.relay.http.message.BodySink;
+import dev.usher.gateway.data.relay.http.message.ErrorResponse;
+import dev.usher.gateway.data.relay.http.message.HttpHead;
+import dev.usher.gateway.data.relay.http.message.HttpHeadWriter;
+import dev.usher.gateway.data.relay.http.message.RefusalStyle;
+import dev.usher.gateway.data.relay.http.websocket.WebSocketExchange;
+import dev.usher.gateway.data.relay.socket.ChannelReading;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.Channel;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// The client's side of the exchanges of one HTTP/1.1 or HTTP/1.0 connection, one after the other: relays the body,
+/// writes the response, and decides whether the connection stays open after it. *Confined to one event loop.*
+final class Http1ClientStream implements ClientStream {
+
+    /// The rest of a rejected request's body is discarded, and the connection reused, if it is no longer.
+    private static final long DISCARDED_BYTES_MAX = 64 * 1024;
+
+    private final Http1DownstreamHandler connection;
+    private final ClientConnectionContext context;
+    private final HttpOutputBuffer output;
+    private final ChannelReading reading;
+
+    /// Null between two requests.
+    @Nullable
+    RelayedExchange exchange;
+
+    private ProxiedMessageBody body = ProxiedMessageBody.ofLength(0);
+    private boolean expectsContinue;
+    private boolean http10;
+    private boolean headRequest;
+    private boolean keepAlive;
+    private boolean endsWithConnection;
+
+    Http1ClientStream(Http1DownstreamHandler connection, ClientConnectionContext context, Channel channel) {
+        this.connection = connection;
+        this.context = context;
+        this.output = new HttpOutputBuffer(channel);
+        this.reading = new ChannelReading(channel);
+    }
+
+    HttpOutputBuffer output() {
+        return output;
+    }
+
+    ChannelReading reading() {
+        return reading;
+    }
+
+    /// Starts the exchange for the head that was parsed last. `in` has what came after that head.
+    void startExchange(ByteBuf in, long startedNanos) {
+        var request = context.loop().requestHead;
+        body = request.chunked
+                ? ProxiedMessageBody.ofChunks()
+                : ProxiedMessageBody.ofLength(Math.max(0, request.contentLength));
+        connection.enter(DownstreamState.BODY);
+        var current = createExchange(startedNanos, context.loop().lastNanos());
+        current.start(in.readableBytes());
+        if (current.isLive()) {
+            relayRequestBody(in, current);
+        }
+    }
+
+    /// Rejects the head that was parsed last. The request's end is unknown, so the connection closes.
+    void rejectUnparsed(RejectionCause cause, @Nullable String detail, long startedNanos) {
+        context.loop().requestHead.resetAsUnparsed();
+        body = ProxiedMessageBody.untilClose();
+        createExchange(startedNanos, startedNanos).reject(cause, detail);
+    }
+
+    private HttpExchange createExchange(long startedNanos, long headCompleteNanos) {
+        var request = context.loop().requestHead;
+        expectsContinue = request.expectContinue;
+        http10 = request.isHttp10;
+        headRequest = request.methodIs("HEAD");
+        keepAlive = !request.hasConnectionClose && (!http10 || request.hasConnectionKeepAlive);
+        endsWithConnection = false;
+        var created = new HttpExchange(this, context, startedNanos, headCompleteNanos);
+        exchange = created;
+        return created;
+    }
+
+    /// Takes the bytes of `in` that belong to the current exchange.
+    void relayBody(ByteBuf in) {
+        if (connection.state() == DownstreamState.DISCARD_BODY) {
+            switch (body.relay(in, BodySink.DISCARDING)) {
+                case INCOMPLETE -> {}
+                case COMPLETE -> connection.nextRequest();
+                case MALFORMED -> connection.linger();
+            }
+        } else if (exchange instanceof HttpExchange request) {
+            relayRequestBody(in, request);
+        } else if (exchange instanceof WebSocketExchange webSocket) {
+            webSocket.onClientBytes(in);
+            connection.onProgress();
+        } else {
+            throw new IllegalStateException("body without an exchange");
+        }
+    }
+
+    private void relayRequestBody(ByteBuf in, HttpExchange current) {
+        var progress = body.relay(in, current.requestBody());
+        if (body.receivedBytes() > context.settings().limits().bodyBytes()) {
+            current.reject(RejectionCause.BODY_TOO_LARGE);
+            return;
+        }
+        connection.onProgress();
+        switch (progress) {
+            case INCOMPLETE -> {
+                if (current.waitsForConnection()) {
+                    reading.set(false);
+                }
+            }
+            case COMPLETE -> connection.enter(DownstreamState.RESPONSE);
+            case MALFORMED -> current.reject(RejectionCause.BAD_REQUEST, body.brokenRule().text);
+        }
+    }
+
+    void flushToDirector() {
+        if (exchange != null) {
+            exchange.flushToDirector();
+        }
+    }
+
+    boolean responseStarted() {
+        return exchange != null && exchange.responseStarted();
+    }
+
+    @Override
+    public ByteBufAllocator allocator() {
+        return output.channel().alloc();
+    }
+
+    @Override
+    public void onAuthorised() {
+        connection.timeout.onAuthorised();
+    }
+
+    @Override
+    public void onDirectorConnected(boolean directorWritable) {
+        if (connection.state() == DownstreamState.RESPONSE) {
+            connection.timeout.startResponseTimeout(responseStarted());
+        }
+        connection.onProgress();
+        reading.set(connection.state() == DownstreamState.BODY ? directorWritable : connection.input.isEmpty());
+        if (!connection.input.isProcessing()) {
+            flushToDirector();
+        }
+    }
+
+    /// Sends a 1xx response, except to HTTP/1.0 clients, which do not know them (RFC 9110, 15.2), and to those that do
+    /// not read: there may be any number of them.
+    @Override
+    public void sendInterimResponse(HttpHead response) {
+        if (!http10 && output.channel().isWritable()) {
+            var out = output.startMessage(response.length + 64, 0);
+            HttpHeadWriter.writeResponse(response, false, HttpHeadWriter.END, out);
+            output.flush();
+        }
+        connection.onProgress();
+    }
+
+    @Override
+    public void writeResponseHead(HttpHead response, boolean lengthKnown, int bodyBytesHere) {
+        boolean chunked = !lengthKnown && !http10;
+        endsWithConnection = !lengthKnown && http10;
+        keepAlive &= connection.state() == DownstreamState.RESPONSE
+                && !context.stages().connection().closesAfterResponse()
+                && !endsWithConnection;
+        var out = output.startMessage(response.length + 128, bodyBytesHere);
+        HttpHeadWriter.writeResponse(response, chunked, headEnd(), out);
+        output.setChunked(chunked);
+    }
+
+    private byte[] headEnd() {
+        if (!keepAlive) {
+            return HttpHeadWriter.CLOSE_END;
+        }
+        return http10 ? HttpHeadWriter.KEEP_ALIVE_END : HttpHeadWriter.END;
+    }
+
+    @Override
+    public UpgradedExchange upgrade() {
+        var webSocket = new WebSocketExchange(Objects.requireNonNull(exchange), connection.clients);
+        exchange = webSocket;
+        return webSocket;
+    }
+
+    @Override
+    public void openWebSocket(HttpHead response, boolean subprotocolRequired) {
+        keepAlive = false;
+        var out = output.startMessage(response.length + 128, 0);
+        HttpHeadWriter.writeWebSocketResponse(response, subprotocolRequired, out);
+        output.flush();
+        connection.enter(DownstreamState.WEB_SOCKET);
+        connection.resumeReading();
+    }
+
+    @Override
+    public int writeError(RejectionCause cause, String detail, RefusalStyle style, @Nullable String requestId) {
+        keepAlive &= !context.stages().connection().closesAfterResponse() && canDiscardRequest();
+        var out = output.startMessage(768, 0);
+        return ErrorResponse.of(cause, detail, style, context.loop().random.nextInt())
+                .withRequestId(requestId)
+                .write(!headRequest, !keepAlive, out);
+    }
+
+    /// Whether reading the rest of the request costs less than a new connection would. Not with
+    /// `Expect: 100-continue`: the client may send the body or not.
+    private boolean canDiscardRequest() {
+        boolean worthDiscarding = body.remaining() <= DISCARDED_BYTES_MAX && !expectsContinue && !reading.inputClosed();
+        return connection.state() == DownstreamState.RESPONSE
+                || connection.state() == DownstreamState.BODY && (body.remaining() == 0 || worthDiscarding);
+    }
+
+    @Override
+    public void closeAfterExchange() {
+        keepAlive = false;
+    }
+
+    @Override
+    public void write(ByteBuf in, int count) {
+        output.write(in, count);
+        connection.onProgress();
+    }
+
+    @Override
+    public void end(byte[] trailer) {
+        output.end(trailer);
+    }
+
+    @Override
+    public void flush() {
+        output.flush();
+    }
+
+    @Override
+    public void endOutput() {
+        output.shutdownOutput(connection::onOutputShutdown);
+    }
+
+    @Override
+    public void setReading(boolean enabled) {
+        if (connection.state() == DownstreamState.BODY || connection.state() == DownstreamState.WEB_SOCKET) {
+            reading.set(enabled);
+            connection.onProgress();
+        }
+    }
+
+    @Override
+    public boolean isReading() {
+        return !reading.paused();
+    }
+
+    @Override
+    public boolean isWritable() {
+        return output.channel().isWritable();
+    }
+
+    @Override
+    public long receivedBytes() {
+        return body.receivedBytes();
+    }
+
+    @Override
+    public void onExchangeEnd() {
+        if (connection.state() == DownstreamState.CLOSED) {
+            return;
+        }
+        if (!keepAlive) {
+            exchange = null;
+            connection.linger();
+        } else if (connection.state() == DownstreamState.BODY && body.remaining() > 0) {
+            connection.enter(DownstreamState.DISCARD_BODY);
+            reading.set(true);
+        } else {
+            connection.nextRequest();
+        }
+    }
+
+    /// An HTTP/1.0 client may take the end of the connection for the end of the response; only a reset tells it
+    /// that the response is incomplete.
+    @Override
+    public void abort(RejectionCause cause) {
+        output.discard();
+        if (endsWithConnection) {
+            output.reset();
+        }
+        connection.close();
+    }
+}

@@ -1,0 +1,114 @@
+package dev.usher.gateway.data.relay.http.h1;
+
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.relay.http.exchange.HttpEventLoopState;
+import dev.usher.gateway.data.relay.http.exchange.UpstreamConnectionPool;
+import dev.usher.gateway.data.relay.socket.ConnectFailure;
+import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import org.jspecify.annotations.Nullable;
+
+/// Connections by HTTP/1.1, which serve one exchange at a time.
+///
+/// The connection used last is reused first, so that surplus ones reach their idle timeout and are closed,
+/// and exchanges seldom get one that the Director is about to close. *Confined to one event loop.*
+public final class Http1ConnectionPool implements UpstreamConnectionPool {
+
+    private final HttpEventLoopState loop;
+    private final UpstreamEndpoint endpoint;
+    private final Limits limits;
+    private final ArrayDeque<Http1UpstreamHandler> idle = new ArrayDeque<>();
+    private int openCount;
+    private boolean closeReleased;
+
+    public Http1ConnectionPool(HttpEventLoopState loop, UpstreamEndpoint endpoint, Limits limits) {
+        this.loop = loop;
+        this.endpoint = endpoint;
+        this.limits = limits;
+    }
+
+    @Override
+    public void connect(Duration timeout, ConnectCallback callback) {
+        var connection = takeIdle();
+        if (connection != null) {
+            callback.onConnected(connection);
+        } else if (openCount >= limits.connections()) {
+            callback.onConnectFailure(new ConnectFailure(
+                    RejectionCause.OVERLOADED,
+                    "connections: " + openCount + " (expected: fewer than " + limits.connections() + ")"));
+        } else {
+            open(timeout, callback);
+        }
+    }
+
+    /// Every Director is taken to speak HTTP/1.1.
+    @Override
+    public boolean suspended() {
+        return false;
+    }
+
+    /// Takes an idle connection out of the pool; null when there is none.
+    private @Nullable Http1UpstreamHandler takeIdle() {
+        var connection = idle.pollLast();
+        while (connection != null && !connection.channel().isActive()) {
+            connection = idle.pollLast();
+        }
+        return connection;
+    }
+
+    @Override
+    public int connections() {
+        return openCount;
+    }
+
+    private void open(Duration timeout, ConnectCallback callback) {
+        openCount++;
+        var connection = new Http1UpstreamHandler(loop, this);
+        endpoint.open(connection, UpstreamEndpoint.HTTP1, timeout, failure -> {
+            if (failure != null) {
+                openCount--;
+                callback.onConnectFailure(failure);
+                return;
+            }
+            connection.channel().closeFuture().addListener(_ -> {
+                openCount--;
+                idle.remove(connection);
+            });
+            callback.onConnected(connection);
+        });
+    }
+
+    /// Takes back a connection, or closes it.
+    ///
+    /// @param reusable whether another exchange may use it
+    void release(Http1UpstreamHandler connection, boolean reusable) {
+        if (reusable && !closeReleased) {
+            connection.idleSinceNanos = loop.lastNanos();
+            idle.addLast(connection);
+        } else {
+            connection.channel().close();
+        }
+    }
+
+    @Override
+    public void closeExpired() {
+        long latestExpired = loop.ticker.nanos() - limits.idleTimeout().toNanos();
+        while (!idle.isEmpty() && idle.getFirst().idleSinceNanos - latestExpired <= 0) {
+            idle.removeFirst().channel().close();
+        }
+    }
+
+    @Override
+    public void closeIdle() {
+        while (!idle.isEmpty()) {
+            idle.removeFirst().channel().close();
+        }
+    }
+
+    @Override
+    public void closeWhenReleased() {
+        closeReleased = true;
+        closeIdle();
+    }
+}

@@ -1,0 +1,319 @@
+package dev.usher.gateway.data.relay.http.h1;
+
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.relay.http.exchange.ClientConnection;
+import dev.usher.gateway.data.relay.http.exchange.ClientConnectionContext;
+import dev.usher.gateway.data.relay.http.exchange.ClientConnections;
+import dev.usher.gateway.data.relay.http.exchange.DownstreamTimeout;
+import dev.usher.gateway.data.relay.http.exchange.RelayedExchange;
+import dev.usher.gateway.data.relay.http.h2.Http2DownstreamHandler;
+import dev.usher.gateway.data.relay.http.h2.frame.Http2EventLoopState;
+import dev.usher.gateway.data.relay.http.websocket.WebSocketExchange;
+import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.channel.socket.ChannelInputShutdownReadComplete;
+import io.netty.handler.ssl.SslCloseCompletionEvent;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Netty handler of one HTTP/1.1 client connection: its state, its timeout and its orderly end. [Http1RequestReader]
+/// reads the requests and [Http1ClientStream] serves them. The next request is not read before the current one is
+/// answered, so a client that does not read its responses can send no more. *Confined to one event loop.*
+public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter implements ClientConnection {
+
+    private final ClientConnectionContext context;
+    final ClientConnections clients;
+    private final Http2EventLoopState http2;
+    private ClientConnections.@Nullable Registration registration;
+    private @Nullable Http1ClientStream stream;
+    private DownstreamState state = DownstreamState.HEAD;
+    final Http1RequestReader input;
+
+    final DownstreamTimeout timeout;
+
+    public Http1DownstreamHandler(
+            ClientConnectionContext context, ClientConnections clients, Http2EventLoopState http2) {
+        this.context = context;
+        this.clients = clients;
+        this.http2 = http2;
+        this.input = new Http1RequestReader(this, context);
+        this.timeout = new DownstreamTimeout(
+                context.loop()::lastNanos, context.settings().timeouts());
+    }
+
+    Http1ClientStream stream() {
+        return Objects.requireNonNull(stream, "not connected");
+    }
+
+    DownstreamState state() {
+        return state;
+    }
+
+    Channel channel() {
+        return stream().output().channel();
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext ctx) {
+        stream = new Http1ClientStream(this, context, ctx.channel());
+        registration = clients.add(this, context.stages().connection());
+        timeout.startConnectionTimeout(context.settings().tls() != null);
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object message) {
+        var in = (ByteBuf) message;
+        context.loop().readClock();
+        try {
+            input.onRead(in);
+        } finally {
+            in.release();
+        }
+    }
+
+    /// Hands the connection over to a handler for HTTP/2, whose first bytes are `in`.
+    void switchToHttp2(ByteBuf in) {
+        state = DownstreamState.REPLACED;
+        new Http2DownstreamHandler(context, clients, http2).replace(this, channel(), in);
+    }
+
+    /// Changes the state, and starts its timeout.
+    void enter(DownstreamState next) {
+        state = next;
+        switch (next) {
+            case HEAD, BODY, WEB_SOCKET, LINGER -> timeout.startIdleTimeout();
+            case RESPONSE -> timeout.startResponseTimeout(stream().responseStarted());
+            case DISCARD_BODY -> timeout.startLingerTimeout();
+            case CLOSED, REPLACED -> {}
+        }
+    }
+
+    /// Restarts the idle timeout, in the states in which it runs for an exchange.
+    void onProgress() {
+        if (state == DownstreamState.BODY
+                || state == DownstreamState.WEB_SOCKET
+                || state == DownstreamState.RESPONSE && stream().responseStarted()) {
+            timeout.startIdleTimeout();
+        }
+    }
+
+    void nextRequest() {
+        stream().exchange = null;
+        enter(DownstreamState.HEAD);
+        resumeReading();
+    }
+
+    void resumeReading() {
+        stream().reading().set(true);
+        if (!input.isProcessing()) {
+            try {
+                input.processPending();
+            } catch (RuntimeException | OutOfMemoryError error) {
+                // The caller may be the handler of another connection.
+                onError(error);
+            }
+            lingerIfInputEnded();
+        }
+    }
+
+    private void lingerIfInputEnded() {
+        if (stream().reading().inputClosed()
+                && state == DownstreamState.HEAD
+                && (input.isEmpty() || channel().isWritable() && !input.isPausing())) {
+            linger();
+        }
+    }
+
+    /// Half-closes after the last write, and reads on for a while: a reset could destroy the response.
+    void linger() {
+        enter(DownstreamState.LINGER);
+        if (!input.isProcessing()) {
+            input.release();
+        }
+        stream().reading().set(true);
+        if (stream().output().isShutdown()) {
+            onOutputShutdown();
+        } else {
+            stream().endOutput();
+        }
+    }
+
+    void onOutputShutdown() {
+        if (state != DownstreamState.LINGER) {
+            return;
+        }
+        if (stream().reading().inputClosed()) {
+            close();
+        } else {
+            timeout.startLingerTimeout();
+        }
+    }
+
+    void close() {
+        if (state != DownstreamState.CLOSED) {
+            state = DownstreamState.CLOSED;
+            channel().close();
+        }
+    }
+
+    @Override
+    public void forEachExchange(Consumer<RelayedExchange> action) {
+        var exchange = stream().exchange;
+        if (exchange != null && state != DownstreamState.CLOSED) {
+            action.accept(exchange);
+        }
+    }
+
+    @Override
+    public boolean awaitsFirstRequest() {
+        return state == DownstreamState.HEAD && !input.hadRequest();
+    }
+
+    @Override
+    public void closeWhenIdle() {
+        if (state == DownstreamState.HEAD && input.isEmpty()) {
+            linger();
+        }
+    }
+
+    @Override
+    public long pendingBytes() {
+        var exchange = stream().exchange;
+        long buffered = input.pendingBytes() + stream().output().pendingBytes();
+        return exchange == null ? buffered : buffered + exchange.pendingBytes();
+    }
+
+    @Override
+    public void checkTimeout(long now, boolean memoryShort) {
+        var exchange = stream().exchange;
+        if (exchange != null) {
+            exchange.checkDeadlines(now);
+        }
+        var expired = timeout.expired(now, memoryShort && pendingBytes() > 0);
+        if (expired == null) {
+            return;
+        }
+        switch (state) {
+            case HEAD -> {
+                if (expired == RejectionCause.HEADER_TIMEOUT) {
+                    input.rejectIncomplete(RejectionCause.HEADER_TIMEOUT, null);
+                    return;
+                }
+                if (!input.hadRequest()) {
+                    context.recordClose(RejectionCause.IDLE_TIMEOUT);
+                }
+                close();
+            }
+            case BODY, RESPONSE, WEB_SOCKET ->
+                Objects.requireNonNull(stream().exchange)
+                        .onTimeout(
+                                expired,
+                                state == DownstreamState.BODY
+                                        && stream().reading().paused());
+            case DISCARD_BODY, LINGER -> close();
+            case CLOSED, REPLACED -> {}
+        }
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext ctx) {
+        stream().flushToDirector();
+        ctx.fireChannelReadComplete();
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext ctx) {
+        boolean writable = ctx.channel().isWritable();
+        var exchange = stream().exchange;
+        onProgress();
+        if (exchange != null) {
+            exchange.setDirectorReading(writable);
+        } else if (writable && state == DownstreamState.HEAD) {
+            resumeReading();
+        }
+        ctx.fireChannelWritabilityChanged();
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+        switch (event) {
+            case SslHandshakeCompletionEvent _ -> timeout.startIdleTimeout();
+            case ChannelInputShutdownEvent _ -> onInputClosed();
+            // BoringSSL answers close_notify with its own: nothing more can be sent.
+            case SslCloseCompletionEvent _ -> onDisconnect();
+            default -> {}
+        }
+        if (!(event instanceof ChannelInputShutdownReadComplete)) {
+            ctx.fireUserEventTriggered(event);
+        }
+    }
+
+    /// The client half-closed; a response that it waits for is still sent.
+    private void onInputClosed() {
+        stream().reading().onInputClosed();
+        switch (state) {
+            case HEAD -> lingerIfInputEnded();
+            case DISCARD_BODY -> linger();
+            case LINGER -> {
+                if (stream().output().isShutdown()) {
+                    close();
+                }
+            }
+            case BODY -> onDisconnect();
+            case WEB_SOCKET -> {
+                if (stream().exchange instanceof WebSocketExchange webSocket) {
+                    webSocket.onClientHalfClose();
+                }
+            }
+            case RESPONSE, CLOSED, REPLACED -> {}
+        }
+    }
+
+    private void onDisconnect() {
+        var exchange = stream().exchange;
+        if (exchange != null) {
+            exchange.onClientDisconnect();
+        }
+        close();
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        if (NetworkErrorDetector.causedByPeer(cause) || state == DownstreamState.CLOSED) {
+            ctx.close();
+        } else {
+            onError(cause);
+        }
+    }
+
+    private void onError(Throwable error) {
+        var exchange = stream().exchange;
+        if (exchange == null || !exchange.onInternalError(error)) {
+            context.recordClose(context.stages().recorder().onInternalError(error));
+            close();
+        }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext ctx) {
+        state = DownstreamState.CLOSED;
+        onDisconnect();
+        stream().exchange = null;
+        ctx.fireChannelInactive();
+    }
+
+    @Override
+    public void handlerRemoved(ChannelHandlerContext ctx) {
+        clients.remove(Objects.requireNonNull(registration));
+        input.release();
+        if (state != DownstreamState.REPLACED) {
+            context.stages().recorder().onDisconnected();
+        }
+    }
+}

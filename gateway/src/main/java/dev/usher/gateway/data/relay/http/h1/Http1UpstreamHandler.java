@@ -1,0 +1,361 @@
+package dev.usher.gateway.data.relay.http.h1;
+
+import dev.usher.gateway.data.relay.http.exchange.DirectorStream;
+import dev.usher.gateway.data.relay.http.exchange.HttpEventLoopState;
+import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
+import dev.usher.gateway.data.relay.http.exchange.ResponseFailure;
+import dev.usher.gateway.data.relay.http.exchange.UpgradedExchange;
+import dev.usher.gateway.data.relay.http.message.DefaultHost;
+import dev.usher.gateway.data.relay.http.message.HttpHead;
+import dev.usher.gateway.data.relay.http.message.HttpHeadParser;
+import dev.usher.gateway.data.relay.http.message.HttpHeadWriter;
+import dev.usher.gateway.data.relay.http.message.IncrementalHeadParser;
+import dev.usher.gateway.data.relay.http.websocket.WebSocketAcceptance;
+import dev.usher.gateway.data.relay.socket.ChannelReading;
+import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.handler.codec.http2.Http2FrameTypes;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Netty handler of one connection to a Director: writes HTTP/1.1 requests and reads their responses, for one
+/// exchange after the other.
+///
+/// *Confined to one event loop,* that of the exchange's client connection.
+public final class Http1UpstreamHandler extends ChannelInboundHandlerAdapter implements DirectorStream {
+
+    private static final int HEAD_BYTES_MAX = 64 * 1024;
+
+    /// Room for the fields that the gateway adds to a request.
+    private static final int ADDED_FIELDS_BYTES = 512;
+
+    private final HttpEventLoopState loop;
+    private final Http1ConnectionPool pool;
+    private final IncrementalHeadParser headParser = new IncrementalHeadParser();
+    private @Nullable HttpOutputBuffer output;
+    private @Nullable ChannelReading reading;
+    private @Nullable HttpExchange exchange;
+    private @Nullable ByteBuf partialHead;
+
+    /// Continues the exchange once the Director has agreed to a WebSocket.
+    private @Nullable UpgradedExchange webSocket;
+
+    /// The body of the current response; null before its head.
+    private @Nullable ProxiedMessageBody body;
+
+    private @Nullable String failure;
+    private @Nullable Throwable gatewayFailure;
+    private boolean closeAfterResponse;
+
+    /// Whether there was no request yet, or the response to the last one is complete.
+    private boolean responseComplete = true;
+
+    private boolean otherProtocol;
+    private boolean reused;
+    private boolean connectionBroken;
+
+    /// Since when the connection has been idle in its pool.
+    long idleSinceNanos;
+
+    Http1UpstreamHandler(HttpEventLoopState loop, Http1ConnectionPool pool) {
+        this.loop = loop;
+        this.pool = pool;
+    }
+
+    private HttpOutputBuffer output() {
+        return Objects.requireNonNull(output, "not connected");
+    }
+
+    private ChannelReading reading() {
+        return Objects.requireNonNull(reading, "not connected");
+    }
+
+    Channel channel() {
+        return output().channel();
+    }
+
+    @Override
+    public void startRequest(HttpExchange newExchange, HttpHead request, int bodyBytesHere) {
+        if (exchange != null) {
+            throw new IllegalStateException("connection has an exchange already");
+        }
+        exchange = newExchange;
+        body = null;
+        responseComplete = false;
+        var out = output().startMessage(request.length + ADDED_FIELDS_BYTES, bodyBytesHere);
+        HttpHeadWriter.writeRequest(
+                request,
+                DefaultHost.of(request, channel()),
+                newExchange.forwardingHeaders(),
+                newExchange.isFromTrustedProxy(),
+                out);
+        output().setChunked(request.chunked);
+    }
+
+    @Override
+    public void write(ByteBuf in, int count) {
+        output().write(in, count);
+    }
+
+    @Override
+    public void end(byte[] trailer) {
+        output().end(trailer);
+    }
+
+    @Override
+    public void flush() {
+        output().flush();
+    }
+
+    @Override
+    public void endOutput() {
+        output().shutdownOutput(() -> {});
+    }
+
+    @Override
+    public void setReading(boolean enabled) {
+        reading().set(enabled);
+    }
+
+    @Override
+    public boolean isWritable() {
+        return channel().isWritable();
+    }
+
+    @Override
+    public long pendingBytes() {
+        return output().pendingBytes();
+    }
+
+    @Override
+    public long receivedBytes() {
+        return body == null ? 0 : body.receivedBytes();
+    }
+
+    @Override
+    public boolean reportsUnprocessed() {
+        return false;
+    }
+
+    /// Detaches the exchange and returns the connection to its pool.
+    @Override
+    public void release(boolean requestComplete) {
+        exchange = null;
+        boolean nothingSent = output().discard();
+        reused |= !nothingSent;
+        boolean reusable = (requestComplete && responseComplete || nothingSent)
+                && !closeAfterResponse
+                && failure == null
+                && !connectionBroken
+                && channel().isActive();
+        if (reusable) {
+            responseComplete = true;
+            reading().set(true);
+        }
+        pool.release(this, reusable);
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext ctx) {
+        output = new HttpOutputBuffer(ctx.channel());
+        reading = new ChannelReading(ctx.channel());
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object message) {
+        var in = (ByteBuf) message;
+        loop.readClock();
+        try {
+            if (exchange == null) {
+                // An unrequested response must not become the answer to the next request.
+                ctx.close();
+                return;
+            }
+            read(partialHead == null ? in : partialHead.discardReadBytes().writeBytes(in));
+        } finally {
+            in.release();
+        }
+    }
+
+    private void read(ByteBuf in) {
+        while (in.isReadable() && exchange != null) {
+            if (webSocket != null) {
+                webSocket.onDirectorBytes(in);
+                continue;
+            }
+            if (body == null && !readHead(in, exchange)) {
+                return;
+            }
+            if (body != null && exchange != null) {
+                relayBody(in, body, exchange);
+            }
+            if (failure != null) {
+                return;
+            }
+        }
+        if (in.isReadable() && exchange == null) {
+            channel().close();
+        }
+        releasePartialHead();
+    }
+
+    /// Returns false when the head is incomplete or malformed.
+    private boolean readHead(ByteBuf in, HttpExchange exchange) {
+        var head = loop.responseHead;
+        int length = headParser.parse(in, head, HEAD_BYTES_MAX);
+        if (length == HttpHeadParser.INCOMPLETE) {
+            if (partialHead == null) {
+                partialHead = channel().alloc().buffer(Math.max(1024, in.readableBytes()), HEAD_BYTES_MAX * 4);
+                partialHead.writeBytes(in);
+            }
+            return false;
+        }
+        boolean conflictingLengths = head.chunked && head.contentLength != HttpHead.NO_LENGTH;
+        boolean unexpectedSwitch = head.status == 101
+                && !(head.isWebSocketUpgrade()
+                        && exchange.requestHead().isWebSocketUpgrade()
+                        && WebSocketAcceptance.isValid(exchange.requestHead(), head));
+        if (length < 0 || conflictingLengths || unexpectedSwitch) {
+            otherProtocol = partialHead == null && isHttp2(in);
+            fail(otherProtocol ? "answered by HTTP/2 (expected: HTTP/1.1)" : "sent an invalid HTTP/1.1 response head");
+            return false;
+        }
+        in.skipBytes(length);
+        if (head.status == 101) {
+            channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+            webSocket = exchange.upgrade(head);
+            webSocket.open(head);
+        } else if (head.status < 200) {
+            exchange.client().sendInterimResponse(head);
+        } else {
+            startBody(head, in.readableBytes(), exchange);
+        }
+        return true;
+    }
+
+    /// Whether a server that speaks only HTTP/2 begins with `in`: its first frame has settings.
+    private static boolean isHttp2(ByteBuf in) {
+        return in.readableBytes() > 4 && in.getByte(in.readerIndex() + 3) == Http2FrameTypes.SETTINGS;
+    }
+
+    private void startBody(HttpHead head, int bodyBytesHere, HttpExchange exchange) {
+        boolean withoutBody = exchange.headRequest || head.status == 204 || head.status == 304;
+        var newBody = withoutBody ? ProxiedMessageBody.ofLength(0) : createBody(head);
+        body = newBody;
+        // A faulty Director may still send a body where there must be none; it would be taken for the next
+        // response.
+        closeAfterResponse = head.hasConnectionClose
+                || head.isHttp10
+                || newBody.endsWithConnection()
+                || exchange.headRequest
+                || withoutBody && (head.chunked || head.contentLength > 0);
+        exchange.onResponseHead(head, !newBody.hasUnknownLength(), bodyBytesHere);
+    }
+
+    /// Determines where the body of a response ends (RFC 9112, 6.3).
+    private static ProxiedMessageBody createBody(HttpHead head) {
+        if (head.chunked) {
+            return ProxiedMessageBody.ofChunks();
+        }
+        return head.contentLength == HttpHead.NO_LENGTH
+                ? ProxiedMessageBody.untilClose()
+                : ProxiedMessageBody.ofLength(head.contentLength);
+    }
+
+    private void relayBody(ByteBuf in, ProxiedMessageBody body, HttpExchange exchange) {
+        switch (body.relay(in, exchange.client())) {
+            case INCOMPLETE -> {}
+            case COMPLETE -> {
+                responseComplete = true;
+                closeAfterResponse |= in.isReadable();
+                exchange.onResponseEnd();
+            }
+            case MALFORMED -> fail("sent a malformed response body");
+        }
+    }
+
+    private void fail(String reason) {
+        failure = failure == null ? reason : failure;
+        channel().close();
+    }
+
+    private void releasePartialHead() {
+        if (partialHead != null) {
+            partialHead.release();
+            partialHead = null;
+        }
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext ctx) {
+        if (exchange != null) {
+            exchange.client().flush();
+        }
+        ctx.fireChannelReadComplete();
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext ctx) {
+        if (exchange != null) {
+            exchange.client().setReading(ctx.channel().isWritable());
+        }
+        ctx.fireChannelWritabilityChanged();
+    }
+
+    /// Only with a WebSocket does a Director half-close the connection; else Netty closes it.
+    @Override
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+        if (event instanceof ChannelInputShutdownEvent) {
+            reading().onInputClosed();
+            if (exchange != null && webSocket != null) {
+                webSocket.onDirectorHalfClose();
+            }
+        }
+        ctx.fireUserEventTriggered(event);
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        if (NetworkErrorDetector.causedByPeer(cause)) {
+            // When reading fails, Netty closes the channel. When writing fails, there may still be a
+            // response to read.
+            connectionBroken = true;
+        } else {
+            gatewayFailure = cause;
+            channel().close();
+        }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext ctx) {
+        if (exchange != null) {
+            onConnectionLost(exchange);
+        }
+        releasePartialHead();
+        ctx.fireChannelInactive();
+    }
+
+    private void onConnectionLost(HttpExchange current) {
+        var reason = failure != null ? failure : connectionBroken ? "reset the connection" : "closed the connection";
+        if (webSocket != null && gatewayFailure != null) {
+            webSocket.onInternalError(gatewayFailure);
+        } else if (webSocket != null) {
+            webSocket.onResponseFailure(ResponseFailure.DIRECTOR_FAILED, reason);
+        } else if (gatewayFailure != null) {
+            current.onInternalError(gatewayFailure);
+        } else if (body != null && body.endsWithConnection() && failure == null && !connectionBroken) {
+            current.client().end(NO_TRAILER);
+            current.onResponseEnd();
+        } else if (reused && body == null && partialHead == null && failure == null) {
+            current.onResponseFailure(ResponseFailure.STALE_CONNECTION, reason);
+        } else {
+            current.onResponseFailure(
+                    otherProtocol ? ResponseFailure.OTHER_PROTOCOL : ResponseFailure.DIRECTOR_FAILED, reason);
+        }
+    }
+}

@@ -1,0 +1,487 @@
+package dev.usher.gateway.data.relay.http.h2;
+
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.relay.http.exchange.ClientConnectionContext;
+import dev.usher.gateway.data.relay.http.exchange.ClientStream;
+import dev.usher.gateway.data.relay.http.exchange.DownstreamTimeout;
+import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
+import dev.usher.gateway.data.relay.http.exchange.RelayedExchange;
+import dev.usher.gateway.data.relay.http.exchange.UpgradedExchange;
+import dev.usher.gateway.data.relay.http.grpc.GrpcErrorResponse;
+import dev.usher.gateway.data.relay.http.grpc.GrpcMessagePosition;
+import dev.usher.gateway.data.relay.http.grpc.GrpcStatusReader;
+import dev.usher.gateway.data.relay.http.message.ErrorResponse;
+import dev.usher.gateway.data.relay.http.message.HttpCharacters;
+import dev.usher.gateway.data.relay.http.message.HttpHead;
+import dev.usher.gateway.data.relay.http.message.HttpHeadParser;
+import dev.usher.gateway.data.relay.http.message.HttpHeadWriter;
+import dev.usher.gateway.data.relay.http.message.KnownHeader;
+import dev.usher.gateway.data.relay.http.message.RefusalStyle;
+import dev.usher.gateway.data.relay.http.websocket.WebSocketExchange;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// One request of an HTTP/2 client and its response, or one WebSocket (RFC 8441). *Confined to one event loop.*
+final class Http2ClientStream extends Http2Stream implements ClientStream {
+
+    private static final int BAD_GATEWAY = 502;
+
+    private final Http2DownstreamHandler client;
+    private final ClientConnectionContext context;
+    private final DownstreamTimeout timeout;
+    final long startedNanos;
+
+    /// Null after the exchange has ended; then the rest of the response may still be queued.
+    private @Nullable RelayedExchange exchange;
+
+    private boolean headRequest;
+    private boolean grpc;
+    private boolean headSent;
+    private boolean malformed;
+
+    /// What the client has sent before the Director answered its request for a WebSocket; null for other requests.
+    private @Nullable ByteBuf earlyFrames;
+
+    /// What the request's head says of its body; -1 if nothing.
+    private long contentLength;
+
+    private long receivedBytes;
+
+    /// How far the response of a gRPC call was written, as a [GrpcMessagePosition].
+    private long grpcPosition;
+
+    Http2ClientStream(int id, Http2DownstreamHandler client, ClientConnectionContext context, long startedNanos) {
+        super(id, client, client.peerSettings().initialWindow());
+        this.client = client;
+        this.context = context;
+        this.startedNanos = startedNanos;
+        this.timeout = new DownstreamTimeout(
+                context.loop()::lastNanos, context.settings().timeouts());
+    }
+
+    @Nullable
+    RelayedExchange exchange() {
+        return exchange;
+    }
+
+    /// Starts the exchange for the request head that was parsed last.
+    ///
+    /// @param parseResult as of [HttpHeadParser#parse]
+    /// @param reachedLimit why there are too many requests already; null if there are not
+    /// @return whether the request was authorised
+    boolean start(int parseResult, @Nullable RejectionCause reachedLimit, boolean endStream) {
+        var request = context.loop().requestHead;
+        malformed = parseResult == HttpHeadParser.MALFORMED;
+        var detail = HttpHeadParser.detailOf(parseResult, request);
+        if (parseResult <= 0) {
+            boolean call = request.isGrpc && !request.hasWebSocketUpgrade;
+            request.resetAsUnparsed();
+            request.isGrpc = call;
+            request.isHttp2 = true;
+        }
+        headRequest = request.methodIs("HEAD");
+        grpc = request.isGrpc;
+        boolean requestsWebSocket = request.isWebSocketUpgrade();
+        earlyFrames = requestsWebSocket ? allocator().directBuffer(256) : null;
+        contentLength = request.contentLength;
+        timeout.startIdleTimeout();
+        var current = new HttpExchange(this, context, startedNanos, startedNanos);
+        exchange = current;
+        if (endStream) {
+            onRemoteEnd();
+        }
+        if (parseResult <= 0) {
+            current.reject(HttpHeadParser.causeOf(parseResult), detail);
+        } else if (reachedLimit != null) {
+            current.reject(reachedLimit);
+        } else {
+            current.start(0);
+            if ((endStream || requestsWebSocket) && current.isLive()) {
+                endRequest(current, NO_TRAILER);
+            }
+            client.flushLater(current);
+        }
+        return current.summary().authenticatedOrNull() != null;
+    }
+
+    @Override
+    void onData(ByteBuf in, int count) throws Http2Exception {
+        var current = exchange;
+        receivedBytes += count;
+        if (current == null) {
+            return;
+        }
+        if (current instanceof WebSocketExchange webSocket) {
+            webSocket.onClientBytes(in.readSlice(count));
+        } else if (earlyFrames != null) {
+            // Before the Director has agreed to a WebSocket, it would take them for its next request.
+            earlyFrames.writeBytes(in, count);
+            setReceiving(false);
+            return;
+        } else if (contentLength >= 0 && receivedBytes > contentLength) {
+            throw malformedBody();
+        } else if (receivedBytes > context.settings().limits().bodyBytes()) {
+            current.reject(RejectionCause.BODY_TOO_LARGE);
+            return;
+        } else if (current instanceof HttpExchange request) {
+            request.requestBody().write(in, count);
+            if (request.waitsForConnection()) {
+                setReceiving(false);
+            }
+        }
+        timeout.startIdleTimeout();
+        client.flushLater(current);
+    }
+
+    private Http2Exception malformedBody() {
+        return Http2Exception.streamError(
+                id, Http2Error.PROTOCOL_ERROR, "body: other than the %s bytes of content-length", contentLength);
+    }
+
+    @Override
+    void onMessageEnd(byte[] trailer) throws Http2Exception {
+        var current = exchange;
+        if (current == null) {
+            return;
+        }
+        if (current instanceof WebSocketExchange webSocket) {
+            webSocket.onClientHalfClose();
+        } else if (earlyFrames != null) {
+            return;
+        } else if (contentLength >= 0 && receivedBytes != contentLength) {
+            throw malformedBody();
+        } else if (current instanceof HttpExchange request) {
+            endRequest(request, trailer);
+        }
+        client.flushLater(current);
+    }
+
+    private void endRequest(HttpExchange current, byte[] trailer) {
+        current.requestBody().end(trailer);
+        timeout.startResponseTimeout(current.responseStarted());
+    }
+
+    @Override
+    void onReset(long error) {
+        onPeerLost();
+    }
+
+    @Override
+    void onPeerLost() {
+        if (exchange != null) {
+            exchange.onClientDisconnect();
+            exchange = null;
+        }
+    }
+
+    @Override
+    void onPeerError(String problem) {
+        if (exchange != null) {
+            exchange.onClientError(problem);
+            exchange = null;
+        }
+    }
+
+    /// An error in the gateway itself ends this stream, not those beside it.
+    @Override
+    void onGatewayError(Throwable error) {
+        if (exchange == null || !exchange.onInternalError(error)) {
+            client.reset(this, Http2Error.INTERNAL_ERROR);
+        }
+    }
+
+    @Override
+    void onWritabilityChange(boolean writable) {
+        timeout.startIdleTimeout();
+        if (exchange != null) {
+            exchange.setDirectorReading(writable);
+        }
+    }
+
+    @Override
+    void onSendingEnd() {
+        if (exchange == null) {
+            close();
+        }
+    }
+
+    void checkTimeout(long now, boolean memoryShort) {
+        if (exchange != null) {
+            exchange.checkDeadlines(now);
+        }
+        var expired = timeout.expired(now, memoryShort && !isWritable());
+        if (closed() || expired == null) {
+            return;
+        }
+        if (exchange == null) {
+            client.reset(this, Http2Error.CANCEL);
+        } else {
+            exchange.onTimeout(expired, !remoteEnded() && paused());
+        }
+    }
+
+    @Override
+    public ByteBufAllocator allocator() {
+        return client.channel().alloc();
+    }
+
+    @Override
+    public void onAuthorised() {
+        timeout.onAuthorised();
+        client.onAuthorised();
+    }
+
+    @Override
+    public void onDirectorConnected(boolean directorWritable) {
+        if (remoteEnded() || earlyFrames != null) {
+            timeout.startResponseTimeout(false);
+        } else {
+            timeout.startIdleTimeout();
+        }
+        setReading(directorWritable);
+        if (exchange != null) {
+            client.flushLater(exchange);
+        }
+    }
+
+    @Override
+    public void sendInterimResponse(HttpHead response) {
+        if (client.channel().isWritable()) {
+            sendHead(response.status, response, false);
+        }
+        if (!remoteEnded()) {
+            timeout.startIdleTimeout();
+        }
+    }
+
+    @Override
+    public void writeResponseHead(HttpHead response, boolean lengthKnown, int bodyBytesHere) {
+        // To the client, any success would mean that the WebSocket is open.
+        boolean refusedWebSocket = earlyFrames != null && response.status < 300;
+        sendHead(refusedWebSocket ? BAD_GATEWAY : response.status, response, false);
+    }
+
+    private void sendHead(int status, HttpHead response, boolean withBearerSubprotocol) {
+        if (closed()) {
+            return;
+        }
+        var block = client.http2.hpackWriter.reset();
+        var encoded = response.encoded;
+        if (encoded == null || !block.writeCached(encoded, response, status)) {
+            block.writeStatus(status);
+            for (int i = 0; i < response.fieldCount; i++) {
+                if (HttpHeadWriter.isForwarded(response, i, true)) {
+                    block.writeField(response, i);
+                }
+            }
+            if (encoded != null) {
+                block.storeIn(encoded, response, status);
+            }
+        }
+        if (withBearerSubprotocol) {
+            block.writeField("sec-websocket-protocol", "bearer");
+        }
+        headSent = status >= 200;
+        client.writer().writeHeaders(id, block, false);
+        var grpcStatus = grpc ? GrpcStatusReader.find(response) : null;
+        if (grpcStatus != null && exchange != null) {
+            exchange.summary().setGrpcStatus(grpcStatus, response.hasField("grpc-status-details-bin"));
+        }
+    }
+
+    @Override
+    public UpgradedExchange upgrade() {
+        var webSocket = new WebSocketExchange(Objects.requireNonNull(exchange), client.clients);
+        exchange = webSocket;
+        return webSocket;
+    }
+
+    /// In HTTP/2 the response is a 200, without the key that proves an HTTP/1.1 server's consent (RFC 8441, 5).
+    @Override
+    public void openWebSocket(HttpHead response, boolean subprotocolRequired) {
+        for (int i = 0; i < response.fieldCount; i++) {
+            response.withheld[i] = HttpCharacters.equalsIgnoreCase(
+                    response.bytes, response.lineStart[i], response.nameEnd[i], "sec-websocket-accept");
+        }
+        boolean hasSubprotocol = response.knownFields.contains(KnownHeader.SEC_WEBSOCKET_PROTOCOL);
+        sendHead(200, response, subprotocolRequired && !hasSubprotocol);
+        timeout.startIdleTimeout();
+        setReceiving(true);
+        relayEarlyFrames();
+    }
+
+    private void relayEarlyFrames() {
+        var frames = earlyFrames;
+        earlyFrames = null;
+        if (frames != null) {
+            if (exchange instanceof WebSocketExchange webSocket && frames.isReadable()) {
+                webSocket.onClientBytes(frames);
+            }
+            frames.release();
+        }
+        if (exchange instanceof WebSocketExchange webSocket && remoteEnded()) {
+            webSocket.onClientHalfClose();
+        }
+        if (exchange != null) {
+            client.flushLater(exchange);
+        }
+    }
+
+    @Override
+    long pendingBytes() {
+        int early = earlyFrames == null ? 0 : earlyFrames.readableBytes();
+        return early + queuedBytes() + (exchange == null ? 0 : exchange.pendingBytes());
+    }
+
+    @Override
+    void release() {
+        super.release();
+        if (earlyFrames != null) {
+            earlyFrames.release();
+            earlyFrames = null;
+        }
+    }
+
+    @Override
+    public int writeError(RejectionCause cause, String detail, RefusalStyle style, @Nullable String requestId) {
+        if (closed()) {
+            return 0;
+        }
+        if (grpc) {
+            endWithGrpcStatus(cause, detail, requestId);
+            return 0;
+        }
+        var error = ErrorResponse.of(cause, detail, style, context.loop().random.nextInt())
+                .withRequestId(requestId);
+        var block = client.http2.hpackWriter.reset();
+        block.writeStatus(error.status());
+        error.fields().forEach(block::writeField);
+        client.writer().writeHeaders(id, block, false);
+        int bodyBytes = headRequest ? 0 : error.body().length;
+        if (bodyBytes > 0) {
+            sendData(Unpooled.wrappedBuffer(error.body()), bodyBytes);
+        }
+        sendEnd(NO_TRAILER);
+        return bodyBytes;
+    }
+
+    /// Without a response's head, the trailer is all of the response.
+    private void endWithGrpcStatus(RejectionCause cause, String detail, @Nullable String requestId) {
+        var trailer =
+                GrpcErrorResponse.trailer(cause, detail, context.loop().random.nextInt());
+        if (headSent) {
+            sendEnd(trailer);
+            return;
+        }
+        var block = client.http2.hpackWriter.reset();
+        block.writeStatus(200);
+        block.writeLines(GrpcErrorResponse.CONTENT_TYPE);
+        if (requestId != null) {
+            block.writeField("x-request-id", requestId);
+        }
+        block.writeLines(trailer);
+        client.writer().writeHeaders(id, block, false);
+        sendEnd(NO_TRAILER);
+    }
+
+    @Override
+    public void closeAfterExchange() {
+        // Streams do not share the state that is uncertain.
+    }
+
+    @Override
+    public void write(ByteBuf in, int count) {
+        if (grpc) {
+            grpcPosition = GrpcMessagePosition.advance(grpcPosition, in, count);
+        }
+        sendData(in, count);
+        timeout.startIdleTimeout();
+    }
+
+    @Override
+    public void end(byte[] trailer) {
+        var grpcStatus = grpc ? GrpcStatusReader.find(trailer) : null;
+        if (grpcStatus != null && exchange != null) {
+            exchange.summary().setGrpcStatus(grpcStatus, grpcStatus != 0 && GrpcStatusReader.hasDetails(trailer));
+        }
+        sendEnd(trailer);
+    }
+
+    @Override
+    public void endOutput() {
+        sendEnd(NO_TRAILER);
+    }
+
+    @Override
+    public void flush() {
+        // Everything is sent at the end of the event loop's iteration.
+    }
+
+    /// Early frames are held however much the Director could take, so their window is not refilled.
+    @Override
+    public void setReading(boolean enabled) {
+        if (exchange != null) {
+            setReceiving(enabled && earlyFrames == null);
+        }
+    }
+
+    @Override
+    public boolean isReading() {
+        return !paused() && client.channel().config().isAutoRead();
+    }
+
+    @Override
+    public long receivedBytes() {
+        return receivedBytes;
+    }
+
+    /// Unary calls and uploads get one message, after their request.
+    @Override
+    public boolean isGrpcStream() {
+        return GrpcMessagePosition.messages(grpcPosition) > (remoteEnded() ? 1 : 0);
+    }
+
+    @Override
+    public boolean isWithinGrpcMessage() {
+        return !GrpcMessagePosition.atBoundary(grpcPosition);
+    }
+
+    @Override
+    public void onExchangeEnd() {
+        boolean webSocket = exchange instanceof WebSocketExchange;
+        exchange = null;
+        timeout.startIdleTimeout();
+        if (webSocket) {
+            sendEnd(NO_TRAILER);
+        }
+        if (localEnded()) {
+            close();
+        }
+    }
+
+    /// Closes the stream after its last frame. A client that still sends is told to stop (RFC 9113, 8.1).
+    private void close() {
+        if (malformed) {
+            client.reset(this, Http2Error.PROTOCOL_ERROR);
+        } else if (remoteEnded()) {
+            client.remove(this);
+        } else {
+            client.reset(this, Http2Error.NO_ERROR);
+        }
+    }
+
+    @Override
+    public void abort(RejectionCause cause) {
+        exchange = null;
+        if (grpc && !closed() && !localEnded()) {
+            endWithGrpcStatus(cause, ErrorResponse.detail(cause), null);
+            return;
+        }
+        client.reset(this, Http2Error.INTERNAL_ERROR);
+    }
+}

@@ -1,0 +1,509 @@
+package dev.usher.gateway.data.relay.http.h2;
+
+import static io.netty.handler.codec.http2.Http2Exception.connectionError;
+
+import dev.usher.gateway.data.relay.http.exchange.HttpEventLoopState;
+import dev.usher.gateway.data.relay.http.exchange.RelayedExchange;
+import dev.usher.gateway.data.relay.http.h2.frame.Http2EventLoopState;
+import dev.usher.gateway.data.relay.http.h2.frame.Http2FrameReader;
+import dev.usher.gateway.data.relay.http.h2.frame.Http2FrameWriter;
+import dev.usher.gateway.data.relay.http.h2.frame.Http2HeadersDecoder;
+import dev.usher.gateway.data.relay.http.h2.frame.Http2PeerSettings;
+import dev.usher.gateway.data.relay.http.message.BodySink;
+import dev.usher.gateway.data.relay.http.message.PendingInput;
+import dev.usher.gateway.data.relay.socket.ChannelReading;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.channel.socket.ChannelInputShutdownReadComplete;
+import io.netty.handler.codec.http2.Http2CodecUtil;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.ssl.SslCloseCompletionEvent;
+import io.netty.util.collection.IntObjectHashMap;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Netty handler of one HTTP/2 connection (RFC 9113): its streams, flow control and settings, and the limits that
+/// protect it from its peer. *Confined to one event loop.*
+abstract class Http2Connection extends ChannelInboundHandlerAdapter implements Http2FrameReader.Listener {
+
+    private static final int STREAM_WINDOW_GROWTH = 4;
+    private static final int HEADER_BLOCK_FACTOR = 4;
+
+    /// How much the peer may send on all streams before it hears from us.
+    private static final int CONNECTION_WINDOW = 24 << 20;
+
+    /// When the peer has not read so many bytes, it can send no more.
+    private static final int UNSENT_BYTES_MAX = 1 << 20;
+
+    /// Frames without headers or data that a peer may send at once, and in the long run in each second.
+    private static final int CONTROL_FRAMES_MAX = 2_000;
+
+    /// How many more each piece of data allows, as peers measure the connection while they use it.
+    private static final int CONTROL_FRAMES_FOR_DATA = 4;
+
+    /// A receiver may announce so often how much it has processed.
+    private static final int BYTES_FOR_CONTROL_FRAME = 1024;
+
+    private static final long CONTROL_FRAME_NANOS = Duration.ofMillis(10).toNanos();
+
+    final HttpEventLoopState loop;
+    final Http2EventLoopState http2;
+    final IntObjectHashMap<Http2Stream> streams = new IntObjectHashMap<>(4);
+    final Http2FrameReader reader;
+    final PendingInput pending = new PendingInput();
+    private @Nullable Http2FrameWriter writer;
+    private @Nullable ChannelReading input;
+
+    /// Streams with queued data, the one that has waited longest first.
+    private final ArrayDeque<Http2Stream> blocked = new ArrayDeque<>(0);
+
+    private long sendWindow = Http2CodecUtil.DEFAULT_WINDOW_SIZE;
+    private final Http2PeerSettings peerSettings = new Http2PeerSettings();
+    private int streamWindow;
+    private final int streamWindowMax;
+    private int receiveWindow = CONNECTION_WINDOW;
+    private int unreturnedBytes;
+    private long heldBytes;
+    final FrameBudget controlFrames;
+    private boolean closing;
+
+    /// Whether more bytes may follow before this iteration of the event loop ends.
+    private boolean reading;
+
+    /// Exchanges for which something was relayed that is not sent yet.
+    private final ArrayList<RelayedExchange> unflushed = new ArrayList<>(4);
+
+    final Http2HeadersDecoder decoder;
+
+    /// @param headerBytesMax how large a list of header fields may be
+    /// @param streamWindow how much the peer may send on each stream before it hears from us: at first
+    /// @param streamWindowMax and when much was received
+    Http2Connection(
+            HttpEventLoopState loop,
+            Http2EventLoopState http2,
+            int headerBytesMax,
+            int streamWindow,
+            int streamWindowMax) {
+        this.loop = loop;
+        this.http2 = http2;
+        this.streamWindow = streamWindow;
+        this.streamWindowMax = streamWindowMax;
+        this.decoder = new Http2HeadersDecoder(http2, headerBytesMax);
+        // A larger block is decoded all the same, so that it ends only its own stream.
+        this.reader = new Http2FrameReader(this, peerSettings, HEADER_BLOCK_FACTOR * headerBytesMax);
+        this.controlFrames = new FrameBudget(loop.ticker, CONTROL_FRAMES_MAX, CONTROL_FRAME_NANOS);
+    }
+
+    Http2FrameWriter writer() {
+        return Objects.requireNonNull(writer, "not connected");
+    }
+
+    Channel channel() {
+        return writer().channel();
+    }
+
+    boolean closing() {
+        return closing;
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext ctx) {
+        writer = new Http2FrameWriter(ctx.channel(), http2.flushQueue);
+        input = new ChannelReading(ctx.channel());
+    }
+
+    /// Sends what was relayed for the exchange to its other side, once everything that has arrived here is read.
+    void flushLater(RelayedExchange exchange) {
+        if (unflushed.isEmpty() || !unflushed.getLast().equals(exchange)) {
+            unflushed.add(exchange);
+        }
+        if (!reading) {
+            flushExchanges();
+        }
+    }
+
+    void flushExchanges() {
+        for (int i = 0; i < unflushed.size(); i++) {
+            flushOtherSide(unflushed.get(i));
+        }
+        unflushed.clear();
+    }
+
+    /// Sends what was relayed from this connection.
+    abstract void flushOtherSide(RelayedExchange exchange);
+
+    /// Announces our settings, and the connection's window, which settings cannot change.
+    ///
+    /// @param settings identifiers and values, in turn
+    void sendSettings(int... settings) {
+        writer().writeSettings(settings);
+        writer().writeWindowUpdate(0, CONNECTION_WINDOW - Http2CodecUtil.DEFAULT_WINDOW_SIZE);
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object message) {
+        var in = (ByteBuf) message;
+        try {
+            read(in);
+        } finally {
+            in.release();
+        }
+    }
+
+    void read(ByteBuf in) {
+        reading = true;
+        loop.readClock();
+        var partial = pending.bytes();
+        while (partial != null && in.isReadable()) {
+            pending.append(in.readSlice(Math.min(in.readableBytes(), reader.missingBytes(partial))), channel());
+            partial = Objects.requireNonNull(pending.bytes());
+            readFrames(partial);
+            if (!partial.isReadable()) {
+                pending.release();
+                partial = null;
+            }
+        }
+        if (in.isReadable()) {
+            readFrames(in);
+            if (in.isReadable()) {
+                pending.hold(in, channel());
+            }
+        }
+    }
+
+    private void readFrames(ByteBuf in) {
+        boolean complete = false;
+        while (!complete) {
+            if (closing) {
+                in.skipBytes(in.readableBytes());
+                return;
+            }
+            try {
+                reader.read(in, channel().alloc());
+                complete = true;
+            } catch (Http2Exception.StreamException error) {
+                onStreamError(error.streamId(), error.error(), String.valueOf(error.getMessage()));
+            } catch (Http2Exception error) {
+                closeWithError(error.error(), String.valueOf(error.getMessage()));
+            }
+        }
+    }
+
+    void onStreamError(int streamId, Http2Error error, String problem) {
+        writer().writeReset(streamId, error);
+        var stream = streams.get(streamId);
+        if (stream != null) {
+            remove(stream);
+            stream.onPeerError(problem);
+        }
+    }
+
+    /// Ends the connection and all its streams.
+    void closeWithError(Http2Error error, String problem) {
+        if (!closing) {
+            writer().writeGoAway(lastPeerStream(), error, problem);
+            shutDown();
+        }
+    }
+
+    /// Ends the connection after the last frame. What still arrives is discarded.
+    void shutDown() {
+        closing = true;
+        writer().flush();
+        closeAfterLastFrame();
+        endStreams();
+    }
+
+    /// Closes the connection after everything that was written to it.
+    abstract void closeAfterLastFrame();
+
+    /// Whether reading is paused while one stream's receiver is slow.
+    abstract boolean pausesForSlowReceivers();
+
+    /// The number of the last stream that the peer has opened and that was not ignored.
+    abstract int lastPeerStream();
+
+    private void endStreams() {
+        for (var stream : List.copyOf(streams.values())) {
+            remove(stream);
+            protectOthers(stream, stream::onPeerLost);
+        }
+    }
+
+    /// Runs what concerns one stream, so that an error of the gateway there does not end the others.
+    static void protectOthers(Http2Stream stream, Runnable action) {
+        try {
+            action.run();
+        } catch (RuntimeException | OutOfMemoryError error) {
+            stream.onGatewayError(error);
+        }
+    }
+
+    void remove(Http2Stream stream) {
+        if (streams.remove(stream.id) != null) {
+            blocked.remove(stream);
+            stream.release();
+        }
+    }
+
+    @Override
+    public void onDataFrame(int streamId, int bytes) throws Http2Exception {
+        receiveWindow -= bytes;
+        if (receiveWindow < 0) {
+            throw connectionError(Http2Error.FLOW_CONTROL_ERROR, "more data than allowed");
+        }
+        unreturnedBytes += bytes;
+        returnCredit();
+        var stream = streams.get(streamId);
+        if (stream == null || stream.remoteEnded()) {
+            onUnexpectedData(streamId);
+        } else {
+            stream.onReceived(bytes);
+        }
+    }
+
+    /// Called for data on a stream that is not open; ignores it if the peer could not know that.
+    abstract void onUnexpectedData(int streamId) throws Http2Exception;
+
+    @Override
+    public void onData(int streamId, ByteBuf in, int count) throws Http2Exception {
+        var stream = streams.get(streamId);
+        if (stream != null && !stream.remoteEnded()) {
+            controlFrames.giveBack(CONTROL_FRAMES_FOR_DATA);
+            try {
+                stream.onData(in, count);
+                stream.returnCredit();
+            } catch (RuntimeException | OutOfMemoryError error) {
+                stream.onGatewayError(error);
+            }
+        }
+    }
+
+    @Override
+    public void onDataEnd(int streamId) throws Http2Exception {
+        var stream = streams.get(streamId);
+        if (stream != null && !stream.remoteEnded()) {
+            stream.onRemoteEnd();
+            try {
+                stream.onMessageEnd(BodySink.NO_TRAILER);
+            } catch (RuntimeException | OutOfMemoryError error) {
+                stream.onGatewayError(error);
+            }
+        }
+    }
+
+    /// Counts bytes that were received and wait for a slow receiver.
+    void changeHeldBytes(int difference) {
+        heldBytes += difference;
+        pauseOrResumeReading();
+    }
+
+    /// Stops reading while too much waits for slow receivers, or for the peer itself: headers and control frames are
+    /// sent without regard to its windows.
+    void pauseOrResumeReading() {
+        boolean peerReads = writer().pendingBytes() <= UNSENT_BYTES_MAX;
+        boolean receiversKeepUp = heldBytes <= loop.heldBytesMax || !pausesForSlowReceivers();
+        Objects.requireNonNull(input).set(peerReads && receiversKeepUp);
+    }
+
+    private void returnCredit() {
+        if (unreturnedBytes >= CONNECTION_WINDOW / 16) {
+            writer().writeWindowUpdate(0, unreturnedBytes);
+            receiveWindow += unreturnedBytes;
+            unreturnedBytes = 0;
+        }
+    }
+
+    int streamWindow() {
+        return streamWindow;
+    }
+
+    /// Lets the peer send more on all streams before it must wait for us. With a small window, each large message would
+    /// take several round trips.
+    void enlargeStreamWindows() {
+        int enlarged = Math.min(streamWindow * STREAM_WINDOW_GROWTH, streamWindowMax);
+        if (enlarged > streamWindow) {
+            for (var stream : streams.values()) {
+                stream.onWindowsEnlarged(enlarged - streamWindow);
+            }
+            streamWindow = enlarged;
+            writer().writeSettings(Http2CodecUtil.SETTINGS_INITIAL_WINDOW_SIZE, enlarged);
+        }
+    }
+
+    /// Takes up to `bytes` from what may be sent now.
+    int takeSendWindow(int bytes) {
+        int taken = channel().isWritable() ? (int) Math.min(bytes, sendWindow) : 0;
+        if (taken <= 0) {
+            return 0;
+        }
+        controlFrames.giveBack(CONTROL_FRAMES_FOR_DATA + taken / BYTES_FOR_CONTROL_FRAME);
+        sendWindow -= taken;
+        return taken;
+    }
+
+    /// Whether data can be sent now.
+    boolean hasSendWindow() {
+        return sendWindow > 0;
+    }
+
+    Http2PeerSettings peerSettings() {
+        return peerSettings;
+    }
+
+    void addBlocked(Http2Stream stream) {
+        blocked.add(stream);
+    }
+
+    private void sendBlocked() {
+        for (int i = blocked.size(); i > 0 && sendWindow > 0 && channel().isWritable(); i--) {
+            var stream = blocked.poll();
+            if (stream != null && !stream.sendQueued()) {
+                blocked.add(stream);
+            }
+        }
+    }
+
+    @Override
+    public void onWindowUpdate(int streamId, int increment) throws Http2Exception {
+        if (streamId == 0) {
+            sendWindow += increment;
+            if (sendWindow > Integer.MAX_VALUE) {
+                throw connectionError(Http2Error.FLOW_CONTROL_ERROR, "window of more than 2^31-1 bytes");
+            }
+            sendBlocked();
+            return;
+        }
+        var stream = streams.get(streamId);
+        if (stream == null) {
+            checkNotIdle(streamId);
+            return;
+        }
+        if (!stream.changeSendWindow(increment)) {
+            throw Http2Exception.streamError(
+                    streamId, Http2Error.FLOW_CONTROL_ERROR, "window of more than 2^31-1 bytes");
+        }
+        if (!stream.isWritable() && stream.sendQueued()) {
+            blocked.remove(stream);
+        }
+    }
+
+    /// Throws an error if the peer cannot have used the stream before.
+    abstract void checkNotIdle(int streamId) throws Http2Exception;
+
+    /// Changes the windows of open streams, once for each frame, however many settings it has.
+    private void applyWindowChange() throws Http2Exception {
+        int difference = peerSettings.takeWindowChange();
+        if (difference != 0) {
+            for (var stream : streams.values()) {
+                if (!stream.changeSendWindow(difference)) {
+                    throw connectionError(Http2Error.FLOW_CONTROL_ERROR, "INITIAL_WINDOW_SIZE too large for a stream");
+                }
+            }
+            sendBlocked();
+        }
+    }
+
+    @Override
+    public void onSettingsEnd(boolean ack) throws Http2Exception {
+        if (!ack) {
+            applyWindowChange();
+            writer().writeSettingsAck();
+        }
+    }
+
+    @Override
+    public void onPing(boolean ack, long data) {
+        if (!ack) {
+            writer().writePing(true, data);
+        }
+    }
+
+    @Override
+    public void onControlFrame() throws Http2Exception {
+        countControlFrames(1);
+    }
+
+    void countControlFrames(int count) throws Http2Exception {
+        if (!controlFrames.tryTake(count)) {
+            throw connectionError(Http2Error.ENHANCE_YOUR_CALM, "too many frames without headers or data");
+        }
+    }
+
+    @Override
+    public void onReset(int streamId, long error) throws Http2Exception {
+        var stream = streams.get(streamId);
+        if (stream == null) {
+            checkNotIdle(streamId);
+            return;
+        }
+        remove(stream);
+        protectOthers(stream, () -> stream.onReset(error));
+    }
+
+    public long pendingBytes() {
+        long bytes = pending.readableBytes() + writer().pendingBytes();
+        for (var stream : streams.values()) {
+            bytes += stream.pendingBytes();
+        }
+        return bytes;
+    }
+
+    /// Whether the peer still owes the rest of the same frame or header block as at the last call.
+    boolean stalledWithinFrame() {
+        boolean incomplete = reader.withinHeaders() || !pending.isEmpty();
+        return !reader.takeProgress()
+                && incomplete
+                && !Objects.requireNonNull(input).paused();
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext ctx) {
+        flushExchanges();
+        reading = false;
+        pauseOrResumeReading();
+        ctx.fireChannelReadComplete();
+    }
+
+    /// The end of the peer's bytes is the end of the connection: streams end one by one, not together.
+    @Override
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+        if (event instanceof ChannelInputShutdownEvent || event instanceof SslCloseCompletionEvent) {
+            ctx.close();
+        }
+        if (!(event instanceof ChannelInputShutdownReadComplete)) {
+            ctx.fireUserEventTriggered(event);
+        }
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext ctx) {
+        if (ctx.channel().isWritable()) {
+            sendBlocked();
+            pauseOrResumeReading();
+        }
+        ctx.fireChannelWritabilityChanged();
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext ctx) {
+        closing = true;
+        endStreams();
+        ctx.fireChannelInactive();
+    }
+
+    @Override
+    public void handlerRemoved(ChannelHandlerContext ctx) {
+        pending.release();
+        reader.release();
+        writer().release();
+    }
+}

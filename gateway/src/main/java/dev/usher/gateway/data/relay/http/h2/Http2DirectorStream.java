@@ -1,0 +1,286 @@
+package dev.usher.gateway.data.relay.http.h2;
+
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.relay.http.exchange.DirectorStream;
+import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
+import dev.usher.gateway.data.relay.http.exchange.ResponseFailure;
+import dev.usher.gateway.data.relay.http.grpc.GrpcTimeoutReader;
+import dev.usher.gateway.data.relay.http.message.DefaultHost;
+import dev.usher.gateway.data.relay.http.message.HttpHead;
+import io.netty.buffer.ByteBuf;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
+import org.jspecify.annotations.Nullable;
+
+/// One request to a Director by HTTP/2, and its response. *Confined to one event loop.*
+final class Http2DirectorStream extends Http2Stream implements DirectorStream {
+
+    private static final int SWITCHING_PROTOCOLS = 101;
+
+    /// Fewer than common servers take.
+    private static final int TRAILER_FIELDS_MAX = 64;
+
+    private final Http2UpstreamHandler upstream;
+    private final boolean encrypted;
+
+    /// Whether the connection may have been idle for long, and so closed by the Director.
+    private final boolean onReusedConnection;
+
+    private @Nullable HttpExchange exchange;
+    private boolean started;
+    private long startedNanos;
+    private boolean responseStarted;
+
+    /// What the response's head says of its body; [HttpHead#NO_LENGTH] if nothing.
+    private long contentLength;
+
+    private long receivedBytes;
+
+    Http2DirectorStream(int id, Http2UpstreamHandler upstream, boolean encrypted, boolean onReusedConnection) {
+        super(id, upstream, upstream.peerSettings().initialWindow());
+        this.upstream = upstream;
+        this.encrypted = encrypted;
+        this.onReusedConnection = onReusedConnection;
+    }
+
+    boolean responseStarted() {
+        return responseStarted;
+    }
+
+    @Override
+    public void startRequest(HttpExchange newExchange, HttpHead request, int bodyBytesHere) {
+        exchange = newExchange;
+        startedNanos = upstream.loop.lastNanos();
+        var block = Http2RequestHeadWriter.write(
+                request, DefaultHost.of(request, upstream.channel()), newExchange, encrypted, upstream.http2);
+        if (block.listSize() > upstream.peerSettings().headerListMax()) {
+            rejectLater(newExchange);
+            return;
+        }
+        upstream.writer().writeHeaders(id, block, false);
+        upstream.streams.put(id, this);
+        started = true;
+    }
+
+    /// Rejects a request whose header fields the Director does not take: most servers would close the connection, and
+    /// with it the requests of others. The caller still uses the exchange.
+    private void rejectLater(HttpExchange tooLarge) {
+        upstream.channel().eventLoop().execute(() -> tooLarge.reject(RejectionCause.HEADER_TOO_LARGE));
+    }
+
+    /// @param head null if it is malformed
+    void onHead(@Nullable HttpHead head, boolean endStream) throws Http2Exception {
+        boolean isInterim = head != null && head.status < 200;
+        if (head == null || isInterim && (endStream || head.status == SWITCHING_PROTOCOLS)) {
+            throw malformed("invalid response head");
+        }
+        var current = exchange;
+        if (current == null) {
+            return;
+        }
+        if (isInterim) {
+            current.client().sendInterimResponse(head);
+            upstream.flushLater(current);
+            return;
+        }
+        responseStarted = true;
+        boolean withoutBody = current.headRequest || head.status == 204 || head.status == 304;
+        contentLength = withoutBody ? 0 : head.contentLength;
+        current.onResponseHead(head, contentLength != HttpHead.NO_LENGTH, 0);
+        if (endStream) {
+            onRemoteEnd();
+            onMessageEnd(NO_TRAILER);
+        } else {
+            upstream.flushLater(current);
+        }
+    }
+
+    /// @param trailer null if it is malformed
+    void onTrailer(byte @Nullable [] trailer, boolean endStream) throws Http2Exception {
+        if (trailer == null || !endStream || remoteEnded()) {
+            throw malformed("invalid trailer");
+        }
+        onRemoteEnd();
+        onMessageEnd(trailer);
+    }
+
+    @Override
+    void onData(ByteBuf in, int count) throws Http2Exception {
+        receivedBytes += count;
+        if (!responseStarted || contentLength != HttpHead.NO_LENGTH && receivedBytes > contentLength) {
+            throw malformed(responseStarted ? "more data than its content-length" : "data before its head");
+        }
+        var current = exchange;
+        if (current != null) {
+            current.client().write(in, count);
+            upstream.flushLater(current);
+        }
+    }
+
+    @Override
+    void onMessageEnd(byte[] trailer) throws Http2Exception {
+        if (!responseStarted || contentLength != HttpHead.NO_LENGTH && receivedBytes != contentLength) {
+            throw malformed("incomplete response");
+        }
+        upstream.onAnswered();
+        var current = exchange;
+        if (current != null) {
+            current.client().end(trailer);
+            current.onResponseEnd();
+        }
+    }
+
+    private Http2Exception malformed(String problem) {
+        return Http2Exception.streamError(id, Http2Error.PROTOCOL_ERROR, "%s", problem);
+    }
+
+    /// Called when the Director will never process the request.
+    ///
+    /// @param regular whether its connection ended without an error
+    void onNotProcessed(boolean regular) {
+        onLost(
+                regular ? ResponseFailure.NOT_PROCESSED : ResponseFailure.NOT_PROCESSED_AFTER_ERROR,
+                upstream.endReason() + " before the request");
+    }
+
+    /// Servers cancel a request whose deadline has passed; that is not their failure.
+    @Override
+    void onReset(long error) {
+        var code = Http2Error.valueOf(error);
+        var reason = "reset the request: " + (code == null ? "error " + error : code);
+        if (code == Http2Error.ENHANCE_YOUR_CALM && exchange != null) {
+            // The limit may be one of the connection, such as its memory in Node.js; then later requests fail too.
+            upstream.loop.unusualRequests.addSource(exchange.summary().source());
+            upstream.closeWhenIdle();
+        }
+        if (code == Http2Error.REFUSED_STREAM) {
+            onLost(ResponseFailure.REFUSED, reason);
+        } else {
+            boolean deadlinePassed = code == Http2Error.CANCEL && exchange != null && deadlinePassed(exchange);
+            onLost(deadlinePassed ? ResponseFailure.DEADLINE_PASSED : ResponseFailure.DIRECTOR_FAILED, reason);
+        }
+    }
+
+    @Override
+    void onPeerLost() {
+        var failure = upstream.gatewayFailure();
+        if (failure != null && exchange != null) {
+            onGatewayError(failure);
+        } else {
+            boolean wasIdle = onReusedConnection && !responseStarted;
+            onLost(wasIdle ? ResponseFailure.STALE_CONNECTION : ResponseFailure.DIRECTOR_FAILED, upstream.endReason());
+        }
+    }
+
+    @Override
+    void onPeerError(String problem) {
+        onLost(ResponseFailure.DIRECTOR_FAILED, "sent an invalid HTTP/2 response: " + problem);
+    }
+
+    private void onLost(ResponseFailure kind, String reason) {
+        var current = exchange;
+        if (current != null) {
+            exchange = null;
+            current.onResponseFailure(kind, reason);
+        }
+    }
+
+    @Override
+    void onGatewayError(Throwable error) {
+        if (exchange != null) {
+            exchange.onInternalError(error);
+        }
+    }
+
+    @Override
+    void onWritabilityChange(boolean writable) {
+        if (exchange != null) {
+            exchange.client().setReading(writable);
+        }
+    }
+
+    @Override
+    void onSendingEnd() {
+        // The response ends the stream.
+    }
+
+    @Override
+    public void write(ByteBuf in, int count) {
+        if (!started) {
+            in.skipBytes(count);
+            return;
+        }
+        sendData(in, count);
+    }
+
+    @Override
+    public void end(byte[] trailer) {
+        var current = exchange;
+        if (!started || current == null) {
+            return;
+        }
+        if (trailer.length > 0) {
+            upstream.loop.unusualRequests.addSource(current.summary().source());
+            if (isTooLarge(trailer)) {
+                rejectLater(current);
+                return;
+            }
+        }
+        sendEnd(trailer);
+    }
+
+    private boolean isTooLarge(byte[] trailer) {
+        var block = upstream.http2.hpackWriter.reset();
+        block.writeLines(trailer);
+        return block.fieldCount() > TRAILER_FIELDS_MAX
+                || block.listSize() > upstream.peerSettings().headerListMax();
+    }
+
+    @Override
+    public void endOutput() {
+        sendEnd(NO_TRAILER);
+    }
+
+    @Override
+    public void flush() {
+        // Everything is sent at the end of the event loop's iteration.
+    }
+
+    private boolean deadlinePassed(HttpExchange current) {
+        long elapsed = upstream.loop.ticker.nanos() - startedNanos;
+        return elapsed >= GrpcTimeoutReader.nanos(current.requestHead());
+    }
+
+    @Override
+    public void setReading(boolean enabled) {
+        setReceiving(enabled);
+    }
+
+    @Override
+    public long pendingBytes() {
+        return queuedBytes();
+    }
+
+    @Override
+    public long receivedBytes() {
+        return receivedBytes;
+    }
+
+    @Override
+    public boolean reportsUnprocessed() {
+        return true;
+    }
+
+    @Override
+    public void release(boolean requestComplete) {
+        exchange = null;
+        if (!started || closed()) {
+            return;
+        }
+        if (localEnded() && remoteEnded()) {
+            upstream.remove(this);
+        } else {
+            upstream.cancel(this, startedNanos);
+        }
+    }
+}

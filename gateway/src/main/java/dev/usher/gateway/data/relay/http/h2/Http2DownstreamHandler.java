@@ -1,0 +1,455 @@
+package dev.usher.gateway.data.relay.http.h2;
+
+import static io.netty.handler.codec.http2.Http2Exception.connectionError;
+
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.relay.http.exchange.ClientConnection;
+import dev.usher.gateway.data.relay.http.exchange.ClientConnectionContext;
+import dev.usher.gateway.data.relay.http.exchange.ClientConnections;
+import dev.usher.gateway.data.relay.http.exchange.DownstreamTimeout;
+import dev.usher.gateway.data.relay.http.exchange.RelayedExchange;
+import dev.usher.gateway.data.relay.http.h2.frame.Http2EventLoopState;
+import dev.usher.gateway.data.relay.http.h2.frame.Http2FrameWriter;
+import dev.usher.gateway.data.relay.http.message.UnfinishedInputBudget;
+import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
+import dev.usher.gateway.data.relay.socket.OutputShutdown;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http2.Http2CodecUtil;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Netty handler of an HTTP/2 connection from a client, whose streams are exchanges of their own. *Confined to one
+/// event loop.*
+public final class Http2DownstreamHandler extends Http2Connection implements ClientConnection {
+
+    private static final int PREFACE_START = 'P' << 24 | 'R' << 16 | 'I' << 8 | ' ';
+    private static final int STREAMS_MAX = 256;
+    private static final int STREAM_WINDOW = 4 << 20;
+    private static final int STREAM_WINDOW_MAX = 16 << 20;
+
+    /// How many requests a client may abandon in a burst, each within a second; one more is allowed every
+    /// [#EARLY_RESET_NANOS].
+    private static final int EARLY_RESETS_MAX = 200;
+
+    private static final long EARLY_RESET_NANOS = Duration.ofMillis(10).toNanos();
+    private static final long EARLY_NANOS = Duration.ofSeconds(1).toNanos();
+
+    /// How many requests may fail authorisation in a burst; one more is allowed every [#REJECTION_NANOS], and with each
+    /// authorised one.
+    private static final int REJECTIONS_MAX = 1_000;
+
+    private static final long REJECTION_NANOS = Duration.ofMillis(10).toNanos();
+
+    /// A rejected or ignored header block counts once more for so many bytes: a few on the wire may decode to
+    /// thousands.
+    private static final int COUNTED_HEADER_BYTES = 512;
+
+    /// END_STREAM and RST_STREAM may both arrive after we have closed their stream.
+    private static final int LATE_FRAMES = 2;
+
+    /// Marks the PING that follows the first GOAWAY.
+    private static final long GOAWAY_PING = 0x7573686572L;
+
+    private static final long GOAWAY_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final int REMEMBERED_RESETS = STREAMS_MAX;
+
+    private final ClientConnectionContext context;
+    private final DownstreamTimeout timeout;
+    private final FrameBudget earlyResets;
+    private final FrameBudget rejections;
+    private final UnfinishedInputBudget.Share share;
+    final ClientConnections clients;
+    private ClientConnections.@Nullable Registration registration;
+    private long lastProgressNanos;
+    private int prefaceBytes;
+
+    /// Requests that count against the limits for connections; adjusted when there are more, and a few times a second.
+    private int countedRequests = 1;
+
+    private int lastStreamId;
+
+    /// Streams that were reset by us last; frames on them may still be on their way.
+    private int[] resetStreams = {};
+
+    private int resets;
+
+    /// When the first GOAWAY was sent; 0 if none was.
+    private long goAwayNanos;
+
+    private boolean lastGoAwaySent;
+
+    public Http2DownstreamHandler(
+            ClientConnectionContext context, ClientConnections clients, Http2EventLoopState http2) {
+        super(context.loop(), http2, context.settings().limits().headerBytes(), STREAM_WINDOW, STREAM_WINDOW_MAX);
+        this.context = context;
+        this.clients = clients;
+        this.timeout = new DownstreamTimeout(loop::lastNanos, context.settings().timeouts());
+        this.earlyResets = new FrameBudget(loop.ticker, EARLY_RESETS_MAX, EARLY_RESET_NANOS);
+        this.rejections = new FrameBudget(loop.ticker, REJECTIONS_MAX, REJECTION_NANOS);
+        this.share = loop.unfinishedInput.new Share();
+        this.lastProgressNanos = loop.lastNanos();
+    }
+
+    /// Whether a connection that starts with `in` speaks HTTP/2 without having negotiated it (RFC 9113, 3.3).
+    public static boolean startsWithPreface(ByteBuf in) {
+        return in.readableBytes() >= Integer.BYTES && in.getInt(in.readerIndex()) == PREFACE_START;
+    }
+
+    /// Takes over a connection whose first bytes are `in`.
+    public void replace(ChannelHandler handler, Channel channel, ByteBuf in) {
+        // The replaced handler releases what it has buffered.
+        in.retain();
+        try {
+            channel.pipeline().replace(handler, null, this);
+            read(in);
+        } finally {
+            in.release();
+        }
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext ctx) {
+        super.handlerAdded(ctx);
+        registration = clients.add(this, context.stages().connection());
+        timeout.startIdleTimeout();
+        sendSettings(
+                Http2CodecUtil.SETTINGS_MAX_CONCURRENT_STREAMS,
+                STREAMS_MAX,
+                Http2CodecUtil.SETTINGS_INITIAL_WINDOW_SIZE,
+                STREAM_WINDOW,
+                Http2CodecUtil.SETTINGS_MAX_HEADER_LIST_SIZE,
+                context.settings().limits().headerBytes(),
+                Http2CodecUtil.SETTINGS_ENABLE_CONNECT_PROTOCOL,
+                1);
+    }
+
+    @Override
+    void read(ByteBuf in) {
+        while (prefaceBytes < Http2FrameWriter.PREFACE.length() && in.isReadable()) {
+            if (in.readByte() != Http2FrameWriter.PREFACE.charAt(prefaceBytes++)) {
+                closeWithError(Http2Error.PROTOCOL_ERROR, "not the HTTP/2 connection preface");
+            }
+        }
+        super.read(in);
+        if (!closing() && !share.tryResize(pending.capacity() + reader.heldBytes())) {
+            context.recordClose(RejectionCause.OVERLOADED);
+            closeWithError(Http2Error.ENHANCE_YOUR_CALM, UnfinishedInputBudget.EXHAUSTED);
+            pending.release();
+            reader.release();
+        }
+    }
+
+    @Override
+    public void onHeaders(int streamId, ByteBuf block, boolean endStream) throws Http2Exception {
+        var stream = streams.get(streamId);
+        if (stream != null) {
+            onTrailer(stream, decoder.decodeTrailer(streamId, block, http2.requestTrailer), endStream);
+            return;
+        }
+        int result = decoder.decodeRequest(streamId, block, loop.requestHead, endStream);
+        int cost = 1 + (result > 0 ? result : http2.headBuilder.decodedBytes()) / COUNTED_HEADER_BYTES;
+        if (!isNew(streamId)) {
+            countControlFrames(cost);
+            return;
+        }
+        lastStreamId = streamId;
+        controlFrames.giveBack(LATE_FRAMES);
+        if (startStream(streamId, result, endStream)) {
+            rejections.giveBack(1);
+        } else if (!rejections.tryTake(cost)) {
+            sendLastGoAway();
+        }
+    }
+
+    /// Whether the stream is new, and not to be ignored.
+    private boolean isNew(int streamId) throws Http2Exception {
+        if (streamId % 2 == 0) {
+            throw connectionError(Http2Error.PROTOCOL_ERROR, "stream with an even number");
+        }
+        if (streamId > lastStreamId) {
+            return !lastGoAwaySent;
+        }
+        if (!wasReset(streamId)) {
+            throw connectionError(Http2Error.STREAM_CLOSED, "HEADERS on a closed stream");
+        }
+        return false;
+    }
+
+    /// Returns whether its request was authorised.
+    private boolean startStream(int streamId, int parseResult, boolean endStream) {
+        if (streams.size() >= STREAMS_MAX) {
+            writer().writeReset(streamId, Http2Error.REFUSED_STREAM);
+            remember(streamId);
+            return false;
+        }
+        var stream = new Http2ClientStream(streamId, this, context, loop.lastNanos());
+        streams.put(streamId, stream);
+        try {
+            return stream.start(parseResult, countRequest(), endStream);
+        } catch (RuntimeException | OutOfMemoryError error) {
+            stream.onGatewayError(error);
+            return false;
+        }
+    }
+
+    /// The first request is covered by the connection.
+    private @Nullable RejectionCause countRequest() {
+        if (streams.size() <= countedRequests) {
+            return null;
+        }
+        var cause = context.stages().connection().tryAddRequest();
+        countedRequests += cause == null ? 1 : 0;
+        return cause;
+    }
+
+    private void uncountRequests(int stillCounted) {
+        if (stillCounted < countedRequests) {
+            context.stages().connection().removeRequests(countedRequests - stillCounted);
+            countedRequests = stillCounted;
+        }
+    }
+
+    private static void onTrailer(Http2Stream stream, byte @Nullable [] trailer, boolean endStream)
+            throws Http2Exception {
+        if (stream.remoteEnded()) {
+            throw connectionError(Http2Error.STREAM_CLOSED, "HEADERS after the end of the stream");
+        }
+        if (trailer == null || !endStream) {
+            throw Http2Exception.streamError(stream.id, Http2Error.PROTOCOL_ERROR, "malformed trailer");
+        }
+        stream.onRemoteEnd();
+        stream.onMessageEnd(trailer);
+    }
+
+    @Override
+    void onUnexpectedData(int streamId) throws Http2Exception {
+        checkNotIdle(streamId);
+        if (streamId <= lastStreamId && !wasReset(streamId)) {
+            throw Http2Exception.streamError(streamId, Http2Error.STREAM_CLOSED, "DATA on a closed stream");
+        }
+    }
+
+    @Override
+    void checkNotIdle(int streamId) throws Http2Exception {
+        boolean ignored = lastGoAwaySent && streamId > lastStreamId && streamId % 2 != 0;
+        if (!ignored && (streamId > lastStreamId || streamId % 2 == 0)) {
+            throw connectionError(Http2Error.PROTOCOL_ERROR, "frame on a stream that was not opened");
+        }
+    }
+
+    /// Resets a stream. Frames that are on their way are ignored.
+    void reset(Http2Stream stream, Http2Error error) {
+        if (!stream.closed()) {
+            writer().writeReset(stream.id, error);
+            remember(stream.id);
+            remove(stream);
+        }
+    }
+
+    private void remember(int streamId) {
+        if (resetStreams.length == 0) {
+            resetStreams = new int[REMEMBERED_RESETS];
+        }
+        resetStreams[resets++ % REMEMBERED_RESETS] = streamId;
+    }
+
+    private boolean wasReset(int streamId) {
+        for (int reset : resetStreams) {
+            if (reset == streamId) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// A client that makes us reset its streams (CVE-2025-8671) is limited like one that resets them itself.
+    @Override
+    void onStreamError(int streamId, Http2Error error, String problem) {
+        super.onStreamError(streamId, error, problem);
+        remember(streamId);
+        if (!earlyResets.tryTake(1)) {
+            closeWithError(Http2Error.ENHANCE_YOUR_CALM, "too many streams with errors");
+        }
+    }
+
+    /// A client that abandons its requests at once would otherwise have more than [#STREAMS_MAX] of them processed
+    /// (CVE-2023-44487).
+    @Override
+    public void onReset(int streamId, long error) throws Http2Exception {
+        if (streams.get(streamId) instanceof Http2ClientStream stream
+                && stream.exchange() != null
+                && loop.lastNanos() - stream.startedNanos < EARLY_NANOS) {
+            countEarlyReset();
+        }
+        countIfClosed(streamId);
+        super.onReset(streamId, error);
+    }
+
+    @Override
+    public void onDataEnd(int streamId) throws Http2Exception {
+        countIfClosed(streamId);
+        super.onDataEnd(streamId);
+    }
+
+    private void countIfClosed(int streamId) throws Http2Exception {
+        if (!streams.containsKey(streamId)) {
+            countControlFrames(1);
+        }
+    }
+
+    private void countEarlyReset() throws Http2Exception {
+        if (!earlyResets.tryTake(1)) {
+            throw connectionError(Http2Error.ENHANCE_YOUR_CALM, "too many streams reset");
+        }
+    }
+
+    @Override
+    void remove(Http2Stream stream) {
+        super.remove(stream);
+        if (streams.isEmpty()) {
+            timeout.startIdleTimeout();
+            if (lastGoAwaySent && !closing()) {
+                shutDown();
+            }
+        }
+    }
+
+    void onAuthorised() {
+        timeout.onAuthorised();
+        decoder.rememberBlocks();
+    }
+
+    @Override
+    void flushOtherSide(RelayedExchange exchange) {
+        exchange.flushToDirector();
+    }
+
+    @Override
+    public void onGoAway(int lastProcessedStream, long error) {
+        // The client will open no more streams; it closes the connection after the last one.
+    }
+
+    @Override
+    public void onPing(boolean ack, long data) {
+        super.onPing(ack, data);
+        if (ack && data == GOAWAY_PING) {
+            sendLastGoAway();
+        }
+    }
+
+    @Override
+    public boolean awaitsFirstRequest() {
+        return lastStreamId == 0 && !closing();
+    }
+
+    /// Closes the connection in two steps, so that no request is lost: first the client learns that it should open no
+    /// more streams; when it knows that, those it has opened meanwhile are the last ones.
+    @Override
+    public void closeWhenIdle() {
+        if (closing()) {
+            return;
+        }
+        if (goAwayNanos == 0) {
+            goAwayNanos = loop.ticker.nanos();
+            writer().writeGoAway(Integer.MAX_VALUE, Http2Error.NO_ERROR, "");
+            writer().writePing(false, GOAWAY_PING);
+        }
+    }
+
+    private void sendLastGoAway() {
+        if (!lastGoAwaySent && !closing()) {
+            lastGoAwaySent = true;
+            writer().writeGoAway(lastStreamId, Http2Error.NO_ERROR, "");
+            if (streams.isEmpty()) {
+                shutDown();
+            }
+        }
+    }
+
+    @Override
+    int lastPeerStream() {
+        return lastStreamId;
+    }
+
+    /// Only half-closes it at first: closing with unread bytes would reset the connection and could destroy what was
+    /// sent last.
+    @Override
+    void closeAfterLastFrame() {
+        new OutputShutdown(channel()).start(timeout::startLingerTimeout);
+    }
+
+    @Override
+    boolean pausesForSlowReceivers() {
+        return true;
+    }
+
+    @Override
+    public void checkTimeout(long now, boolean memoryShort) {
+        if (closing()) {
+            if (timeout.expired(now, false) != null) {
+                channel().close();
+            }
+            return;
+        }
+        if (context.stages().connection().isOutdated()) {
+            closeWhenIdle();
+        }
+        if (goAwayNanos != 0 && now - goAwayNanos >= GOAWAY_NANOS) {
+            sendLastGoAway();
+        }
+        for (var stream : List.copyOf(streams.values())) {
+            ((Http2ClientStream) stream).checkTimeout(now, memoryShort);
+        }
+        uncountRequests(Math.max(1, streams.size()));
+        pauseOrResumeReading();
+        if (!stalledWithinFrame()) {
+            lastProgressNanos = now;
+        }
+        boolean withinHeaders = now - lastProgressNanos
+                >= context.settings().timeouts().header().toNanos();
+        if (!closing() && (withinHeaders || streams.isEmpty() && timeout.expired(now, false) != null)) {
+            if (lastStreamId == 0) {
+                context.recordClose(withinHeaders ? RejectionCause.HEADER_TIMEOUT : RejectionCause.IDLE_TIMEOUT);
+            }
+            closeWithError(
+                    Http2Error.NO_ERROR, withinHeaders ? "headers incomplete for too long" : "idle for too long");
+        }
+    }
+
+    @Override
+    public void forEachExchange(Consumer<RelayedExchange> action) {
+        for (var stream : streams.values()) {
+            var exchange = ((Http2ClientStream) stream).exchange();
+            if (exchange != null) {
+                action.accept(exchange);
+            }
+        }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        if (NetworkErrorDetector.causedByPeer(cause) || closing()) {
+            ctx.close();
+        } else {
+            context.recordClose(context.stages().recorder().onInternalError(cause));
+            closeWithError(Http2Error.INTERNAL_ERROR, "internal error of the gateway");
+        }
+    }
+
+    @Override
+    public void handlerRemoved(ChannelHandlerContext ctx) {
+        super.handlerRemoved(ctx);
+        share.release();
+        uncountRequests(1);
+        clients.remove(Objects.requireNonNull(registration));
+        context.stages().recorder().onDisconnected();
+    }
+}

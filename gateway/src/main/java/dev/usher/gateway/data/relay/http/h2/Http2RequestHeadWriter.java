@@ -1,0 +1,72 @@
+package dev.usher.gateway.data.relay.http.h2;
+
+import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
+import dev.usher.gateway.data.relay.http.h2.frame.HpackWriter;
+import dev.usher.gateway.data.relay.http.h2.frame.Http2EventLoopState;
+import dev.usher.gateway.data.relay.http.message.HttpCharacters;
+import dev.usher.gateway.data.relay.http.message.HttpHead;
+import dev.usher.gateway.data.relay.http.message.HttpHeadWriter;
+import dev.usher.gateway.data.relay.http.message.KnownHeader;
+import org.jspecify.annotations.Nullable;
+
+/// Writes the heads of requests to Directors for HTTP/2: the same fields as [HttpHeadWriter] does for HTTP/1.1.
+/// *Stateless.*
+
+final class Http2RequestHeadWriter {
+
+    private static final byte[] REQUEST_ID = HttpCharacters.bytes("x-request-id");
+
+    private Http2RequestHeadWriter() {}
+
+    /// @param defaultHost null if the request names a host
+    /// @param encrypted whether the Director is reached with TLS
+    /// @return the header block, valid until the next one is written
+    static HpackWriter write(
+            HttpHead head,
+            byte @Nullable [] defaultHost,
+            HttpExchange exchange,
+            boolean encrypted,
+            Http2EventLoopState http2) {
+        var block = http2.hpackWriter.reset();
+        int options = (encrypted ? 1 : 0) | (exchange.isFromTrustedProxy() ? 2 : 0);
+        if (defaultHost != null) {
+            block.writeAuthority(defaultHost, 0, defaultHost.length);
+        }
+        // A block with the host of one Director does not fit the next.
+        var encoded = defaultHost == null ? head.encoded : null;
+        if (encoded == null || !block.writeCached(encoded, head, options)) {
+            writeRepeatedFields(head, exchange, encrypted, http2, block);
+            if (encoded != null) {
+                block.storeIn(encoded, head, options);
+            }
+        }
+        block.writeField(REQUEST_ID, head.bytes, head.requestIdStart, head.requestIdEnd);
+        if (head.traceparent != null) {
+            block.writeField("traceparent", head.traceparent);
+        }
+        return block;
+    }
+
+    /// Writes what is the same for equal heads from one client.
+    private static void writeRepeatedFields(
+            HttpHead head, HttpExchange exchange, boolean encrypted, Http2EventLoopState http2, HpackWriter block) {
+        block.writeMethod(head.bytes, head.methodStart, head.methodEnd);
+        block.writeScheme(encrypted);
+        block.writePath(head.bytes, head.pathStart, head.queryEnd);
+        if (head.hostEnd > 0) {
+            block.writeAuthority(head.bytes, head.hostStart, head.hostEnd);
+        }
+        for (int i = 0; i < head.fieldCount; i++) {
+            if (i != head.hostField && HttpHeadWriter.isForwarded(head, i, exchange.isFromTrustedProxy())) {
+                block.writeField(head, i);
+            }
+        }
+        var added = http2.addedFields.clear();
+        HttpHeadWriter.writeAddedFields(head, exchange.forwardingHeaders(), exchange.isFromTrustedProxy(), added);
+        block.writeLines(added.array(), added.writerIndex());
+        // The one form of TE that HTTP/2 has: gRPC servers require it.
+        if (head.isHttp2 && head.knownFields.contains(KnownHeader.TE)) {
+            block.writeField("te", "trailers");
+        }
+    }
+}

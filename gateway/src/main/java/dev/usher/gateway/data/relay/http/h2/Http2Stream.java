@@ -1,0 +1,269 @@
+package dev.usher.gateway.data.relay.http.h2;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.handler.codec.http2.Http2CodecUtil;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
+import java.util.ArrayDeque;
+import org.jspecify.annotations.Nullable;
+
+/// One HTTP/2 stream with its flow control in both directions (RFC 9113, 5.2). *Confined to one event loop.*
+///
+/// What the peer's window does not allow yet is queued, and the other side of the exchange is not read meanwhile. The
+/// window for the peer's own data is refilled as that data is passed on, so a slow receiver stops one stream only.
+abstract class Http2Stream {
+
+    private static final int FRAME_MAX = Http2CodecUtil.MAX_FRAME_SIZE_LOWER_BOUND;
+    private static final int COPIED_MAX = 8 * 1024;
+
+    final int id;
+    final Http2Connection connection;
+
+    /// How many bytes of data the peer accepts; negative after it has reduced its initial window.
+    private int sendWindow;
+
+    private final ArrayDeque<ByteBuf> queue = new ArrayDeque<>(0);
+    /// The last buffer of the queue if more short pieces may follow in it.
+    private @Nullable ByteBuf shortPieces;
+
+    private int queuedBytes;
+
+    /// The trailer to be sent after the queue; null until the end of the message.
+    private byte @Nullable [] trailer;
+
+    /// How many bytes the peer may still send.
+    private int receiveWindow;
+
+    /// Received bytes by which the peer's window was not refilled yet.
+    private int unreturnedBytes;
+
+    /// The window after it is refilled.
+    private int windowSize;
+
+    private boolean paused;
+
+    private boolean localEnded;
+    private boolean remoteEnded;
+    private boolean closed;
+
+    Http2Stream(int id, Http2Connection connection, int sendWindow) {
+        this.id = id;
+        this.connection = connection;
+        this.sendWindow = sendWindow;
+        this.receiveWindow = connection.streamWindow();
+        this.windowSize = connection.streamWindow();
+    }
+
+    /// Bytes in buffers that were received and not yet sent on.
+    abstract long pendingBytes();
+
+    /// Called when data had to be queued, and when the queue is empty again.
+    abstract void onWritabilityChange(boolean writable);
+
+    /// Reads a piece of the message's body.
+    abstract void onData(ByteBuf in, int count) throws Http2Exception;
+
+    /// Called at the end of the peer's message.
+    ///
+    /// @param receivedTrailer trailer fields, each with its line break
+    abstract void onMessageEnd(byte[] receivedTrailer) throws Http2Exception;
+
+    /// Called when the peer has reset the stream.
+    ///
+    /// @param error code of an [Http2Error], or an unknown one
+    abstract void onReset(long error);
+
+    /// Called when the connection has ended.
+    abstract void onPeerLost();
+
+    /// Called when processing what the peer sent has failed in the gateway.
+    abstract void onGatewayError(Throwable error);
+
+    /// Called when the stream had to be reset because of an error of the peer.
+    abstract void onPeerError(String problem);
+
+    public boolean isWritable() {
+        return queuedBytes == 0;
+    }
+
+    int queuedBytes() {
+        return queuedBytes;
+    }
+
+    boolean paused() {
+        return paused;
+    }
+
+    /// Whether nothing more can be sent or received.
+    boolean closed() {
+        return closed;
+    }
+
+    boolean localEnded() {
+        return localEnded;
+    }
+
+    boolean remoteEnded() {
+        return remoteEnded;
+    }
+
+    void onRemoteEnd() {
+        remoteEnded = true;
+    }
+
+    /// Sends `count` bytes of data, or queues them.
+    void sendData(ByteBuf in, int count) {
+        if (closed) {
+            in.skipBytes(count);
+            return;
+        }
+        int rest = count;
+        if (queuedBytes == 0) {
+            rest -= sendNow(in, count);
+        }
+        if (rest > 0) {
+            enqueue(in, rest);
+            queuedBytes += rest;
+            if (queuedBytes == rest) {
+                connection.addBlocked(this);
+                onWritabilityChange(false);
+            }
+        }
+    }
+
+    /// Short pieces are gathered in one buffer: each would otherwise keep the large one that it arrived in, and need
+    /// more memory than it is counted with.
+    private void enqueue(ByteBuf in, int count) {
+        var last = shortPieces;
+        if (count >= COPIED_MAX) {
+            shortPieces = null;
+            queue.add(in.readRetainedSlice(count));
+        } else if (last != null && last.writableBytes() >= count) {
+            last.writeBytes(in, count);
+        } else {
+            int size = last == null ? count : Math.min(2 * last.capacity(), COPIED_MAX);
+            shortPieces = connection.channel().alloc().directBuffer(Math.max(size, count));
+            queue.add(shortPieces.writeBytes(in, count));
+        }
+    }
+
+    /// Sends as much as the windows allow; returns how much that was.
+    private int sendNow(ByteBuf in, int count) {
+        int sent = 0;
+        int allowed = connection.takeSendWindow(Math.min(sendWindow, count));
+        sendWindow -= allowed;
+        while (sent < allowed) {
+            int frame = Math.min(allowed - sent, FRAME_MAX);
+            connection.writer().writeData(id, in, frame);
+            sent += frame;
+        }
+        return sent;
+    }
+
+    /// Ends the message after everything that was sent before.
+    ///
+    /// @param newTrailer trailer fields, each with its line break
+    void sendEnd(byte[] newTrailer) {
+        trailer = newTrailer;
+        if (queuedBytes == 0) {
+            finishSending();
+        }
+    }
+
+    /// Sends more of the queue; returns whether it is empty.
+    boolean sendQueued() {
+        for (var piece = queue.peek(); piece != null; piece = queue.peek()) {
+            queuedBytes -= sendNow(piece, piece.readableBytes());
+            if (piece.isReadable()) {
+                return false;
+            }
+            queue.remove().release();
+        }
+        shortPieces = null;
+        onWritabilityChange(true);
+        if (trailer != null) {
+            finishSending();
+        }
+        return true;
+    }
+
+    private void finishSending() {
+        if (localEnded) {
+            return;
+        }
+        localEnded = true;
+        if (trailer == null || trailer.length == 0) {
+            connection.writer().endStream(id);
+        } else {
+            var block = connection.http2.hpackWriter.reset();
+            block.writeLines(trailer);
+            connection.writer().writeHeaders(id, block, true);
+        }
+        onSendingEnd();
+    }
+
+    /// Called when the last byte was written to the connection.
+    abstract void onSendingEnd();
+
+    /// Returns false when the window would be larger than allowed.
+    boolean changeSendWindow(int difference) {
+        if ((long) sendWindow + difference > Integer.MAX_VALUE) {
+            return false;
+        }
+        sendWindow += difference;
+        return true;
+    }
+
+    /// Counts data that was received, and allows the peer to send as much again, unless reading is paused.
+    void onReceived(int bytes) throws Http2Exception {
+        receiveWindow -= bytes;
+        if (receiveWindow < 0) {
+            throw Http2Exception.streamError(id, Http2Error.FLOW_CONTROL_ERROR, "more data than allowed");
+        }
+        unreturnedBytes += bytes;
+        if (paused) {
+            connection.changeHeldBytes(bytes);
+        }
+    }
+
+    /// Pauses or resumes the peer's sending; it may still use up its window.
+    void setReceiving(boolean enabled) {
+        if (paused == enabled) {
+            paused = !enabled;
+            connection.changeHeldBytes(paused ? unreturnedBytes : -unreturnedBytes);
+        }
+        returnCredit();
+    }
+
+    /// Refills the peer's window once half of it was used, and enlarges the windows of all streams, as this one's data
+    /// is passed on without delay.
+    void returnCredit() {
+        if (paused || remoteEnded || unreturnedBytes < windowSize / 2) {
+            return;
+        }
+        int increment = unreturnedBytes;
+        unreturnedBytes = 0;
+        receiveWindow += increment;
+        connection.writer().writeWindowUpdate(id, increment);
+        connection.enlargeStreamWindows();
+    }
+
+    void onWindowsEnlarged(int difference) {
+        windowSize += difference;
+        receiveWindow += difference;
+    }
+
+    /// Releases what is queued; called once, when the stream is closed.
+    void release() {
+        if (paused) {
+            connection.changeHeldBytes(-unreturnedBytes);
+            unreturnedBytes = 0;
+        }
+        queue.forEach(ByteBuf::release);
+        queue.clear();
+        shortPieces = null;
+        queuedBytes = 0;
+        localEnded = true;
+        closed = true;
+    }
+}

@@ -1,0 +1,309 @@
+package dev.usher.gateway.data.relay.http.h2;
+
+import dev.usher.gateway.data.relay.http.exchange.HttpEventLoopState;
+import dev.usher.gateway.data.relay.http.exchange.RelayedExchange;
+import dev.usher.gateway.data.relay.http.h2.frame.Http2EventLoopState;
+import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.handler.codec.http2.Http2CodecUtil;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.ssl.SslCloseCompletionEvent;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.netty.util.concurrent.ScheduledFuture;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// Netty handler of an HTTP/2 connection to a Director, which the exchanges of many clients share. *Confined to one
+/// event loop.*
+final class Http2UpstreamHandler extends Http2Connection {
+
+    private static final int HEAD_BYTES_MAX = 64 * 1024;
+
+    /// Windows for responses are small, as a client that reads none of them makes the gateway hold them all: reading
+    /// from the Director cannot be paused for one client.
+    private static final int STREAM_WINDOW = 256 * 1024;
+
+    private static final int STREAM_WINDOW_MAX = 1 << 20;
+
+    /// Servers close connections with many abandoned requests, common ones after 200 within 30 s. As clients abandon
+    /// them, others would suffer; so another connection is used in time.
+    private static final int RESETS_MAX = 100;
+
+    /// When nothing was received for so long while a request waited, the connection may be broken without a sign, as
+    /// when a firewall has forgotten it.
+    private static final long SILENCE_NANOS = Duration.ofSeconds(1).toNanos();
+
+    private static final int STREAM_ID_MAX = Integer.MAX_VALUE - 2;
+
+    private final Http2ConnectionPool pool;
+    private final boolean encrypted;
+    private final Duration timeout;
+    private @Nullable ScheduledFuture<?> settingsTimeout;
+    private int nextStreamId = 1;
+    private int resets;
+    private long lastReadNanos;
+    private boolean settingsReceived;
+    private boolean retired;
+
+    /// Whether the Director has answered a request here.
+    private boolean answered;
+
+    /// Why the connection ended.
+    private String endReason = "closed the connection";
+
+    private @Nullable Throwable gatewayFailure;
+
+    /// Since when there has been no exchange.
+    long idleSinceNanos;
+
+    /// @param timeout until the Director must have sent its settings
+    Http2UpstreamHandler(
+            HttpEventLoopState loop,
+            Http2EventLoopState http2,
+            Http2ConnectionPool pool,
+            boolean encrypted,
+            Duration timeout) {
+        super(loop, http2, HEAD_BYTES_MAX, STREAM_WINDOW, STREAM_WINDOW_MAX);
+        this.pool = pool;
+        this.encrypted = encrypted;
+        this.timeout = timeout;
+        decoder.rememberBlocks();
+    }
+
+    @Override
+    public void channelActive(ChannelHandlerContext ctx) {
+        if (!encrypted) {
+            start();
+        }
+        ctx.fireChannelActive();
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+        if (event instanceof SslHandshakeCompletionEvent handshake && handshake.isSuccess()) {
+            start();
+        } else if (event instanceof ChannelInputShutdownEvent || event instanceof SslCloseCompletionEvent) {
+            retire();
+        }
+        super.userEventTriggered(ctx, event);
+    }
+
+    private void start() {
+        writer().writePreface();
+        sendSettings(
+                Http2CodecUtil.SETTINGS_ENABLE_PUSH,
+                0,
+                Http2CodecUtil.SETTINGS_INITIAL_WINDOW_SIZE,
+                STREAM_WINDOW,
+                Http2CodecUtil.SETTINGS_MAX_HEADER_LIST_SIZE,
+                HEAD_BYTES_MAX);
+        settingsTimeout = channel()
+                .eventLoop()
+                .schedule(() -> end(Http2ConnectionPool.SETTINGS_LATE), timeout.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    /// Closes the connection at once.
+    private void end(String reason) {
+        endReason = reason;
+        channel().close();
+    }
+
+    /// Whether another exchange can use the connection now.
+    boolean takesStreams() {
+        return !retired && !closing() && streams.size() < peerSettings().streamsMax();
+    }
+
+    /// Whether a new exchange should rather use this one.
+    boolean isBetterThan(Http2UpstreamHandler other) {
+        return hasSendWindow() == other.hasSendWindow() ? streams.size() < other.streams.size() : hasSendWindow();
+    }
+
+    Http2DirectorStream newStream() {
+        int id = nextStreamId;
+        nextStreamId += 2;
+        if (nextStreamId >= STREAM_ID_MAX) {
+            retire();
+        }
+        return new Http2DirectorStream(id, this, encrypted, answered);
+    }
+
+    /// Takes no more exchanges, and closes the connection after the last one.
+    void closeWhenIdle() {
+        retire();
+        closeIfUnused();
+    }
+
+    private void retire() {
+        if (!retired) {
+            retired = true;
+            pool.onRetired(this, endReason);
+        }
+    }
+
+    private void closeIfUnused() {
+        if (retired && streams.isEmpty() && !closing()) {
+            writer().writeGoAway(0, Http2Error.NO_ERROR, "");
+            shutDown();
+        }
+    }
+
+    @Override
+    void remove(Http2Stream stream) {
+        super.remove(stream);
+        if (streams.isEmpty()) {
+            idleSinceNanos = loop.lastNanos();
+            closeIfUnused();
+        }
+    }
+
+    /// Tells the Director that nobody waits for the rest of a response.
+    ///
+    /// @param startedNanos when the request was sent
+    void cancel(Http2Stream stream, long startedNanos) {
+        writer().writeReset(stream.id, Http2Error.CANCEL);
+        resets++;
+        boolean silent = lastReadNanos - startedNanos < 0 && loop.ticker.nanos() - startedNanos > SILENCE_NANOS;
+        if (silent || resets >= RESETS_MAX) {
+            retire();
+        }
+        remove(stream);
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext ctx) {
+        lastReadNanos = loop.lastNanos();
+        super.channelReadComplete(ctx);
+    }
+
+    @Override
+    public void onSettingsEnd(boolean ack) throws Http2Exception {
+        super.onSettingsEnd(ack);
+        if (!ack && !settingsReceived && !retired) {
+            settingsReceived = true;
+            cancelSettingsTimeout();
+            idleSinceNanos = loop.ticker.nanos();
+            pool.onReady(this, timeout);
+        }
+    }
+
+    private void cancelSettingsTimeout() {
+        if (settingsTimeout != null) {
+            settingsTimeout.cancel(false);
+        }
+    }
+
+    @Override
+    public void onHeaders(int streamId, ByteBuf block, boolean endStream) throws Http2Exception {
+        var stream = (Http2DirectorStream) streams.get(streamId);
+        boolean isTrailer = stream != null && stream.responseStarted();
+        var head = isTrailer ? null : decoder.decodeResponse(streamId, block, loop.responseHead, endStream);
+        var trailer = isTrailer ? decoder.decodeTrailer(streamId, block, http2.responseTrailer) : null;
+        if (stream == null) {
+            checkNotIdle(streamId);
+            return;
+        }
+        try {
+            if (isTrailer) {
+                stream.onTrailer(trailer, endStream);
+            } else {
+                stream.onHead(head, endStream);
+            }
+        } catch (RuntimeException | OutOfMemoryError error) {
+            stream.onGatewayError(error);
+        }
+    }
+
+    /// Called when the response to one request is complete.
+    void onAnswered() {
+        answered = true;
+    }
+
+    @Override
+    void onUnexpectedData(int streamId) throws Http2Exception {
+        checkNotIdle(streamId);
+    }
+
+    @Override
+    void checkNotIdle(int streamId) throws Http2Exception {
+        if (streamId >= nextStreamId || streamId % 2 == 0) {
+            throw Http2Exception.connectionError(Http2Error.PROTOCOL_ERROR, "frame on a stream that was not opened");
+        }
+    }
+
+    @Override
+    public void onGoAway(int lastProcessedStream, long error) {
+        boolean regular = error == Http2Error.NO_ERROR.code();
+        endReason = regular ? "closed the connection" : "closed the connection with error " + Http2Error.valueOf(error);
+        retire();
+        for (var stream : List.copyOf(streams.values())) {
+            if (stream.id > lastProcessedStream) {
+                remove(stream);
+                protectOthers(stream, () -> ((Http2DirectorStream) stream).onNotProcessed(regular));
+            }
+        }
+        closeIfUnused();
+    }
+
+    /// Reading is never paused for a client that does not read its response: other clients share the connection.
+    @Override
+    boolean pausesForSlowReceivers() {
+        return false;
+    }
+
+    @Override
+    void flushOtherSide(RelayedExchange exchange) {
+        exchange.client().flush();
+    }
+
+    /// The Director opens no streams.
+    @Override
+    int lastPeerStream() {
+        return 0;
+    }
+
+    @Override
+    void closeWithError(Http2Error error, String problem) {
+        endReason = "sent invalid HTTP/2: " + problem;
+        retire();
+        super.closeWithError(error, problem);
+    }
+
+    @Override
+    void closeAfterLastFrame() {
+        channel().close();
+    }
+
+    String endReason() {
+        return endReason;
+    }
+
+    @Nullable
+    Throwable gatewayFailure() {
+        return gatewayFailure;
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        if (NetworkErrorDetector.causedByPeer(cause)) {
+            // When reading fails, Netty closes the channel. When writing fails, there may still be responses to read.
+            endReason = "reset the connection";
+            retire();
+        } else {
+            gatewayFailure = cause;
+            retire();
+            ctx.close();
+        }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext ctx) {
+        cancelSettingsTimeout();
+        retire();
+        super.channelInactive(ctx);
+    }
+}

@@ -1,0 +1,37 @@
+package dev.usher.gateway.data.relay.http.message;
+
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/// The header block that a repeated head was written as, so that it need not be encoded again. *Confined to one event
+/// loop.*
+public final class CachedHpackBlock {
+
+    /// What the block depends on besides the head: which of its fields were withheld, and the writer's options.
+    private final boolean[] withheld;
+
+    private int options;
+    private byte @Nullable [] block;
+    private int fieldCount;
+
+    public CachedHpackBlock(int fields) {
+        withheld = new boolean[fields];
+    }
+
+    /// The block that was stored for the same head and `newOptions`; null if there is none.
+    public byte @Nullable [] find(HttpHead head, int newOptions) {
+        int fields = withheld.length;
+        return options == newOptions && Arrays.equals(withheld, 0, fields, head.withheld, 0, fields) ? block : null;
+    }
+
+    public int fieldCount() {
+        return fieldCount;
+    }
+
+    public void store(HttpHead head, int newOptions, byte[] written, int writtenFields) {
+        System.arraycopy(head.withheld, 0, withheld, 0, withheld.length);
+        options = newOptions;
+        block = written;
+        fieldCount = writtenFields;
+    }
+}

@@ -1,0 +1,29 @@
+package dev.usher.gateway.data.relay.http.message;
+
+import io.netty.channel.Channel;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.NetUtil;
+import java.net.InetSocketAddress;
+import org.jspecify.annotations.Nullable;
+
+/// Supplies the host for a request that names none, as servers refuse an empty one. *Stateless.*
+public final class DefaultHost {
+    private DefaultHost() {}
+
+    /// What a direct client of the Director would send. With TLS that is the server name, which servers may compare.
+    ///
+    /// @return null if the request has a host of its own
+    public static byte @Nullable [] of(HttpHead request, Channel director) {
+        if (request.hostEnd > 0) {
+            return null;
+        }
+        if (!(director.remoteAddress() instanceof InetSocketAddress address)) {
+            // The connection has just closed, so the request will not arrive.
+            return new byte[0];
+        }
+        var tls = director.pipeline().get(SslHandler.class);
+        var serverName = tls == null ? null : tls.engine().getPeerHost();
+        var host = serverName == null ? address.getHostString() : serverName;
+        return HttpCharacters.bytes(NetUtil.toSocketAddressString(host, address.getPort()));
+    }
+}

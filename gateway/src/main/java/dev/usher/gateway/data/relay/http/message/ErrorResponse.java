@@ -1,0 +1,179 @@
+package dev.usher.gateway.data.relay.http.message;
+
+import dev.usher.gateway.core.exchange.RejectionCause;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// HTTP response to a rejected request: a problem document (RFC 9457) or OTLP's status, and Retry-After where another
+/// attempt may succeed. *Immutable.*
+///
+/// @param fields header fields in order, by name
+@SuppressWarnings("ArrayRecordComponent") // Never compared; only copied to buffers.
+public record ErrorResponse(int status, String title, Map<String, String> fields, byte[] body) {
+
+    private static final int RETRY_AFTER_SPREAD_SECONDS = 3;
+
+    /// Status and explanation for each cause with a response. The connection is closed without one for all
+    /// others, and where no request was read, as at a connection limit.
+    private static final Map<RejectionCause, Problem> PROBLEMS = Map.ofEntries(
+            problem(RejectionCause.BAD_REQUEST, 400, "The request is not valid HTTP."),
+            problem(RejectionCause.PLAIN_HTTP_ON_TLS, 400, "This port speaks TLS: use https:// instead of http://."),
+            problem(
+                    RejectionCause.TOKEN_MISSING,
+                    401,
+                    "An access token is required, for example as Authorization: Bearer."),
+            problem(RejectionCause.TOKEN_UNKNOWN, 401, "The access token is unknown."),
+            problem(RejectionCause.TOKEN_EXPIRED, 401, "The access token has expired."),
+            problem(RejectionCause.TOKEN_REVOKED, 401, "The access token was revoked."),
+            problem(RejectionCause.ACL_DENIED, 403, "The source address is not on the allow-list."),
+            problem(
+                    RejectionCause.TOKEN_SCOPE,
+                    403,
+                    "The access token is not valid for this listener or from this source address."),
+            problem(RejectionCause.NO_ROUTE, 404, "No route matches this host and path."),
+            problem(RejectionCause.HEADER_TIMEOUT, 408, "The request's head did not arrive in time."),
+            problem(RejectionCause.BODY_TOO_LARGE, 413, "The request's body is larger than this listener allows."),
+            problem(RejectionCause.CONNECTION_LIMIT, 429, "The listener has reached its connection limit."),
+            problem(RejectionCause.SOURCE_LIMIT, 429, "The source address has reached its connection limit."),
+            problem(RejectionCause.RATE_LIMITED, 429, "Too many requests."),
+            // Not 500, after which OpenTelemetry's exporters discard their data.
+            problem(RejectionCause.INTERNAL_ERROR, 503, "Internal error of the gateway; see its log."),
+            problem(
+                    RejectionCause.HEADER_TOO_LARGE,
+                    431,
+                    "The request's headers are larger than the listener or the Director allows."),
+            problem(RejectionCause.DIRECTOR_CONNECT_FAILED, 502, "No Director could be connected."),
+            problem(RejectionCause.DIRECTOR_TLS_FAILED, 502, "The TLS handshake with the Director failed."),
+            problem(
+                    RejectionCause.DIRECTOR_WITHOUT_HTTP2,
+                    502,
+                    "The Director does not speak HTTP/2, which this request needs."),
+            problem(RejectionCause.DIRECTOR_RESET, 502, "The Director closed the connection before it had answered."),
+            problem(RejectionCause.UNSUPPORTED_CODING, 501, "Only the transfer coding chunked is supported."),
+            problem(
+                    RejectionCause.DIRECTOR_DRAINED,
+                    503,
+                    "The Director was taken out of service before it had answered."),
+            problem(RejectionCause.REBALANCED, 503, "Open the stream again; a less loaded Director will take it."),
+            problem(RejectionCause.CLUSTER_DISABLED, 503, "The cluster is disabled."),
+            problem(
+                    RejectionCause.UNKNOWN_CLUSTER,
+                    503,
+                    "The route for this request leads to a cluster that does not exist."),
+            problem(RejectionCause.ROUTE_CHANGED, 503, "The route for this request was changed."),
+            problem(RejectionCause.LISTENER_CHANGED, 503, "The listener was changed or removed; connect again."),
+            // Not 401: the client may have a new certificate by now.
+            problem(
+                    RejectionCause.CLIENT_CERTIFICATE_INVALID,
+                    503,
+                    "The client certificate of this connection is no longer accepted; connect again."),
+            problem(RejectionCause.NO_HEALTHY_DIRECTOR, 503, "No Director of the cluster takes requests now."),
+            problem(RejectionCause.OVERLOADED, 503, "The gateway or the Directors are at their limit."),
+            problem(RejectionCause.NOT_READY, 503, "The gateway is not ready yet."),
+            problem(RejectionCause.SHUTTING_DOWN, 503, "The gateway is shutting down."),
+            problem(RejectionCause.DIRECTOR_TIMEOUT, 504, "The Director did not answer in time."));
+
+    private record Problem(int status, String detail) {}
+
+    private static Map.Entry<RejectionCause, Problem> problem(RejectionCause cause, int status, String detail) {
+        return Map.entry(cause, new Problem(status, detail));
+    }
+
+    /// The usual status for `cause`; 0 where the connection is closed without a response.
+    public static int status(RejectionCause cause) {
+        var problem = PROBLEMS.get(cause);
+        return problem == null ? 0 : problem.status;
+    }
+
+    /// Explains `cause` to a client.
+    public static String detail(RejectionCause cause) {
+        var problem = PROBLEMS.get(cause);
+        return problem == null ? "The gateway ended the request." : problem.detail;
+    }
+
+    /// The same with the [RequestRule] that a bad request has broken. Other details of the log are not for clients.
+    public static String detail(RejectionCause cause, @Nullable String loggedDetail) {
+        return cause == RejectionCause.BAD_REQUEST && loggedDetail != null
+                ? detail(cause) + " " + loggedDetail
+                : detail(cause);
+    }
+
+    /// After how many seconds a client should try again.
+    ///
+    /// @param randomNumber any number; spreads the retries of clients over time
+    static int retryAfterSeconds(int randomNumber) {
+        return 1 + Math.floorMod(randomNumber, RETRY_AFTER_SPREAD_SECONDS);
+    }
+
+    /// @param cause one with a response
+    /// @param randomNumber any number; spreads the retries of clients over time
+    public static ErrorResponse of(RejectionCause cause, int randomNumber) {
+        return of(cause, detail(cause), RefusalStyle.STANDARD, randomNumber);
+    }
+
+    /// The same for a sender that needs `style`.
+    public static ErrorResponse of(RejectionCause cause, String detail, RefusalStyle style, int randomNumber) {
+        int status = style.status(cause);
+        var title = status == 413
+                ? "Content Too Large"
+                : HttpResponseStatus.valueOf(status).reasonPhrase();
+        var body = switch (style.format()) {
+            case PROBLEM ->
+                HttpCharacters.bytes("{\"type\":\"about:blank\",\"title\":\"" + title + "\",\"status\":" + status
+                        + ",\"code\":\"" + cause.code() + "\",\"detail\":\"" + detail + "\"}\n");
+            case OTLP_PROTOBUF -> RpcStatus.protobufStatus(cause, detail, randomNumber);
+            case OTLP_JSON -> RpcStatus.jsonStatus(cause, detail);
+        };
+        var fields = new LinkedHashMap<String, String>();
+        fields.put("Content-Type", style.format().contentType);
+        fields.put("Content-Length", Integer.toString(body.length));
+        fields.put("Cache-Control", "no-store");
+        switch (status) {
+            case 401 -> fields.put("WWW-Authenticate", "Bearer realm=\"usher\"");
+            case 429, 503 -> fields.put("Retry-After", Integer.toString(retryAfterSeconds(randomNumber)));
+            default -> {}
+        }
+        return new ErrorResponse(status, title, fields, body);
+    }
+
+    /// The same with the id under which the access log and `explain` have the request; null for none.
+    public ErrorResponse withRequestId(@Nullable String id) {
+        var all = new LinkedHashMap<>(fields);
+        if (id != null) {
+            all.put("X-Request-Id", id);
+        }
+        return new ErrorResponse(status, title, all, body);
+    }
+
+    /// Writes it for HTTP/1.1.
+    ///
+    /// @param withBody false for HEAD, whose response has no body
+    /// @param close whether the connection closes after it
+    /// @return length of the body in bytes
+    public int write(boolean withBody, boolean close, ByteBuf out) {
+        var head = new StringBuilder(256)
+                .append("HTTP/1.1 ")
+                .append(status)
+                .append(' ')
+                .append(title);
+        fields.forEach(
+                (name, value) -> head.append("\r\n").append(name).append(": ").append(value));
+        head.append(close ? "\r\nConnection: close\r\n\r\n" : "\r\n\r\n");
+        out.writeBytes(HttpCharacters.bytes(head.toString()));
+        if (withBody) {
+            out.writeBytes(body);
+        }
+        return withBody ? body.length : 0;
+    }
+
+    /// The response to plain HTTP on a TLS port.
+    public static ByteBuf plainHttpOnTls(ByteBufAllocator allocator) {
+        var out = allocator.directBuffer(512);
+        of(RejectionCause.PLAIN_HTTP_ON_TLS, 0).write(true, true, out);
+        return out;
+    }
+}

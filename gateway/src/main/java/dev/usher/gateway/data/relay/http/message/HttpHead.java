@@ -1,0 +1,509 @@
+package dev.usher.gateway.data.relay.http.message;
+
+import dev.usher.gateway.core.exchange.HashKeys;
+import dev.usher.gateway.core.exchange.RoutableRequest;
+import dev.usher.gateway.core.net.UrlPathNormaliser;
+import io.netty.buffer.ByteBuf;
+import java.nio.charset.StandardCharsets;
+import java.util.EnumSet;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// Parsed start line and header fields of one HTTP message: a copy of its bytes, and the positions of its
+/// parts.
+///
+/// Reused for one message after another, so that parsing creates no garbage: the response's head is valid
+/// until the next one is parsed, that of a request until its exchange ends. *Confined to one event loop.*
+public final class HttpHead implements RoutableRequest {
+
+    public static final int FIELDS_MAX = 128;
+
+    /// Limited because each field is compared with each connection option.
+    static final int CONNECTION_OPTIONS_MAX = 64;
+
+    public static final long NO_LENGTH = -1;
+
+    private static final int FIRST_BYTES = 2048;
+    private static final int REUSED_BYTES_MAX = 8 * FIRST_BYTES;
+    private static final String EVENT_STREAM = "text/event-stream";
+    private static final int REQUEST_ID_MAX = 128;
+    private static final byte[] HEX = HttpCharacters.bytes("0123456789abcdef");
+    private static final int GENERATED_ID_BYTES = 32;
+
+    /// Room for the zero byte, and for comparisons that begin at it.
+    private static final int BYTES_AFTER_END = 16;
+
+    /// The message; a zero byte follows it, at which every scan ends, and then a generated request id.
+    public byte[] bytes;
+
+    public int filled;
+
+    /// Length of the head including the empty line; set when the head is complete.
+    public int length;
+
+    /// Request line: `method SP target SP version`. The path is the target without scheme, authority and
+    /// query.
+    public int methodStart;
+    public int methodEnd;
+    public int pathStart;
+    int pathEnd;
+
+    /// End of the query; that of the path when there is none.
+    public int queryEnd;
+
+    /// Status line.
+    public int status;
+    int reasonStart;
+    int reasonEnd;
+
+    public boolean isHttp10;
+    public boolean isHttp2;
+
+    /// Whether it is a gRPC call, which only HTTP/2 has.
+    public boolean isGrpc;
+
+    public int fieldCount;
+    public final int[] lineStart;
+    public final int[] nameEnd;
+    public final int[] valueStart;
+    public final int[] valueEnd;
+    public final int[] lineEnd;
+    public final KnownHeader[] field;
+
+    /// Fields that are not forwarded, whatever their name, as they have a credential or are replaced.
+    public final boolean[] withheld;
+
+    public long contentLength;
+    public boolean chunked;
+    public boolean hasConnectionClose;
+    public boolean hasConnectionKeepAlive;
+    public boolean hasConnectionUpgrade;
+    public boolean hasWebSocketUpgrade;
+    public boolean expectContinue;
+
+    /// Whether the body uses a transfer coding other than `chunked`.
+    boolean hasUnsupportedCoding;
+
+    /// Whether a field has the name of one that frames the body, with `_` for `-`.
+    boolean imitatesFraming;
+
+    public final EnumSet<KnownHeader> knownFields = EnumSet.noneOf(KnownHeader.class);
+
+    /// Index of the Host field; -1 when there is no usable one, or when the target names the host.
+    public int hostField;
+
+    /// The host that the request is for, with its port; both 0 when it names none.
+    public int hostStart;
+    public int hostEnd;
+
+    /// The request's own id, or the generated one.
+    public int requestIdStart;
+    public int requestIdEnd;
+
+    /// What the Director gets in place of the request's own `traceparent`; null without tracing.
+    @Nullable
+    public String traceparent;
+
+    /// The WebSocket subprotocols that remain when the access token is taken from their list; both 0 when
+    /// none was taken.
+    int otherSubprotocolsStart;
+    public int otherSubprotocolsEnd;
+
+    /// Number of options in Connection fields, without `close` and `keep-alive`.
+    int connectionOptions;
+    final int[] optionStart;
+    final int[] optionEnd;
+
+    /// The normalised path; null if the path was sent in that form, or not normalised yet.
+    private byte @Nullable [] normalisedPath;
+
+    private boolean pathNormalised;
+
+    /// What the head was written as for HTTP/2; null unless its sender repeats it.
+    @Nullable
+    public CachedHpackBlock encoded;
+
+    /// What the beginning of a request that could not be parsed has shown of its sender; null for other requests.
+    @Nullable
+    RefusalStyle styleOfUnparsed;
+
+    /// Why a request is malformed; null if it is not.
+    @Nullable
+    public RequestRule brokenRule;
+
+    /// Whether it is the head of a request; otherwise that of a response.
+    public final boolean isRequest;
+
+    /// Whether there is room for any head: not in a compact copy.
+    private final boolean hasAllPlaces;
+
+    public HttpHead(boolean isRequest) {
+        this(isRequest, true, FIRST_BYTES, FIELDS_MAX, CONNECTION_OPTIONS_MAX);
+    }
+
+    private HttpHead(boolean isRequest, boolean hasAllPlaces, int size, int fields, int options) {
+        this.isRequest = isRequest;
+        this.hasAllPlaces = hasAllPlaces;
+        bytes = new byte[size];
+        lineStart = new int[fields];
+        nameEnd = new int[fields];
+        valueStart = new int[fields];
+        valueEnd = new int[fields];
+        lineEnd = new int[fields];
+        field = new KnownHeader[fields];
+        withheld = new boolean[fields];
+        optionStart = new int[options];
+        optionEnd = new int[options];
+    }
+
+    /// Whether any usual head fits in, and none so long that it would waste memory.
+    public boolean hasFullSize() {
+        return hasAllPlaces && bytes.length <= REUSED_BYTES_MAX;
+    }
+
+    /// A copy of this head that needs little memory, for what may last for days.
+    public HttpHead compactCopy() {
+        int size = length + BYTES_AFTER_END + GENERATED_ID_BYTES;
+        var copy = new HttpHead(isRequest, false, size, fieldCount + 1, connectionOptions + 1);
+        copy.copyFrom(this);
+        return copy;
+    }
+
+    /// Becomes equal to `other`, which was parsed completely.
+    public void copyFrom(HttpHead other) {
+        ensureSize(other.length, 0);
+        System.arraycopy(other.bytes, 0, bytes, 0, other.length);
+        bytes[other.length] = 0;
+        filled = other.length;
+        length = other.length;
+        methodStart = other.methodStart;
+        methodEnd = other.methodEnd;
+        pathStart = other.pathStart;
+        pathEnd = other.pathEnd;
+        queryEnd = other.queryEnd;
+        status = other.status;
+        reasonStart = other.reasonStart;
+        reasonEnd = other.reasonEnd;
+        isHttp10 = other.isHttp10;
+        isHttp2 = other.isHttp2;
+        isGrpc = other.isGrpc;
+        copyFields(other);
+        contentLength = other.contentLength;
+        chunked = other.chunked;
+        hasConnectionClose = other.hasConnectionClose;
+        hasConnectionKeepAlive = other.hasConnectionKeepAlive;
+        hasConnectionUpgrade = other.hasConnectionUpgrade;
+        hasWebSocketUpgrade = other.hasWebSocketUpgrade;
+        expectContinue = other.expectContinue;
+        hasUnsupportedCoding = other.hasUnsupportedCoding;
+        hostField = other.hostField;
+        hostStart = other.hostStart;
+        hostEnd = other.hostEnd;
+        copyRequestId(other);
+        otherSubprotocolsStart = other.otherSubprotocolsStart;
+        otherSubprotocolsEnd = other.otherSubprotocolsEnd;
+        normalisedPath = other.normalisedPath;
+        pathNormalised = other.pathNormalised;
+        encoded = other.encoded;
+        traceparent = other.traceparent;
+        styleOfUnparsed = other.styleOfUnparsed;
+    }
+
+    private void copyFields(HttpHead other) {
+        fieldCount = other.fieldCount;
+        // One more, as the first line's end is stored even when there are no fields.
+        int fields = Math.min(fieldCount + 1, FIELDS_MAX);
+        System.arraycopy(other.lineStart, 0, lineStart, 0, fields);
+        System.arraycopy(other.nameEnd, 0, nameEnd, 0, fieldCount);
+        System.arraycopy(other.valueStart, 0, valueStart, 0, fieldCount);
+        System.arraycopy(other.valueEnd, 0, valueEnd, 0, fieldCount);
+        System.arraycopy(other.lineEnd, 0, lineEnd, 0, fieldCount);
+        System.arraycopy(other.field, 0, field, 0, fieldCount);
+        System.arraycopy(other.withheld, 0, withheld, 0, fieldCount);
+        knownFields.clear();
+        knownFields.addAll(other.knownFields);
+        connectionOptions = other.connectionOptions;
+        System.arraycopy(other.optionStart, 0, optionStart, 0, connectionOptions);
+        System.arraycopy(other.optionEnd, 0, optionEnd, 0, connectionOptions);
+    }
+
+    /// A generated id comes after the message, which may have been followed by other bytes.
+    private void copyRequestId(HttpHead other) {
+        requestIdStart = other.requestIdStart;
+        requestIdEnd = other.requestIdEnd;
+        if (requestIdStart > length) {
+            int idBytes = requestIdEnd - requestIdStart;
+            System.arraycopy(other.bytes, requestIdStart, bytes, length + BYTES_AFTER_END, idBytes);
+            requestIdStart = length + BYTES_AFTER_END;
+            requestIdEnd = requestIdStart + idBytes;
+        }
+    }
+
+    public void reset() {
+        methodStart = 0;
+        methodEnd = 0;
+        pathStart = 0;
+        pathEnd = 0;
+        styleOfUnparsed = null;
+        brokenRule = null;
+        imitatesFraming = false;
+        fieldCount = 0;
+        contentLength = NO_LENGTH;
+        chunked = false;
+        hasConnectionClose = false;
+        hasConnectionKeepAlive = false;
+        hasConnectionUpgrade = false;
+        hasWebSocketUpgrade = false;
+        expectContinue = false;
+        knownFields.clear();
+        hostField = -1;
+        hostStart = 0;
+        hostEnd = 0;
+        requestIdStart = 0;
+        requestIdEnd = 0;
+        otherSubprotocolsStart = 0;
+        otherSubprotocolsEnd = 0;
+        connectionOptions = 0;
+        hasUnsupportedCoding = false;
+        isHttp10 = false;
+        isHttp2 = false;
+        isGrpc = false;
+        status = 0;
+        normalisedPath = null;
+        pathNormalised = false;
+        encoded = null;
+        traceparent = null;
+    }
+
+    /// Resets to a request that could not be parsed: no method, and the last one on its connection.
+    public void resetAsUnparsed() {
+        var style = RefusalStyle.of(this);
+        reset();
+        styleOfUnparsed = style;
+        hasConnectionClose = true;
+    }
+
+    /// Makes room for `size` bytes, of which the first `used` are kept.
+    public void ensureSize(int size, int used) {
+        int needed = size + BYTES_AFTER_END + GENERATED_ID_BYTES;
+        if (bytes.length < needed) {
+            var larger = new byte[Math.max(needed, bytes.length * 2)];
+            System.arraycopy(bytes, 0, larger, 0, used);
+            bytes = larger;
+        }
+    }
+
+    /// Copies `count` bytes of `in`, starting at its reader index.
+    public void fill(ByteBuf in, int count) {
+        ensureSize(count, 0);
+        in.getBytes(in.readerIndex(), bytes, 0, count);
+        bytes[count] = 0;
+        filled = count;
+    }
+
+    /// Whether this is the method; like paths, methods are case-sensitive.
+    public boolean methodIs(String method) {
+        return methodEnd - methodStart == method.length()
+                && UrlPathNormaliser.startsWith(bytes, methodStart, methodEnd, method);
+    }
+
+    /// Whether the method is idempotent (RFC 9110, 9.2.2).
+    public boolean isIdempotent() {
+        return methodIs("GET")
+                || methodIs("HEAD")
+                || methodIs("PUT")
+                || methodIs("DELETE")
+                || methodIs("OPTIONS")
+                || methodIs("TRACE");
+    }
+
+    public boolean isGrpc() {
+        return isGrpc;
+    }
+
+    /// Whether the message asks for, or agrees to, a change of the connection to WebSocket (RFC 6455, 4).
+    public boolean isWebSocketUpgrade() {
+        return hasWebSocketUpgrade
+                && hasConnectionUpgrade
+                && !isHttp10
+                && !chunked
+                && contentLength <= 0
+                && (isRequest ? methodIs("GET") : status == 101);
+    }
+
+    /// Whether a request may turn out to be a long-lived stream.
+    public boolean mayBecomeStream() {
+        return isGrpc || isWebSocketUpgrade() || methodIs("GET");
+    }
+
+    /// Whether a response has server-sent events and may end early, which a compressed body may not.
+    public boolean isEventStream() {
+        int i = status == 200 ? indexOf("content-type", 0) : -1;
+        if (i < 0) {
+            return false;
+        }
+        int end = Math.min(valueEnd[i], valueStart[i] + EVENT_STREAM.length());
+        return HttpCharacters.equalsIgnoreCase(bytes, valueStart[i], end, EVENT_STREAM)
+                && (end == valueEnd[i] || bytes[end] == ';' || bytes[end] == ' ')
+                && !hasField("content-encoding");
+    }
+
+    /// Keeps the request's own id if it is valid; else generates one.
+    public void ensureRequestId(RandomGenerator random) {
+        int idBytes = requestIdEnd - requestIdStart;
+        if (idBytes > 0
+                && idBytes <= REQUEST_ID_MAX
+                && HttpCharacters.skip(bytes, requestIdStart, HttpCharacters.VISIBLE) >= requestIdEnd) {
+            return;
+        }
+        requestIdStart = filled + BYTES_AFTER_END;
+        requestIdEnd = requestIdStart + GENERATED_ID_BYTES;
+        long high = random.nextLong();
+        long low = random.nextLong();
+        for (int i = 0; i < GENERATED_ID_BYTES / 2; i++) {
+            bytes[requestIdStart + i] = HEX[(int) (high >>> 60 - 4 * i) & 0xf];
+            bytes[requestIdStart + GENERATED_ID_BYTES / 2 + i] = HEX[(int) (low >>> 60 - 4 * i) & 0xf];
+        }
+    }
+
+    public String requestId() {
+        return text(requestIdStart, requestIdEnd);
+    }
+
+    /// Whether the value of field `i` equals `text` (lower case), ignoring case.
+    boolean valueIs(int i, String text) {
+        return HttpCharacters.equalsIgnoreCase(bytes, valueStart[i], valueEnd[i], text);
+    }
+
+    public String value(int i) {
+        return text(valueStart[i], valueEnd[i]);
+    }
+
+    public String text(int start, int end) {
+        return new String(bytes, start, end - start, StandardCharsets.ISO_8859_1);
+    }
+
+    /// The method, or its beginning.
+    public String method(int lengthMax) {
+        return text(methodStart, methodStart + Math.min(methodEnd - methodStart, lengthMax));
+    }
+
+    public String path() {
+        return text(pathStart, pathEnd);
+    }
+
+    /// Whether a Connection field lists field `i`, which then must not be forwarded (RFC 9110, 7.6.1).
+    /// Content-Length and Host are forwarded even if listed.
+    boolean isListedInConnection(int i) {
+        if (connectionOptions == 0 || field[i] == KnownHeader.CONTENT_LENGTH || field[i] == KnownHeader.HOST) {
+            return false;
+        }
+        for (int option = 0; option < connectionOptions; option++) {
+            if (sameName(optionStart[option], optionEnd[option], lineStart[i], nameEnd[i])) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean sameName(int start, int end, int otherStart, int otherEnd) {
+        if (end - start != otherEnd - otherStart) {
+            return false;
+        }
+        for (int i = 0; i < end - start; i++) {
+            if (HttpCharacters.foldNameByte(bytes[start + i]) != HttpCharacters.foldNameByte(bytes[otherStart + i])) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// Whether there is a field of that name (lower case).
+    public boolean hasField(String name) {
+        return indexOf(name, 0) >= 0;
+    }
+
+    /// The index of the first field of that name (lower case) from index `from` on; -1 if there is none.
+    int indexOf(String name, int from) {
+        for (int i = from; i < fieldCount; i++) {
+            if (HttpCharacters.equalsIgnoreCase(bytes, lineStart[i], nameEnd[i], name)) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    @Override
+    public long hashOfField(String name) {
+        int i = indexOf(name, 0);
+        return i < 0 || isListedInConnection(i) ? 0 : HashKeys.of(bytes, valueStart[i], valueEnd[i]);
+    }
+
+    @Override
+    public long hashOfQueryParameter(String name) {
+        return HashKeys.ofQueryParameter(bytes, pathEnd, queryEnd, name);
+    }
+
+    /// A field that is listed in Connection does not count, as the Director does not get it.
+    @Override
+    public boolean hasField(String name, String value) {
+        boolean found = false;
+        for (int i = 0; i < fieldCount; i++) {
+            if (HttpCharacters.equalsIgnoreCase(bytes, lineStart[i], nameEnd[i], name)) {
+                found = valueEnd[i] - valueStart[i] == value.length()
+                        && UrlPathNormaliser.startsWith(bytes, valueStart[i], valueEnd[i], value)
+                        && !isListedInConnection(i);
+                if (!found) {
+                    return false;
+                }
+            }
+        }
+        return found;
+    }
+
+    @Override
+    public boolean pathStartsWith(String prefix) {
+        var path = normalisedPath();
+        return path == null
+                ? UrlPathNormaliser.startsWith(bytes, pathStart, pathEnd, prefix)
+                : UrlPathNormaliser.startsWith(path, 0, path.length, prefix);
+    }
+
+    @Override
+    public boolean pathHasParentSegment() {
+        var path = normalisedPath();
+        return path != null && UrlPathNormaliser.hasParentSegment(path);
+    }
+
+    private byte @Nullable [] normalisedPath() {
+        if (!pathNormalised) {
+            pathNormalised = true;
+            normalisedPath = UrlPathNormaliser.normalise(bytes, pathStart, pathEnd);
+        }
+        return normalisedPath;
+    }
+
+    @Override
+    public boolean hostIs(String name) {
+        return hostEnd > 0 && HttpCharacters.equalsIgnoreCase(bytes, hostStart, findHostNameEnd(hostStart), name);
+    }
+
+    @Override
+    public boolean hostEndsWith(String suffix) {
+        int end = hostEnd == 0 ? 0 : findHostNameEnd(hostStart);
+        int start = end - suffix.length();
+        return start > hostStart && HttpCharacters.equalsIgnoreCase(bytes, start, end, suffix);
+    }
+
+    /// Returns the end of the host name or `[address]` that begins at `start`; `start` when there is none.
+    int findHostNameEnd(int start) {
+        if (bytes[start] != '[') {
+            return HttpCharacters.skip(bytes, start, HttpCharacters.HOST);
+        }
+        int position = start;
+        do {
+            position = HttpCharacters.skip(bytes, position + 1, HttpCharacters.HOST);
+        } while (bytes[position] == ':');
+        return bytes[position] == ']' ? position + 1 : start;
+    }
+}

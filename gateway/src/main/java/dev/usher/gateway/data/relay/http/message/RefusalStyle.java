@@ -1,0 +1,70 @@
+package dev.usher.gateway.data.relay.http.message;
+
+import dev.usher.gateway.core.exchange.RejectionCause;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+
+/// How a refusal must look so that its sender can read it, and does not drop data for a cause that passes. *Immutable.*
+///
+/// @param dropsOn408 whether the request may carry data: hardly any sender of telemetry repeats it after 408
+/// @param dropsOn429 whether the sender is known to take 429 for final
+public record RefusalStyle(Format format, boolean dropsOn408, boolean dropsOn429) {
+    static final RefusalStyle STANDARD = new RefusalStyle(Format.PROBLEM, false, false);
+
+    private static final List<String> OTLP_PATHS =
+            List.of("/v1/logs", "/v1/metrics", "/v1/traces", "/v1development/profiles");
+
+    /// OTLP/HTTP requires a `google.rpc.Status` in the content type of the request.
+    enum Format {
+        PROBLEM("application/problem+json"),
+        OTLP_PROTOBUF("application/x-protobuf"),
+        OTLP_JSON("application/json");
+
+        final String contentType;
+
+        Format(String contentType) {
+            this.contentType = contentType;
+        }
+    }
+
+    /// @param request may be parsed only in part
+    public static RefusalStyle of(HttpHead request) {
+        if (request.styleOfUnparsed != null) {
+            return request.styleOfUnparsed;
+        }
+        if (request.isGrpc || request.methodIs("GET") || request.methodIs("HEAD")) {
+            return STANDARD;
+        }
+        var path = request.path();
+        var agent = lowerCaseValue(request, "user-agent");
+        boolean otlp = agent.contains("otlp") || OTLP_PATHS.stream().anyMatch(path::endsWith);
+        // Among the clients of Splunk's HEC, older versions of Fluent Bit repeat no 4xx.
+        boolean dropsOn429 = request.hasField("x-prometheus-remote-write-version")
+                || agent.contains("otlp-exporter-python")
+                || path.contains("/services/collector");
+        return new RefusalStyle(otlp ? otlpFormat(request) : Format.PROBLEM, true, dropsOn429);
+    }
+
+    private static Format otlpFormat(HttpHead request) {
+        if (lowerCaseValue(request, "accept").contains(Format.PROBLEM.contentType)) {
+            return Format.PROBLEM;
+        }
+        var type = lowerCaseValue(request, "content-type").split(";", 2)[0].strip();
+        return Arrays.stream(Format.values())
+                .filter(format -> format.contentType.equals(type))
+                .findAny()
+                .orElse(Format.PROBLEM);
+    }
+
+    private static String lowerCaseValue(HttpHead request, String name) {
+        int i = request.indexOf(name, 0);
+        return i < 0 ? "" : request.value(i).toLowerCase(Locale.ROOT);
+    }
+
+    /// The status that this sender gets for `cause`.
+    public int status(RejectionCause cause) {
+        int usual = ErrorResponse.status(cause);
+        return usual == 408 && dropsOn408 || usual == 429 && dropsOn429 ? 503 : usual;
+    }
+}

@@ -1,0 +1,81 @@
+package dev.usher.gateway.data.relay.http.message;
+
+import com.google.protobuf.Any;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedOutputStream;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+
+/// A rejection as a `google.rpc.Status`, which gRPC and OTLP/HTTP use: a code, and when to try again where that makes
+/// sense. Telemetry exporters drop their data for other codes, and for RESOURCE_EXHAUSTED without RetryInfo.
+/// *Stateless.*
+public final class RpcStatus {
+
+    private static final String RETRY_INFO = "type.googleapis.com/google.rpc.RetryInfo";
+    private static final int INVALID_ARGUMENT = 3;
+    private static final int PERMISSION_DENIED = 7;
+    private static final int RESOURCE_EXHAUSTED = 8;
+    private static final int UNIMPLEMENTED = 12;
+    private static final int UNAVAILABLE = 14;
+    private static final int UNAUTHENTICATED = 16;
+
+    private RpcStatus() {}
+
+    public static int code(RejectionCause cause) {
+        return switch (cause) {
+            case TOKEN_MISSING, TOKEN_UNKNOWN, TOKEN_EXPIRED, TOKEN_REVOKED -> UNAUTHENTICATED;
+            case ACL_DENIED, TOKEN_SCOPE -> PERMISSION_DENIED;
+            case NO_ROUTE -> UNIMPLEMENTED;
+            case BAD_REQUEST, UNSUPPORTED_CODING, PLAIN_HTTP_ON_TLS -> INVALID_ARGUMENT;
+            case BODY_TOO_LARGE, HEADER_TOO_LARGE, CONNECTION_LIMIT, SOURCE_LIMIT, RATE_LIMITED -> RESOURCE_EXHAUSTED;
+            default -> UNAVAILABLE;
+        };
+    }
+
+    public static boolean mayRetry(RejectionCause cause) {
+        return switch (cause) {
+            case BODY_TOO_LARGE, HEADER_TOO_LARGE -> false;
+            default -> code(cause) == UNAVAILABLE || code(cause) == RESOURCE_EXHAUSTED;
+        };
+    }
+
+    public static String message(RejectionCause cause, String detail) {
+        return cause.code() + ": " + detail;
+    }
+
+    /// A `google.rpc.Status` in JSON.
+    static byte[] jsonStatus(RejectionCause cause, String detail) {
+        return HttpCharacters.bytes("{\"code\":" + code(cause) + ",\"message\":\"" + message(cause, detail) + "\"}\n");
+    }
+
+    /// A `google.rpc.Status`, with a `google.rpc.RetryInfo` if another attempt may succeed.
+    public static byte[] protobufStatus(RejectionCause cause, String detail, int randomNumber) {
+        var bytes = new ByteArrayOutputStream();
+        var out = CodedOutputStream.newInstance(bytes);
+        try {
+            out.writeInt32(1, code(cause));
+            out.writeString(2, message(cause, detail));
+            if (mayRetry(cause)) {
+                out.writeMessage(3, retryInfo(ErrorResponse.retryAfterSeconds(randomNumber)));
+            }
+            out.flush();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes.toByteArray();
+    }
+
+    private static Any retryInfo(int seconds) throws IOException {
+        var bytes = ByteString.newOutput();
+        var out = CodedOutputStream.newInstance(bytes);
+        out.writeMessage(
+                1, com.google.protobuf.Duration.newBuilder().setSeconds(seconds).build());
+        out.flush();
+        return Any.newBuilder()
+                .setTypeUrl(RETRY_INFO)
+                .setValue(bytes.toByteString())
+                .build();
+    }
+}

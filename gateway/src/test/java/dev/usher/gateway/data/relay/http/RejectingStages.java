@@ -1,0 +1,131 @@
+package dev.usher.gateway.data.relay.http;
+
+import dev.usher.gateway.core.config.ListenerSettings.TokenRequirement;
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.exchange.StageResult;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.net.IpAllowList;
+import dev.usher.gateway.data.explain.DecisionRecord;
+import dev.usher.gateway.data.relay.http.exchange.AcceptedConnection;
+import dev.usher.gateway.data.relay.http.exchange.ExchangeRecorder;
+import dev.usher.gateway.data.relay.http.exchange.ExchangeSummary;
+import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
+import dev.usher.gateway.data.relay.http.exchange.RequestAuthoriser;
+import dev.usher.gateway.data.relay.http.exchange.RequestDispatcher;
+import dev.usher.gateway.data.relay.http.exchange.RequestStages;
+import dev.usher.gateway.data.relay.http.message.AccessTokenExtractor;
+import dev.usher.gateway.data.relay.http.message.HttpHead;
+import dev.usher.gateway.data.state.InFlightSlot;
+import dev.usher.gateway.testkit.SampleExchanges;
+import org.jspecify.annotations.Nullable;
+
+/// Rejects every request: for lack of a token, or of a Director.
+public class RejectingStages implements AcceptedConnection, RequestAuthoriser, RequestDispatcher, ExchangeRecorder {
+
+    public boolean authorises;
+
+    public RequestStages all() {
+        return new RequestStages(this, this, this, this);
+    }
+
+    @Override
+    public boolean belongsTo(Object listener) {
+        return false;
+    }
+
+    @Override
+    public @Nullable RejectionCause expiry(AuthenticatedExchange exchange, long nowMillis) {
+        return null;
+    }
+
+    @Override
+    public DecisionRecord liveRecord(ExchangeSummary summary) {
+        throw new AssertionError("nothing is recorded");
+    }
+
+    @Override
+    public boolean accessLogEnabled() {
+        return false;
+    }
+
+    @Override
+    public IpAllowList trustedProxies() {
+        return SampleExchanges.sources();
+    }
+
+    @Override
+    public @Nullable RejectionCause tryAddRequest() {
+        return null;
+    }
+
+    @Override
+    public void removeRequests(int count) {}
+
+    @Override
+    public StageResult<AuthenticatedExchange> authorise(
+            IpAddress source, HttpHead request, AccessTokenExtractor credential) {
+        if (!authorises) {
+            return new StageResult.Rejected<>(RejectionCause.TOKEN_MISSING);
+        }
+        var listener = SampleExchanges.listener(TokenRequirement.AS_CLUSTER, null);
+        var cluster = SampleExchanges.cluster("eu-west", true, null);
+        return new StageResult.Passed<>(
+                new AuthenticatedExchange(SampleExchanges.routed(listener, cluster, source), null));
+    }
+
+    @Override
+    public StageResult<AuthenticatedExchange> authoriseAgain(
+            AuthenticatedExchange previous, IpAddress source, HttpHead request, AccessTokenExtractor credential) {
+        return new StageResult.Passed<>(previous);
+    }
+
+    @Override
+    public void connectUpstream(HttpExchange exchange) {
+        exchange.reject(RejectionCause.NO_HEALTHY_DIRECTOR);
+    }
+
+    @Override
+    public boolean tryWithdrawRetry(HttpExchange exchange) {
+        return false;
+    }
+
+    @Override
+    public void onDirectorFailure(InFlightSlot slot, String reason) {
+        throw new AssertionError(reason);
+    }
+
+    @Override
+    public RejectionCause onInternalError(Throwable error) {
+        throw new AssertionError(error);
+    }
+
+    @Override
+    public void onEnded(ExchangeSummary summary) {}
+
+    @Override
+    public void onEnded(RejectionCause cause) {}
+
+    @Override
+    public void onDisconnected() {}
+
+    @Override
+    public boolean closesAfterResponse() {
+        return false;
+    }
+
+    @Override
+    public boolean isOutdated() {
+        return false;
+    }
+
+    @Override
+    public boolean recordsRequests() {
+        return false;
+    }
+
+    @Override
+    public byte[] clientCertificateLine() {
+        return new byte[0];
+    }
+}
