@@ -49,7 +49,12 @@ record PackageRules(String root) {
             Map.entry("gateway.data.tls", List.of("gateway.core")),
             Map.entry(
                     "gateway.data.relay",
-                    List.of("gateway.core", "gateway.data.state", "foundation.probe", "foundation.time")),
+                    List.of(
+                            "gateway.core",
+                            "gateway.data.decision",
+                            "gateway.data.state",
+                            "foundation.probe",
+                            "foundation.time")),
             Map.entry(
                     "gateway.data.health",
                     List.of("gateway.core", "gateway.data.state", "foundation.probe", "foundation.time")),

@@ -192,7 +192,7 @@ public final class TestGateway implements AutoCloseable {
     public Explanation explain(String path, String... headers) {
         var asked = new HypotheticalExchange(
                 LISTENER, IpAddress.of(InetAddress.getLoopbackAddress()), "a", path, List.of(headers), null);
-        return resultOf(dataPlane.explainer().explain(asked));
+        return dataPlane.explainer().explain(asked).join();
     }
 
     /// Publishes a changed snapshot; its version is set here.

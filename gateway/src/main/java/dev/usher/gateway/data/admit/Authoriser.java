@@ -16,6 +16,7 @@ import dev.usher.gateway.data.listener.AdmittedConnection;
 import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.loop.ProcessCondition;
+import dev.usher.gateway.data.relay.http.exchange.RequestAuthoriser;
 import dev.usher.gateway.data.stage.AclStage;
 import dev.usher.gateway.data.stage.RouteStage;
 import dev.usher.gateway.data.stage.TokenAuthenticationStage;

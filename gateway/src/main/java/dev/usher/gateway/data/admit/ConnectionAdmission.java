@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 public record ConnectionAdmission(ProcessCondition condition, OpenFileBudget budget) {
 
     /// @param detail explains the cause to people
-    record Refusal(RejectionCause cause, @Nullable String detail) {}
+    public record Refusal(RejectionCause cause, @Nullable String detail) {}
 
     /// Counts the connection against the listener's limits until it closes; or closes it, and returns false.
-    boolean admit(ListenerContext listener, Channel channel) {
+    public boolean admit(ListenerContext listener, Channel channel) {
         if (channel.remoteAddress() == null) {
             // The client reset the connection before it was accepted here.
             channel.unsafe().closeForcibly();
@@ -46,8 +46,7 @@ public record ConnectionAdmission(ProcessCondition condition, OpenFileBudget bud
 
     /// Counts a connection of a trusted proxy against the limits of the `source` in its PROXY header, until it closes.
     /// Null if it is accepted.
-    @Nullable
-    Refusal admitForwarded(ListenerContext listener, Channel channel, IpAddress source) {
+    public @Nullable Refusal admitForwarded(ListenerContext listener, Channel channel, IpAddress source) {
         var refusal = checkForwarded(listener, channel, source);
         if (refusal != null) {
             listener.rates().uncountConnection();
@@ -75,7 +74,7 @@ public record ConnectionAdmission(ProcessCondition condition, OpenFileBudget bud
     }
 
     /// The address at the other end of a connection.
-    static IpAddress peer(Channel connection) {
+    public static IpAddress peer(Channel connection) {
         return IpAddress.of(((InetSocketAddress) connection.remoteAddress()).getAddress());
     }
 

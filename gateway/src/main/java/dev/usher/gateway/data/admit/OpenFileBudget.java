@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /// open would admit Devices that cannot be served.
 ///
 /// *Thread-safe:* threads that admit at the same moment can exceed it by one connection each.
-final class OpenFileBudget {
+public final class OpenFileBudget {
     private static final Logger LOG = System.getLogger(OpenFileBudget.class.getName());
 
     /// For what is opened after the start: logs, listeners, the store, and sockets that overlap during a move.
@@ -41,14 +41,14 @@ final class OpenFileBudget {
     private record DirectorCount(long snapshotVersion, long count) {}
 
     /// Blocks.
-    OpenFileBudget(DataPlaneDependencies shared, int eventLoops) {
+    public OpenFileBudget(DataPlaneDependencies shared, int eventLoops) {
         this.shared = shared;
         this.warnings = new LogThrottle(shared.ticker());
         this.processFiles = ProcessFiles.countOpen() + LATER_FILES + eventLoops * FILES_PER_EVENT_LOOP;
     }
 
     /// How many files one connection or session of `listener` needs.
-    int filesOf(ListenerContext listener) {
+    public int filesOf(ListenerContext listener) {
         var settings = listener.settings();
         return switch (settings.protocol()) {
             case HttpListenerSettings _ -> 2;
@@ -68,15 +68,15 @@ final class OpenFileBudget {
         return max;
     }
 
-    boolean hasRoom(int files) {
+    public boolean hasRoom(int files) {
         return files == 0 || taken.get() + files <= capacity();
     }
 
-    void take(int files) {
+    public void take(int files) {
         taken.addAndGet(files);
     }
 
-    void release(int files) {
+    public void release(int files) {
         taken.addAndGet(-files);
     }
 
@@ -100,13 +100,13 @@ final class OpenFileBudget {
     }
 
     /// Logs that `listener` had no files for a connection or session, at most once a second.
-    void warnOfShortage(ListenerContext listener) {
+    public void warnOfShortage(ListenerContext listener) {
         warnings.log(suppressed ->
                 LOG.log(Level.WARNING, "listener {0}: {1}{2}", listener.name, ProcessFiles.shortage(), suppressed));
     }
 
     /// Logs a warning if the files run out before `listeners` reach their own limits.
-    void warnIfExceededBy(Collection<ListenerContext> listeners) {
+    public void warnIfExceededBy(Collection<ListenerContext> listeners) {
         long needed = listeners.stream()
                 .mapToLong(
                         each -> (long) filesOf(each) * each.settings().limits().connections())

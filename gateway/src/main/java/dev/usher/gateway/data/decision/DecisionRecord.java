@@ -20,8 +20,7 @@ public record DecisionRecord(
         @Nullable DirectorChoice choice) {
 
     /// The stage that gave the cause; null if there is none.
-    @Nullable
-    Stage refusingStage() {
+    public @Nullable Stage refusingStage() {
         var cause = entry.cause();
         if (cause == null) {
             return null;
@@ -55,11 +54,11 @@ public record DecisionRecord(
         };
     }
 
-    boolean usesTls() {
+    public boolean usesTls() {
         return entry.protocol().endsWith(" TLS");
     }
 
-    boolean isHttp() {
+    public boolean isHttp() {
         return entry.protocol().startsWith("HTTP");
     }
 

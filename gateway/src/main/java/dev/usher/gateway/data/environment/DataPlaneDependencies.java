@@ -25,12 +25,12 @@ public record DataPlaneDependencies(
 
     /// Whether finished exchanges are logged.
     @SuppressWarnings("ReferenceEquality")
-    boolean accessLogEnabled() {
+    public boolean accessLogEnabled() {
         return accessLog != AccessLog.DISABLED;
     }
 
     /// Whether anything reads the [AccessLogEntry] of an exchange.
-    boolean recordsExchanges() {
+    public boolean recordsExchanges() {
         return accessLogEnabled() || options.explainHistory() > 0 || options.tracer() != null;
     }
 }

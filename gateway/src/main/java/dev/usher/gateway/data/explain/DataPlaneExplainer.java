@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /// Answers `explain` from the records of the event loops, and by running the stages on a hypothetical exchange.
 /// *Thread-safe.*
-record DataPlaneExplainer(
+public record DataPlaneExplainer(
         Map<ListenerName, ListenerContext> listeners,
         EventLoops loops,
         ConnectionAdmission admission,

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param certificates null if the gateway does not terminate TLS
 /// @param generation grows with each change that open HTTP connections cannot follow
-record AppliedListenerSettings(
+public record AppliedListenerSettings(
         ListenerSettings settings,
         @Nullable ReloadableCertificates certificates,
         ListenerRateLimiters rates,

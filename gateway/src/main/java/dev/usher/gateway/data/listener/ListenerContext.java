@@ -20,7 +20,7 @@ import dev.usher.gateway.data.decision.DecisionRecordBuilder;
 import dev.usher.gateway.data.environment.DataPlaneDependencies;
 import dev.usher.gateway.data.limit.ListenerRateLimiters;
 import dev.usher.gateway.data.observability.ListenerMeters;
-import dev.usher.gateway.data.relay.http.ErrorResponse;
+import dev.usher.gateway.data.relay.http.message.ErrorResponse;
 import dev.usher.gateway.data.state.DeviceAccount;
 import dev.usher.gateway.data.tls.PresentedCertificate;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
@@ -31,14 +31,14 @@ import org.jspecify.annotations.Nullable;
 
 /// What all connections of one listener share: settings, limits, meters and logs. It outlasts its socket, until the
 /// last of them has ended. *Thread-safe.*
-final class ListenerContext {
-    final ListenerName name;
+public final class ListenerContext {
+    public final ListenerName name;
     public final Ticker ticker;
-    final ListenerMeters meters;
-    final ConnectionLimiter limiter;
-    final LogThrottle lossWarnings;
-    final LogThrottle stallWarnings;
-    final LogThrottle truncationWarnings;
+    public final ListenerMeters meters;
+    public final ConnectionLimiter limiter;
+    public final LogThrottle lossWarnings;
+    public final LogThrottle stallWarnings;
+    public final LogThrottle truncationWarnings;
 
     private final DataPlaneDependencies shared;
     private final DecisionHistory refusals;
@@ -54,7 +54,7 @@ final class ListenerContext {
     /// When its last connections are cut; null while it listens.
     private volatile @Nullable Long closeDeadlineNanos;
 
-    ListenerContext(
+    public ListenerContext(
             ListenerSettings settings,
             @Nullable ReloadableCertificates certificates,
             DataPlaneDependencies shared,
@@ -74,7 +74,7 @@ final class ListenerContext {
         this.limiter = new ConnectionLimiter(settings.limits(), this::sendsProxyHeaders);
     }
 
-    AppliedListenerSettings setup() {
+    public AppliedListenerSettings setup() {
         return setup;
     }
 
@@ -90,7 +90,7 @@ final class ListenerContext {
         return settings().protocol() instanceof HttpListenerSettings;
     }
 
-    void update(ListenerSettings settings, @Nullable ReloadableCertificates certificates) {
+    public void update(ListenerSettings settings, @Nullable ReloadableCertificates certificates) {
         setup = setup.replacedBy(settings, certificates, ticker.nanos());
         httpProxyHeaderSenders = httpProxyHeaderSenders(settings);
         limiter.setLimits(settings.limits());
@@ -102,8 +102,7 @@ final class ListenerContext {
     }
 
     /// Null until a snapshot has the listener.
-    @Nullable
-    ListenerPolicy policy(ConfigurationSnapshot snapshot) {
+    public @Nullable ListenerPolicy policy(ConfigurationSnapshot snapshot) {
         var last = lastPolicy;
         return last == null ? snapshot.listener(name) : last;
     }
@@ -112,7 +111,7 @@ final class ListenerContext {
         return policy(shared.snapshots().current());
     }
 
-    void keepPolicy(boolean keep) {
+    public void keepPolicy(boolean keep) {
         lastPolicy = keep ? policy() : null;
     }
 
@@ -126,18 +125,18 @@ final class ListenerContext {
         closeDeadlineNanos = ticker.nanos() + limit.toNanos();
     }
 
-    boolean isClosed() {
+    public boolean isClosed() {
         return closeDeadlineNanos != null;
     }
 
-    boolean isPastDeadline(long nowNanos) {
+    public boolean isPastDeadline(long nowNanos) {
         var deadline = closeDeadlineNanos;
         return deadline != null && nowNanos - deadline >= 0;
     }
 
     /// Why the certificate of a connection is not accepted now; null if it is.
-    @Nullable
-    String certificateProblem(PresentedCertificate certificate, ListenerPolicy policy, long nowMillis) {
+    public @Nullable String certificateProblem(
+            PresentedCertificate certificate, ListenerPolicy policy, long nowMillis) {
         boolean required = policy.tokenRequirement() == TokenRequirement.CLIENT_CERTIFICATE;
         // A listener that was replaced follows its successor's access rules, and so its authorities too.
         var owner = isClosed() && lastPolicy == null ? listening.getOrDefault(name, this) : this;
@@ -145,7 +144,7 @@ final class ListenerContext {
     }
 
     /// Whether `peer` must begin each connection with a PROXY header.
-    boolean sendsProxyHeaders(IpAddress peer) {
+    public boolean sendsProxyHeaders(IpAddress peer) {
         if (!(setup.settings().protocol() instanceof TcpListenerSettings)) {
             return httpProxyHeaderSenders.contains(peer);
         }
@@ -176,12 +175,12 @@ final class ListenerContext {
     /// Counts and logs a connection that the gateway closed, except during a request.
     ///
     /// @param detail explains the cause to people; null if there is nothing to add
-    void recordRejection(IpAddress peer, RejectionCause cause, @Nullable String detail) {
+    public void recordRejection(IpAddress peer, RejectionCause cause, @Nullable String detail) {
         recordRejection(peer, peer, new StageResult.Rejected<>(cause), false, detail);
     }
 
     /// The same for a connection of which more is known.
-    void recordRejection(
+    public void recordRejection(
             IpAddress peer,
             IpAddress source,
             StageResult.Rejected<?> rejected,
@@ -196,7 +195,7 @@ final class ListenerContext {
     }
 
     /// The protocol as the access log names it.
-    String protocol(boolean usesTls) {
+    public String protocol(boolean usesTls) {
         var text = switch (setup.settings().protocol()) {
             case HttpListenerSettings _ -> "HTTP/1.1";
             case TcpListenerSettings tcp -> tcp.syslog() == null ? "TCP" : "syslog";

@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.loop;
 
 import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.data.relay.http.BodyCopyBudget;
+import dev.usher.gateway.data.relay.http.exchange.BodyCopyBudget;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /// It is scarce while more than half of it holds bytes that a peer has not yet read, and for a second after
 /// a buffer could not be allocated. *Thread-safe:* checked for every request, at the cost of one volatile
 /// read.
-final class BufferMemoryMonitor {
+public final class BufferMemoryMonitor {
 
     private static final long RECOVERY_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -41,17 +41,17 @@ final class BufferMemoryMonitor {
         this.bodyCopies = new BodyCopyBudget(availableBytes / BODY_COPY_SHARE, this::plentiful);
     }
 
-    boolean scarce() {
+    public boolean scarce() {
         return scarce;
     }
 
     /// Whether more than three eighths of the memory hold bytes that wait.
-    boolean nearlyScarce() {
+    public boolean nearlyScarce() {
         return scarce || pendingBytes.get() > limitBytes / 4 * 3;
     }
 
     /// Whether less than a quarter of the memory holds bytes that wait.
-    boolean plentiful() {
+    public boolean plentiful() {
         return plentiful;
     }
 
@@ -69,7 +69,7 @@ final class BufferMemoryMonitor {
 
     /// Adds the change of the bytes pending on one event loop. Called ten times a second by each, and for each batch
     /// of syslog messages.
-    void addPendingBytes(long change) {
+    public void addPendingBytes(long change) {
         long total = pendingBytes.addAndGet(change);
         if (allocationFailed && ticker.nanos() - lastFailureNanos >= RECOVERY_NANOS) {
             allocationFailed = false;

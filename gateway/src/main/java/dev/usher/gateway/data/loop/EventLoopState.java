@@ -11,6 +11,8 @@ import dev.usher.gateway.data.environment.DataPlaneDependencies;
 import dev.usher.gateway.data.environment.NettyResources;
 import dev.usher.gateway.data.limit.OverloadGuard;
 import dev.usher.gateway.data.listener.ListenerContext;
+import dev.usher.gateway.data.relay.http.HttpRelay;
+import dev.usher.gateway.data.relay.http.exchange.RelayedExchange;
 import dev.usher.gateway.data.relay.tcp.TcpRelay;
 import dev.usher.gateway.data.stage.TokenAuthenticationStage;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
@@ -75,29 +77,29 @@ public final class EventLoopState {
     }
 
     /// Tells `traffic` of snapshots, failed Directors and the shutdown from now on.
-    void register(RelayGroup traffic) {
+    public void register(RelayGroup traffic) {
         relayGroups.add(traffic);
     }
 
     /// The exchanges, TCP connections and UDP sessions that a shutdown waits for.
-    int inFlight() {
+    public int inFlight() {
         return http.clients.liveExchanges().size() + sumOverDevices(RelayGroup::inFlight);
     }
 
     /// Closes the connections of clients as soon as nothing is lost by that.
-    void closeDownstream() {
+    public void closeDownstream() {
         http.clients.closeIdle();
         http.clients.closeWebSockets(_ -> true, RejectionCause.SHUTTING_DOWN);
         relayGroups.forEach(RelayGroup::finish);
     }
 
     /// Closes the HTTP connections of a listener that is gone, as soon as nothing is lost by that.
-    void closeHttpConnections(ListenerContext listener) {
+    public void closeHttpConnections(ListenerContext listener) {
         http.clients.closeIdle(connection -> connection.belongsTo(listener));
         http.clients.closeWebSockets(exchange -> belongsTo(exchange, listener), RejectionCause.LISTENER_CHANGED);
     }
 
-    void cutHttpExchanges(ListenerContext listener) {
+    public void cutHttpExchanges(ListenerContext listener) {
         http.clients.cut(exchange -> belongsTo(exchange, listener), RejectionCause.LISTENER_CHANGED);
         closeHttpConnections(listener);
     }
@@ -107,7 +109,7 @@ public final class EventLoopState {
     }
 
     /// What was decided about the exchanges in flight, as far as they pass `filter`.
-    List<DecisionRecord> liveRecords(Predicate<AccessLogEntry> filter, int limit) {
+    public List<DecisionRecord> liveRecords(Predicate<AccessLogEntry> filter, int limit) {
         var requests = http.clients.liveExchanges().stream()
                 .map(exchange -> exchange.stages().recorder().liveRecord(exchange.summary()));
         return Stream.concat(requests, relayGroups.stream().flatMap(RelayGroup::liveRecords))
@@ -117,7 +119,7 @@ public final class EventLoopState {
     }
 
     /// Cuts everything in flight, and returns how much that was.
-    int cutAll(RejectionCause cause) {
+    public int cutAll(RejectionCause cause) {
         return http.clients.cut(_ -> true, cause) + sumOverDevices(traffic -> traffic.cutAll(cause));
     }
 
@@ -126,7 +128,7 @@ public final class EventLoopState {
     }
 
     /// Closes the connections to `director` that no exchange uses, and its WebSockets.
-    void closeIdle(DirectorRuntimeState director) {
+    public void closeIdle(DirectorRuntimeState director) {
         http.clients.closeWebSockets(exchange -> director.equals(exchange.director()), RejectionCause.DIRECTOR_DRAINED);
         pools.closeIdle(director);
     }
@@ -135,7 +137,7 @@ public final class EventLoopState {
     /// sign, later requests would wait in vain.
     ///
     /// @return how many were cut
-    int cut(DirectorRuntimeState director, RejectionCause cause) {
+    public int cut(DirectorRuntimeState director, RejectionCause cause) {
         int count = http.clients.cut(exchange -> director.equals(exchange.director()), cause);
         pools.closeIdle(director);
         return count + sumOverDevices(traffic -> traffic.cut(director, cause));

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Used tokens are compared by identity, as a token stays the same object from snapshot to snapshot; so
 /// recording one costs no hashing of its digest. Bounded. *Confined to one event loop.*
-final class EventLoopTokenUsage {
+public final class EventLoopTokenUsage {
 
     /// Limit of the tokens in each of the two records.
     static final int REMEMBERED_MAX = 100_000;
@@ -28,7 +28,7 @@ final class EventLoopTokenUsage {
 
     /// Called when a request was authorised by `token`.
     @SuppressWarnings("ReferenceEquality")
-    void recordUse(Token token) {
+    public void recordUse(Token token) {
         if (token != lastUsed) {
             lastUsed = token;
             if (usedTokens.size() < REMEMBERED_MAX) {
@@ -38,7 +38,7 @@ final class EventLoopTokenUsage {
     }
 
     /// Called when an exchange was cut because its token was revoked.
-    void recordCutExchange(Token token) {
+    public void recordCutExchange(Token token) {
         cutExchanges.merge(token.digest(), 1, Integer::sum);
         if (cutExchanges.size() > REMEMBERED_MAX) {
             cutExchanges.remove(cutExchanges.keySet().iterator().next());

@@ -40,7 +40,7 @@ public final class EventLoops {
 
     /// Reads the state of each event loop after it has applied the current snapshot, and so has cut all
     /// exchanges that are no longer allowed.
-    <T> CompletableFuture<T> collect(Function<EventLoopState, T> read, BinaryOperator<T> combiner) {
+    public <T> CompletableFuture<T> collect(Function<EventLoopState, T> read, BinaryOperator<T> combiner) {
         return states.values().stream()
                 .map(state -> collect(state, read))
                 .reduce((one, other) -> one.thenCombine(other, combiner))
@@ -57,11 +57,11 @@ public final class EventLoops {
         }
     }
 
-    List<EventLoopState> states() {
+    public List<EventLoopState> states() {
         return List.copyOf(states.values());
     }
 
-    EventLoopState stateOf(EventLoop eventLoop) {
+    public EventLoopState stateOf(EventLoop eventLoop) {
         var state = states.get(eventLoop);
         if (state == null) {
             throw new IllegalStateException("event loop: " + eventLoop + " (expected: one of the data plane)");

@@ -45,7 +45,7 @@ public final class ProcessCondition {
     /// Logs an error of the gateway itself, at most one a second.
     ///
     /// @return the cause with which the exchange or connection ends
-    RejectionCause reportInternalError(Throwable error) {
+    public RejectionCause reportInternalError(Throwable error) {
         if (error instanceof OutOfMemoryError) {
             memory.onAllocationFailure();
             internalErrors.log(suppressed -> LOG.log(

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /// The TCP connections of one event loop, or one UDP socket: what the event loop tells them. *Confined to one event
 /// loop.*
-interface RelayGroup {
+public interface RelayGroup {
     /// Called ten times a second, to check timeouts and whether the Directors in use may still be selected.
     void runPeriodicTasks(long nowNanos);
 

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 
 /// Collects token use and connection counts from all event loops. *Thread-safe:* each is read on its own
 /// thread.
-record TokenUsageCollector(EventLoops loops) implements TokenUsageProvider {
+public record TokenUsageCollector(EventLoops loops) implements TokenUsageProvider {
 
     @Override
     public CompletableFuture<Map<TokenDigest, Integer>> inFlightExchanges() {

@@ -3,7 +3,7 @@ package dev.usher.gateway.data.pipeline;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.EventLoopState;
-import dev.usher.gateway.data.relay.http.UnfinishedInputBudget;
+import dev.usher.gateway.data.relay.http.message.UnfinishedInputBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;

@@ -7,7 +7,8 @@ import dev.usher.gateway.data.admit.Authoriser;
 import dev.usher.gateway.data.decision.DecisionRecord;
 import dev.usher.gateway.data.listener.AdmittedConnection;
 import dev.usher.gateway.data.loop.EventLoopState;
-import dev.usher.gateway.data.relay.http.ExchangeSummary;
+import dev.usher.gateway.data.relay.http.exchange.ExchangeRecorder;
+import dev.usher.gateway.data.relay.http.exchange.ExchangeSummary;
 
 /// Counts and logs the requests of one connection. *Confined to one event loop.*
 record HttpExchangeRecorder(

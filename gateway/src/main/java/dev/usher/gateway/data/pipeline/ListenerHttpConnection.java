@@ -4,6 +4,7 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.listener.AdmittedConnection;
 import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.ProcessCondition;
+import dev.usher.gateway.data.relay.http.exchange.AcceptedConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;

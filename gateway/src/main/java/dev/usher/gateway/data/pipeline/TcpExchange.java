@@ -82,8 +82,8 @@ final class TcpExchange implements TcpRelayCallbacks {
             Authoriser authoriser,
             AuthorisedTcpConnection client,
             AuthenticatedExchange authenticated) {
-        this.listener = client.accepted().listener();
-        this.listenerSettings = client.accepted().setup().settings();
+        this.listener = client.admitted().listener();
+        this.listenerSettings = client.admitted().setup().settings();
         this.settings = listenerSettings.tcp();
         this.state = state;
         this.registry = registry;
@@ -150,7 +150,7 @@ final class TcpExchange implements TcpRelayCallbacks {
     }
 
     private void onAuthorisedAgain(AuthenticatedExchange next) {
-        if (client.accepted().hasUnlistedProxy()) {
+        if (client.admitted().hasUnlistedProxy()) {
             refuse(RejectionCause.ACL_DENIED, "its proxy is no longer in proxy_protocol.accept_from");
             return;
         }
@@ -182,7 +182,7 @@ final class TcpExchange implements TcpRelayCallbacks {
         var subject = tls == null ? null : tls.subject();
         var connection = new DeviceConnection(
                 settings.syslog() == null ? null : messages, lostMessages, subject == null ? null : subject.getName());
-        return listener.newRecord(client.accepted().peer(), source(), listener.protocol(tls != null))
+        return listener.newRecord(client.admitted().peer(), source(), listener.protocol(tls != null))
                 .routed(authenticated.routed(), true, client.identity().token())
                 .director(director == null ? null : director.name(), directors.lastChoice(), result.retries())
                 .relayed(bytesIn, bytesOut, Timings.total(ticker.nanos() - startedNanos), connection)

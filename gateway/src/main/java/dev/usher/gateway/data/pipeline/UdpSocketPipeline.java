@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Joins one socket of a UDP listener to the data plane: decides who may send and to which Directors, and writes the
 /// access log. *Confined to one event loop,* except the constructor and the methods that wait for it.
-final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
+public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     /// Stands in the access log for the sources of a shared queue.
     private static final IpAddress SEVERAL_SOURCES = IpAddress.v4(0);
 
@@ -64,7 +64,7 @@ final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     private @Nullable ServiceDirectorSelector selector;
     private boolean finishing;
 
-    UdpSocketPipeline(ListenerContext listener, EventLoopState state, OpenFileBudget openFiles, UdpSocket socket)
+    public UdpSocketPipeline(ListenerContext listener, EventLoopState state, OpenFileBudget openFiles, UdpSocket socket)
             throws IOException {
         this.listener = listener;
         this.authoriser = new Authoriser(listener, state, null);
@@ -85,12 +85,12 @@ final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     }
 
     /// Waits until the socket is read. Not for an event loop.
-    void startListening() {
+    public void startListening() {
         state.eventLoop.submit(this::start).syncUninterruptibly();
     }
 
     /// Waits until the socket is closed; what was read is still delivered. Not for an event loop.
-    void closeSocket() {
+    public void closeSocket() {
         state.eventLoop.submit(relay::closeListeningSocket).awaitUninterruptibly();
     }
 
@@ -104,7 +104,7 @@ final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     }
 
     /// Waits until the socket is no longer read. Not for an event loop.
-    void stopListening() {
+    public void stopListening() {
         if (!state.eventLoop.isShuttingDown()) {
             state.eventLoop.submit(this::finish).awaitUninterruptibly();
         }

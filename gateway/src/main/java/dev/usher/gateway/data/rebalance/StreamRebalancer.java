@@ -16,6 +16,7 @@ import dev.usher.gateway.data.loop.EventLoops;
 import dev.usher.gateway.data.loop.ProcessCondition;
 import dev.usher.gateway.data.observability.GatewayMeters;
 import dev.usher.gateway.data.rebalance.RebalancePlanner.StreamLoad;
+import dev.usher.gateway.data.relay.http.exchange.RelayedExchange;
 import dev.usher.gateway.data.state.ClusterRotationReader;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
@@ -87,7 +88,7 @@ public final class StreamRebalancer {
         }
     }
 
-    StreamRebalancer(
+    public StreamRebalancer(
             EventLoops loops, ProcessCondition condition, DataPlaneDependencies shared, ReconnectTargets targets) {
         this.loops = loops;
         this.condition = condition;

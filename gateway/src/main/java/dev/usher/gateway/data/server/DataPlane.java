@@ -73,10 +73,7 @@ public final class DataPlane {
         this.refusals = new DecisionHistory(shared.options().explainHistory());
         this.rebalancer = new StreamRebalancer(loops, condition, shared, reconnectTargets);
         this.trafficRecorder = new TrafficHistoryRecorder(
-                shared.snapshots(),
-                shared.directorStates(),
-                shared.ticker(),
-                () -> loops.collect(state -> state.clusters.sampleTraffic(), TrafficSample::merge));
+                shared.snapshots(), shared.directorStates(), shared.ticker(), this::sampleTraffic);
     }
 
     /// Starts what watches for overload and cleans up the rate limits. Both may take a while, so `timers` must not be
@@ -144,6 +141,10 @@ public final class DataPlane {
         return loops.states().stream()
                 .map(state -> state.clusters.takeTrafficLedger(cluster))
                 .reduce(TrafficLedger.EMPTY, TrafficLedger::plus);
+    }
+
+    CompletableFuture<TrafficSample> sampleTraffic() {
+        return loops.collect(state -> state.clusters.sampleTraffic(), TrafficSample::merge);
     }
 
     EventLoops eventLoops() {

@@ -34,7 +34,7 @@ public final class TrafficHistoryRecorder {
         static final Totals ZERO = new Totals(0, 0);
     }
 
-    TrafficHistoryRecorder(
+    public TrafficHistoryRecorder(
             SnapshotHolder snapshots,
             DirectorStateRegistry directorStates,
             Ticker ticker,

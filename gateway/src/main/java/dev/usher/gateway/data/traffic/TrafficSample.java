@@ -8,16 +8,16 @@ import java.util.HashMap;
 import java.util.Map;
 
 /// What event loops measured since the previous sample. *Confined to one thread at a time.*
-final class TrafficSample {
+public final class TrafficSample {
     private final Map<ClusterName, Measurements> clusters = new HashMap<>();
     private final Map<DirectorRuntimeState, Measurements> directors = new HashMap<>();
 
     /// A [TrafficStep] that is being added up.
-    static final class Measurements {
-        final LatencyHistogram latency = new LatencyHistogram();
-        long requests;
-        long failures;
-        int connections;
+    public static final class Measurements {
+        public final LatencyHistogram latency = new LatencyHistogram();
+        public long requests;
+        public long failures;
+        public int connections;
         int inFlight;
 
         /// Takes over all but requests and failures: those of a cluster are not the sum of its Directors' attempts.
@@ -33,7 +33,7 @@ final class TrafficSample {
             failures += other.failures;
         }
 
-        TrafficStep toStep() {
+        public TrafficStep toStep() {
             return new TrafficStep(
                     requests,
                     failures,
@@ -44,16 +44,16 @@ final class TrafficSample {
         }
     }
 
-    Measurements of(ClusterName cluster) {
+    public Measurements of(ClusterName cluster) {
         return clusters.computeIfAbsent(cluster, _ -> new Measurements());
     }
 
-    Measurements of(DirectorRuntimeState director) {
+    public Measurements of(DirectorRuntimeState director) {
         return directors.computeIfAbsent(director, _ -> new Measurements());
     }
 
     /// Takes over the sample of another event loop.
-    TrafficSample merge(TrafficSample other) {
+    public TrafficSample merge(TrafficSample other) {
         other.clusters.forEach((cluster, measured) -> of(cluster).add(measured));
         other.directors.forEach((director, measured) -> of(director).add(measured));
         return this;

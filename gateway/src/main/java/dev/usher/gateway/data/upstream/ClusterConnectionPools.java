@@ -10,8 +10,8 @@ import dev.usher.gateway.core.status.ExclusionReason;
 import dev.usher.gateway.data.balance.DirectorPicker;
 import dev.usher.gateway.data.balance.DirectorQuery;
 import dev.usher.gateway.data.balance.DirectorQuery.Traffic;
-import dev.usher.gateway.data.relay.http.HttpHead;
-import dev.usher.gateway.data.relay.http.UpstreamConnectionPool;
+import dev.usher.gateway.data.relay.http.exchange.UpstreamConnectionPool;
+import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
 import dev.usher.gateway.data.state.ClusterBalancingState;
 import dev.usher.gateway.data.state.DirectorChoice;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// connection pools of each service.
 ///
 /// *Confined to one event loop.*
-final class ClusterConnectionPools {
+public final class ClusterConnectionPools {
 
     /// The same for all snapshots with this cluster; other threads may take its counts.
     final TrafficCounters traffic;
@@ -43,7 +43,7 @@ final class ClusterConnectionPools {
     ///
     /// @param pools one for each Director, in the cluster's order; null where it does not offer the service
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
-    record ServicePools(
+    public record ServicePools(
             Protocol protocol,
             ServiceRotation rotation,
             DirectorPicker picker,
@@ -53,8 +53,7 @@ final class ClusterConnectionPools {
         }
 
         /// The endpoint that `consistent_hash` gives `key`, whatever its load; null with another policy.
-        @Nullable
-        EndpointHealth home(long key) {
+        public @Nullable EndpointHealth home(long key) {
             int index = picker.home(key);
             return index < 0 ? null : endpoints().endpoint(index);
         }
@@ -143,7 +142,7 @@ final class ClusterConnectionPools {
     /// Why no Director could be picked.
     ///
     /// @param choice null if there was none, as no Director has the service
-    RejectionCause noDirectorCause(@Nullable DirectorChoice choice) {
+    public RejectionCause noDirectorCause(@Nullable DirectorChoice choice) {
         if (choice != null && choice.hasExcluded(ExclusionReason.CIRCUIT_OPEN)) {
             return RejectionCause.OVERLOADED;
         }
@@ -159,7 +158,7 @@ final class ClusterConnectionPools {
         return balancingState.cluster();
     }
 
-    ClusterBalancingState balancingState() {
+    public ClusterBalancingState balancingState() {
         return balancingState;
     }
 

@@ -7,7 +7,7 @@ import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.status.TrafficLedger;
 import dev.usher.gateway.data.environment.DataPlaneDependencies;
-import dev.usher.gateway.data.relay.http.HttpExchange;
+import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.data.state.ClusterBalancingState;
 import dev.usher.gateway.data.state.EndpointHealth;
@@ -60,7 +60,7 @@ public final class EventLoopClusters {
     }
 
     /// The current snapshot; applied to this event loop first if it is new.
-    ConfigurationSnapshot currentSnapshot() {
+    public ConfigurationSnapshot currentSnapshot() {
         var current = shared.snapshots().current();
         if (current.version() != currentSnapshot.version()) {
             apply(current);
@@ -69,26 +69,24 @@ public final class EventLoopClusters {
     }
 
     /// The pools of `cluster` by the current snapshot; null when the cluster no longer exists.
-    @Nullable
-    ClusterConnectionPools cluster(Cluster cluster) {
+    public @Nullable ClusterConnectionPools cluster(Cluster cluster) {
         currentSnapshot();
         return clusters.get(cluster.name());
     }
 
     /// The service that an exchange is routed to; null when its cluster is gone, or no Director has it.
-    @Nullable
-    ServicePools service(RoutedExchange routed) {
+    public @Nullable ServicePools service(RoutedExchange routed) {
         var cluster = cluster(routed.cluster());
         return cluster == null ? null : cluster.findService(routed.service());
     }
 
-    TrafficLedger takeTrafficLedger(ClusterName name) {
+    public TrafficLedger takeTrafficLedger(ClusterName name) {
         var cluster = clusters.get(name);
         return cluster == null ? TrafficLedger.EMPTY : cluster.traffic.take();
     }
 
     /// What was measured since the previous call.
-    TrafficSample sampleTraffic() {
+    public TrafficSample sampleTraffic() {
         var sample = new TrafficSample();
         clusters.forEach((name, cluster) -> {
             var measured = sample.of(name);
@@ -106,7 +104,7 @@ public final class EventLoopClusters {
     /// Withdraws a retry for `exchange` from its cluster's budget.
     ///
     /// @return false when the budget is used up
-    boolean tryWithdrawRetry(HttpExchange exchange) {
+    public boolean tryWithdrawRetry(HttpExchange exchange) {
         var cluster = cluster(exchange.authenticated().routed().cluster());
         return cluster != null
                 && cluster.balancingState()
@@ -115,7 +113,7 @@ public final class EventLoopClusters {
     }
 
     /// Called when an endpoint refused a connection, or did not accept it in time.
-    void recordConnectFailure(EndpointHealth endpoint, ConnectFailure failure) {
+    public void recordConnectFailure(EndpointHealth endpoint, ConnectFailure failure) {
         long nowNanos = shared.ticker().nanos();
         notifyObserver(
                 endpoint,
@@ -139,7 +137,7 @@ public final class EventLoopClusters {
                 suppressed));
     }
 
-    void recordRequestFailure(EndpointHealth endpoint, String reason) {
+    public void recordRequestFailure(EndpointHealth endpoint, String reason) {
         var cluster = clusters.get(endpoint.director().cluster());
         var service =
                 cluster == null ? null : cluster.findService(endpoint.address().service());

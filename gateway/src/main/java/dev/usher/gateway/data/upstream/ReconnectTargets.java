@@ -3,7 +3,8 @@ package dev.usher.gateway.data.upstream;
 import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ServiceName;
-import dev.usher.gateway.data.relay.http.HttpHead;
+import dev.usher.gateway.data.relay.http.exchange.RelayedExchange;
+import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.state.ClusterBalancingState;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import java.util.ArrayDeque;
@@ -15,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 ///
 /// *Thread-safe:* each queue is used under its key's lock in the map. Bounded by the moves that have not
 /// expired.
-final class ReconnectTargets {
+public final class ReconnectTargets {
     private final ConcurrentHashMap<Key, ArrayDeque<Target>> targets = new ConcurrentHashMap<>();
 
     /// @param path tells streams from short requests; empty for WebSockets
@@ -28,7 +29,7 @@ final class ReconnectTargets {
     private record Target(DirectorRuntimeState director, long sinceNanos) {}
 
     /// Sends the next exchange that is like `moved` to `director`.
-    void add(RelayedExchange moved, DirectorRuntimeState director, long now) {
+    public void add(RelayedExchange moved, DirectorRuntimeState director, long now) {
         targets.compute(Key.of(moved.authenticated().routed(), moved.requestHead()), (_, existing) -> {
             var queue = existing == null ? new ArrayDeque<Target>() : existing;
             queue.add(new Target(director, now));
@@ -57,7 +58,7 @@ final class ReconnectTargets {
     }
 
     /// Forgets the targets of Agents that did not come back to this gateway.
-    void expire(long addedBeforeNanos) {
+    public void expire(long addedBeforeNanos) {
         for (var key : targets.keySet()) {
             targets.computeIfPresent(key, (_, queue) -> {
                 queue.removeIf(target -> addedBeforeNanos - target.sinceNanos() > 0);

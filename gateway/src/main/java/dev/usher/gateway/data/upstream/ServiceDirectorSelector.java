@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Selects among the Directors of the service that a TCP connection or a UDP socket is routed to. *Confined to one
 /// event loop.*
-final class ServiceDirectorSelector implements DirectorSelector {
+public final class ServiceDirectorSelector implements DirectorSelector {
     private final EventLoopClusters clusters;
     private final Traffic traffic;
     private AuthenticatedExchange exchange;
@@ -36,13 +36,12 @@ final class ServiceDirectorSelector implements DirectorSelector {
     }
 
     /// Selects from another cluster or service from now on.
-    void reroute(AuthenticatedExchange next) {
+    public void reroute(AuthenticatedExchange next) {
         exchange = next;
     }
 
     /// Null before the first pick.
-    @Nullable
-    DirectorChoice lastChoice() {
+    public @Nullable DirectorChoice lastChoice() {
         return lastChoice;
     }
 
@@ -140,8 +139,7 @@ final class ServiceDirectorSelector implements DirectorSelector {
     }
 
     /// Opens TCP connections to `endpoint`; null if that no longer belongs to the service.
-    @Nullable
-    UpstreamEndpoint connector(EndpointHealth endpoint) {
+    public @Nullable UpstreamEndpoint connector(EndpointHealth endpoint) {
         var service = service();
         return service == null ? null : service.connector(endpoint);
     }

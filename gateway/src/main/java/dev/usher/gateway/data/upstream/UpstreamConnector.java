@@ -2,9 +2,9 @@ package dev.usher.gateway.data.upstream;
 
 import dev.usher.gateway.core.config.ListenerTimeouts;
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.relay.http.DirectorStream;
-import dev.usher.gateway.data.relay.http.HttpExchange;
-import dev.usher.gateway.data.relay.http.UpstreamConnectionPool;
+import dev.usher.gateway.data.relay.http.exchange.DirectorStream;
+import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
+import dev.usher.gateway.data.relay.http.exchange.UpstreamConnectionPool;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.data.state.InFlightSlot;
 import dev.usher.gateway.data.upstream.ClusterConnectionPools.ServicePools;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// Picks a Director for an exchange and connects to it; tries the next Director if one cannot be reached.
 ///
 /// *Confined to one event loop.*
-final class UpstreamConnector implements UpstreamConnectionPool.ConnectCallback {
+public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCallback {
 
     private final EventLoopClusters clusters;
 
@@ -23,7 +23,7 @@ final class UpstreamConnector implements UpstreamConnectionPool.ConnectCallback 
     private @Nullable InFlightSlot slot;
     private @Nullable RejectionCause failure;
 
-    UpstreamConnector(EventLoopClusters clusters, ListenerTimeouts timeouts, HttpExchange exchange) {
+    public UpstreamConnector(EventLoopClusters clusters, ListenerTimeouts timeouts, HttpExchange exchange) {
         this.clusters = clusters;
 
         this.timeouts = timeouts;
@@ -31,7 +31,7 @@ final class UpstreamConnector implements UpstreamConnectionPool.ConnectCallback 
     }
 
     /// Calls [HttpExchange#onConnected] or [HttpExchange#reject], now or later.
-    void tryNextDirector() {
+    public void tryNextDirector() {
         var routed = exchange.authenticated().routed();
         var cluster = clusters.cluster(routed.cluster());
         if (cluster == null) {

@@ -4,7 +4,8 @@ import dev.usher.foundation.address.HostLookup;
 import dev.usher.gateway.core.snapshot.DirectorTls;
 import dev.usher.gateway.data.environment.NettyResources;
 import dev.usher.gateway.data.ingress.ProcessFiles;
-import dev.usher.gateway.data.relay.http.UpstreamConnectionPool;
+import dev.usher.gateway.data.relay.http.HttpRelay;
+import dev.usher.gateway.data.relay.http.exchange.UpstreamConnectionPool;
 import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.LatencyHistogram;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The connection pools of one event loop for the ports of all Directors. *Confined to its event loop,* except the
 /// constructor.
-final class UpstreamPools {
+public final class UpstreamPools {
 
     /// Below the keep-alive timeouts of common servers (5 s and more), so that Directors seldom close
     /// first.
@@ -100,7 +101,7 @@ final class UpstreamPools {
         }
     }
 
-    UpstreamPools(
+    public UpstreamPools(
             HttpRelay http,
             NettyResources netty,
             @Nullable KeyManager clientCertificate,
@@ -159,7 +160,7 @@ final class UpstreamPools {
     }
 
     /// Closes the connections to `director` that no exchange uses.
-    void closeIdle(DirectorRuntimeState director) {
+    public void closeIdle(DirectorRuntimeState director) {
         pools.forEach((key, pool) -> {
             if (key.director.equals(director)) {
                 pool.forEach(UpstreamConnectionPool::closeIdle);
@@ -180,7 +181,7 @@ final class UpstreamPools {
     }
 
     /// Closes connections that have been idle for too long, or lead to an earlier address of their Director.
-    void closeExpired() {
+    public void closeExpired() {
         pools.values().forEach(EndpointPools::followAddress);
         pools.values().forEach(pool -> pool.forEach(UpstreamConnectionPool::closeExpired));
     }

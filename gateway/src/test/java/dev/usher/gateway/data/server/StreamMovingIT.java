@@ -7,7 +7,7 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.explain.Explanation;
 import dev.usher.gateway.core.status.ExclusionReason;
 import dev.usher.gateway.data.loop.EventLoopState;
-import dev.usher.gateway.data.relay.http.LongLivedStreamCloser;
+import dev.usher.gateway.data.relay.http.exchange.RelayedExchange;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.RawHttp2Connection;
@@ -115,11 +115,11 @@ class StreamMovingIT {
     }
 
     private static int moveAll(EventLoopState state) {
-        var movable = state.httpState.liveExchanges().stream()
-                .filter(LongLivedStreamCloser::isStream)
-                .filter(LongLivedStreamCloser::canMove)
+        var movable = state.http.clients.liveExchanges().stream()
+                .filter(RelayedExchange::isStream)
+                .filter(RelayedExchange::canMove)
                 .toList();
-        movable.forEach(LongLivedStreamCloser::move);
+        movable.forEach(RelayedExchange::move);
         return movable.size();
     }
 
