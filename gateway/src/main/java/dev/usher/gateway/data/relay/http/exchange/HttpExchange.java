@@ -51,11 +51,6 @@ public final class HttpExchange extends RelayedExchange {
     }
 
     @Override
-    public boolean isLive() {
-        return state != State.AUTHORISING && state != State.ENDED;
-    }
-
-    @Override
     protected boolean hasEnded() {
         return state == State.ENDED;
     }

@@ -57,9 +57,6 @@ public abstract class RelayedExchange {
         this.cutNanos = handshake.cutNanos;
     }
 
-    /// Whether it was authorised and has not ended.
-    public abstract boolean isLive();
-
     /// Whether it is an open WebSocket, event stream or gRPC stream.
     public abstract boolean isStream();
 
@@ -85,6 +82,11 @@ public abstract class RelayedExchange {
     protected abstract void finish(boolean directorFailed, boolean reusable);
 
     protected abstract long bytesFromDirector(DirectorStream stream);
+
+    /// Whether it was authorised and has not ended.
+    public boolean isLive() {
+        return summary.authenticated != null && !hasEnded();
+    }
 
     public RequestStages stages() {
         return context.stages();

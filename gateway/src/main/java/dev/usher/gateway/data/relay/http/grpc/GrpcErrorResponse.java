@@ -8,8 +8,6 @@ import java.util.Base64;
 /// How a rejection looks to a gRPC client: an [RpcStatus] in the trailer. *Stateless.*
 public final class GrpcErrorResponse {
 
-    public static final byte[] CONTENT_TYPE = HttpCharacters.bytes("content-type: application/grpc\r\n");
-
     private GrpcErrorResponse() {}
 
     /// The trailer fields for `cause`, each with its line break.

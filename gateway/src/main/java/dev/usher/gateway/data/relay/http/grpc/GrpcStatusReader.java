@@ -3,6 +3,7 @@ package dev.usher.gateway.data.relay.http.grpc;
 import dev.usher.gateway.data.relay.http.message.HttpCharacters;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the status of a gRPC call for the access log. *Stateless.*
@@ -45,12 +46,7 @@ public final class GrpcStatusReader {
     }
 
     private static boolean startsWithField(byte[] bytes, int start) {
-        for (int i = 0; i < FIELD.length; i++) {
-            if (bytes[start + i] != FIELD[i]) {
-                return false;
-            }
-        }
-        return true;
+        return Arrays.equals(bytes, start, start + FIELD.length, FIELD, 0, FIELD.length);
     }
 
     /// Statuses have at most two digits.

@@ -1,6 +1,5 @@
 package dev.usher.gateway.data.relay.http.grpc;
 
-import dev.usher.gateway.data.relay.http.message.HttpCharacters;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
 import java.util.concurrent.TimeUnit;
 
@@ -16,13 +15,8 @@ public final class GrpcTimeoutReader {
 
     /// The value of `grpc-timeout`, digits and a unit; [#NONE] if the field is missing or malformed.
     public static long nanos(HttpHead request) {
-        for (int i = 0; i < request.fieldCount; i++) {
-            if (HttpCharacters.equalsIgnoreCase(
-                    request.bytes, request.lineStart[i], request.nameEnd[i], "grpc-timeout")) {
-                return parse(request.value(i));
-            }
-        }
-        return NONE;
+        int i = request.indexOf("grpc-timeout", 0);
+        return i < 0 ? NONE : parse(request.value(i));
     }
 
     private static long parse(String value) {

@@ -11,11 +11,8 @@ import dev.usher.gateway.data.relay.http.grpc.GrpcErrorResponse;
 import dev.usher.gateway.data.relay.http.grpc.GrpcMessagePosition;
 import dev.usher.gateway.data.relay.http.grpc.GrpcStatusReader;
 import dev.usher.gateway.data.relay.http.message.ErrorResponse;
-import dev.usher.gateway.data.relay.http.message.HttpCharacters;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.http.message.HttpHeadParser;
-import dev.usher.gateway.data.relay.http.message.HttpHeadWriter;
-import dev.usher.gateway.data.relay.http.message.KnownHeader;
 import dev.usher.gateway.data.relay.http.message.RefusalStyle;
 import dev.usher.gateway.data.relay.http.websocket.WebSocketExchange;
 import io.netty.buffer.ByteBuf;
@@ -50,13 +47,11 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
     /// What the request's head says of its body; -1 if nothing.
     private long contentLength;
 
-    private long receivedBytes;
-
     /// How far the response of a gRPC call was written, as a [GrpcMessagePosition].
     private long grpcPosition;
 
     Http2ClientStream(int id, Http2DownstreamHandler client, ClientConnectionContext context, long startedNanos) {
-        super(id, client, client.peerSettings().initialWindow());
+        super(id, client);
         this.client = client;
         this.context = context;
         this.startedNanos = startedNanos;
@@ -252,7 +247,7 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
     @Override
     public void sendInterimResponse(HttpHead response) {
         if (client.channel().isWritable()) {
-            sendHead(response.status, response, false);
+            sendHead(response.status, response);
         }
         if (!remoteEnded()) {
             timeout.startIdleTimeout();
@@ -263,31 +258,15 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
     public void writeResponseHead(HttpHead response, boolean lengthKnown, int bodyBytesHere) {
         // To the client, any success would mean that the WebSocket is open.
         boolean refusedWebSocket = earlyFrames != null && response.status < 300;
-        sendHead(refusedWebSocket ? BAD_GATEWAY : response.status, response, false);
+        sendHead(refusedWebSocket ? BAD_GATEWAY : response.status, response);
     }
 
-    private void sendHead(int status, HttpHead response, boolean withBearerSubprotocol) {
+    private void sendHead(int status, HttpHead response) {
         if (closed()) {
             return;
         }
-        var block = client.http2.hpackWriter.reset();
-        var encoded = response.encoded;
-        if (encoded == null || !block.writeCached(encoded, response, status)) {
-            block.writeStatus(status);
-            for (int i = 0; i < response.fieldCount; i++) {
-                if (HttpHeadWriter.isForwarded(response, i, true)) {
-                    block.writeField(response, i);
-                }
-            }
-            if (encoded != null) {
-                block.storeIn(encoded, response, status);
-            }
-        }
-        if (withBearerSubprotocol) {
-            block.writeField("sec-websocket-protocol", "bearer");
-        }
         headSent = status >= 200;
-        client.writer().writeHeaders(id, block, false);
+        client.writer().writeHeaders(id, Http2HeadWriter.response(response, status, client.http2), false);
         var grpcStatus = grpc ? GrpcStatusReader.find(response) : null;
         if (grpcStatus != null && exchange != null) {
             exchange.summary().setGrpcStatus(grpcStatus, response.hasField("grpc-status-details-bin"));
@@ -301,15 +280,12 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
         return webSocket;
     }
 
-    /// In HTTP/2 the response is a 200, without the key that proves an HTTP/1.1 server's consent (RFC 8441, 5).
     @Override
     public void openWebSocket(HttpHead response, boolean subprotocolRequired) {
-        for (int i = 0; i < response.fieldCount; i++) {
-            response.withheld[i] = HttpCharacters.equalsIgnoreCase(
-                    response.bytes, response.lineStart[i], response.nameEnd[i], "sec-websocket-accept");
+        if (!closed()) {
+            var block = Http2HeadWriter.webSocketResponse(response, subprotocolRequired, client.http2);
+            client.writer().writeHeaders(id, block, false);
         }
-        boolean hasSubprotocol = response.knownFields.contains(KnownHeader.SEC_WEBSOCKET_PROTOCOL);
-        sendHead(200, response, subprotocolRequired && !hasSubprotocol);
         timeout.startIdleTimeout();
         setReceiving(true);
         relayEarlyFrames();
@@ -358,10 +334,7 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
         }
         var error = ErrorResponse.of(cause, detail, style, context.loop().random.nextInt())
                 .withRequestId(requestId);
-        var block = client.http2.hpackWriter.reset();
-        block.writeStatus(error.status());
-        error.fields().forEach(block::writeField);
-        client.writer().writeHeaders(id, block, false);
+        client.writer().writeHeaders(id, Http2HeadWriter.error(error, client.http2), false);
         int bodyBytes = headRequest ? 0 : error.body().length;
         if (bodyBytes > 0) {
             sendData(Unpooled.wrappedBuffer(error.body()), bodyBytes);
@@ -378,14 +351,7 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
             sendEnd(trailer);
             return;
         }
-        var block = client.http2.hpackWriter.reset();
-        block.writeStatus(200);
-        block.writeLines(GrpcErrorResponse.CONTENT_TYPE);
-        if (requestId != null) {
-            block.writeField("x-request-id", requestId);
-        }
-        block.writeLines(trailer);
-        client.writer().writeHeaders(id, block, false);
+        client.writer().writeHeaders(id, Http2HeadWriter.trailersOnly(trailer, requestId, client.http2), false);
         sendEnd(NO_TRAILER);
     }
 
@@ -412,16 +378,6 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
         sendEnd(trailer);
     }
 
-    @Override
-    public void endOutput() {
-        sendEnd(NO_TRAILER);
-    }
-
-    @Override
-    public void flush() {
-        // Everything is sent at the end of the event loop's iteration.
-    }
-
     /// Early frames are held however much the Director could take, so their window is not refilled.
     @Override
     public void setReading(boolean enabled) {
@@ -433,11 +389,6 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
     @Override
     public boolean isReading() {
         return !paused() && client.channel().config().isAutoRead();
-    }
-
-    @Override
-    public long receivedBytes() {
-        return receivedBytes;
     }
 
     /// Unary calls and uploads get one message, after their request.

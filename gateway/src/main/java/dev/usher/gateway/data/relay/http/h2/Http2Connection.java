@@ -24,21 +24,16 @@ import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.util.collection.IntObjectHashMap;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Netty handler of one HTTP/2 connection (RFC 9113): its streams, flow control and settings, and the limits that
+/// Netty handler of one HTTP/2 connection (RFC 9113): its frames, streams and settings, and the limits that
 /// protect it from its peer. *Confined to one event loop.*
 abstract class Http2Connection extends ChannelInboundHandlerAdapter implements Http2FrameReader.Listener {
 
-    private static final int STREAM_WINDOW_GROWTH = 4;
     private static final int HEADER_BLOCK_FACTOR = 4;
-
-    /// How much the peer may send on all streams before it hears from us.
-    private static final int CONNECTION_WINDOW = 24 << 20;
 
     /// When the peer has not read so many bytes, it can send no more.
     private static final int UNSENT_BYTES_MAX = 1 << 20;
@@ -47,10 +42,7 @@ abstract class Http2Connection extends ChannelInboundHandlerAdapter implements H
     private static final int CONTROL_FRAMES_MAX = 2_000;
 
     /// How many more each piece of data allows, as peers measure the connection while they use it.
-    private static final int CONTROL_FRAMES_FOR_DATA = 4;
-
-    /// A receiver may announce so often how much it has processed.
-    private static final int BYTES_FOR_CONTROL_FRAME = 1024;
+    static final int CONTROL_FRAMES_FOR_DATA = 4;
 
     private static final long CONTROL_FRAME_NANOS = Duration.ofMillis(10).toNanos();
 
@@ -58,19 +50,12 @@ abstract class Http2Connection extends ChannelInboundHandlerAdapter implements H
     final Http2EventLoopState http2;
     final IntObjectHashMap<Http2Stream> streams = new IntObjectHashMap<>(4);
     final Http2FrameReader reader;
+    final Http2FlowControl flow;
     final PendingInput pending = new PendingInput();
     private @Nullable Http2FrameWriter writer;
     private @Nullable ChannelReading input;
 
-    /// Streams with queued data, the one that has waited longest first.
-    private final ArrayDeque<Http2Stream> blocked = new ArrayDeque<>(0);
-
-    private long sendWindow = Http2CodecUtil.DEFAULT_WINDOW_SIZE;
     private final Http2PeerSettings peerSettings = new Http2PeerSettings();
-    private int streamWindow;
-    private final int streamWindowMax;
-    private int receiveWindow = CONNECTION_WINDOW;
-    private int unreturnedBytes;
     private long heldBytes;
     final FrameBudget controlFrames;
     private boolean closing;
@@ -94,8 +79,7 @@ abstract class Http2Connection extends ChannelInboundHandlerAdapter implements H
             int streamWindowMax) {
         this.loop = loop;
         this.http2 = http2;
-        this.streamWindow = streamWindow;
-        this.streamWindowMax = streamWindowMax;
+        this.flow = new Http2FlowControl(this, streamWindow, streamWindowMax);
         this.decoder = new Http2HeadersDecoder(http2, headerBytesMax);
         // A larger block is decoded all the same, so that it ends only its own stream.
         this.reader = new Http2FrameReader(this, peerSettings, HEADER_BLOCK_FACTOR * headerBytesMax);
@@ -145,7 +129,7 @@ abstract class Http2Connection extends ChannelInboundHandlerAdapter implements H
     /// @param settings identifiers and values, in turn
     void sendSettings(int... settings) {
         writer().writeSettings(settings);
-        writer().writeWindowUpdate(0, CONNECTION_WINDOW - Http2CodecUtil.DEFAULT_WINDOW_SIZE);
+        writer().writeWindowUpdate(0, Http2FlowControl.CONNECTION_WINDOW - Http2CodecUtil.DEFAULT_WINDOW_SIZE);
     }
 
     @Override
@@ -249,19 +233,14 @@ abstract class Http2Connection extends ChannelInboundHandlerAdapter implements H
 
     void remove(Http2Stream stream) {
         if (streams.remove(stream.id) != null) {
-            blocked.remove(stream);
+            flow.removeBlocked(stream);
             stream.release();
         }
     }
 
     @Override
     public void onDataFrame(int streamId, int bytes) throws Http2Exception {
-        receiveWindow -= bytes;
-        if (receiveWindow < 0) {
-            throw connectionError(Http2Error.FLOW_CONTROL_ERROR, "more data than allowed");
-        }
-        unreturnedBytes += bytes;
-        returnCredit();
+        flow.onReceived(bytes);
         var stream = streams.get(streamId);
         if (stream == null || stream.remoteEnded()) {
             onUnexpectedData(streamId);
@@ -314,108 +293,22 @@ abstract class Http2Connection extends ChannelInboundHandlerAdapter implements H
         Objects.requireNonNull(input).set(peerReads && receiversKeepUp);
     }
 
-    private void returnCredit() {
-        if (unreturnedBytes >= CONNECTION_WINDOW / 16) {
-            writer().writeWindowUpdate(0, unreturnedBytes);
-            receiveWindow += unreturnedBytes;
-            unreturnedBytes = 0;
-        }
-    }
-
-    int streamWindow() {
-        return streamWindow;
-    }
-
-    /// Lets the peer send more on all streams before it must wait for us. With a small window, each large message would
-    /// take several round trips.
-    void enlargeStreamWindows() {
-        int enlarged = Math.min(streamWindow * STREAM_WINDOW_GROWTH, streamWindowMax);
-        if (enlarged > streamWindow) {
-            for (var stream : streams.values()) {
-                stream.onWindowsEnlarged(enlarged - streamWindow);
-            }
-            streamWindow = enlarged;
-            writer().writeSettings(Http2CodecUtil.SETTINGS_INITIAL_WINDOW_SIZE, enlarged);
-        }
-    }
-
-    /// Takes up to `bytes` from what may be sent now.
-    int takeSendWindow(int bytes) {
-        int taken = channel().isWritable() ? (int) Math.min(bytes, sendWindow) : 0;
-        if (taken <= 0) {
-            return 0;
-        }
-        controlFrames.giveBack(CONTROL_FRAMES_FOR_DATA + taken / BYTES_FOR_CONTROL_FRAME);
-        sendWindow -= taken;
-        return taken;
-    }
-
-    /// Whether data can be sent now.
-    boolean hasSendWindow() {
-        return sendWindow > 0;
-    }
-
     Http2PeerSettings peerSettings() {
         return peerSettings;
     }
 
-    void addBlocked(Http2Stream stream) {
-        blocked.add(stream);
-    }
-
-    private void sendBlocked() {
-        for (int i = blocked.size(); i > 0 && sendWindow > 0 && channel().isWritable(); i--) {
-            var stream = blocked.poll();
-            if (stream != null && !stream.sendQueued()) {
-                blocked.add(stream);
-            }
-        }
-    }
-
     @Override
     public void onWindowUpdate(int streamId, int increment) throws Http2Exception {
-        if (streamId == 0) {
-            sendWindow += increment;
-            if (sendWindow > Integer.MAX_VALUE) {
-                throw connectionError(Http2Error.FLOW_CONTROL_ERROR, "window of more than 2^31-1 bytes");
-            }
-            sendBlocked();
-            return;
-        }
-        var stream = streams.get(streamId);
-        if (stream == null) {
-            checkNotIdle(streamId);
-            return;
-        }
-        if (!stream.changeSendWindow(increment)) {
-            throw Http2Exception.streamError(
-                    streamId, Http2Error.FLOW_CONTROL_ERROR, "window of more than 2^31-1 bytes");
-        }
-        if (!stream.isWritable() && stream.sendQueued()) {
-            blocked.remove(stream);
-        }
+        flow.onWindowUpdate(streamId, increment);
     }
 
     /// Throws an error if the peer cannot have used the stream before.
     abstract void checkNotIdle(int streamId) throws Http2Exception;
 
-    /// Changes the windows of open streams, once for each frame, however many settings it has.
-    private void applyWindowChange() throws Http2Exception {
-        int difference = peerSettings.takeWindowChange();
-        if (difference != 0) {
-            for (var stream : streams.values()) {
-                if (!stream.changeSendWindow(difference)) {
-                    throw connectionError(Http2Error.FLOW_CONTROL_ERROR, "INITIAL_WINDOW_SIZE too large for a stream");
-                }
-            }
-            sendBlocked();
-        }
-    }
-
     @Override
     public void onSettingsEnd(boolean ack) throws Http2Exception {
         if (!ack) {
-            applyWindowChange();
+            flow.applyWindowChange();
             writer().writeSettingsAck();
         }
     }
@@ -487,7 +380,7 @@ abstract class Http2Connection extends ChannelInboundHandlerAdapter implements H
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext ctx) {
         if (ctx.channel().isWritable()) {
-            sendBlocked();
+            flow.sendBlocked();
             pauseOrResumeReading();
         }
         ctx.fireChannelWritabilityChanged();

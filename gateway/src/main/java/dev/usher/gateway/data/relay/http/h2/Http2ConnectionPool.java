@@ -72,7 +72,7 @@ public final class Http2ConnectionPool implements UpstreamConnectionPool {
         var connection = leastLoaded();
         // Some servers allow more data only when a request's body was processed, so one slow request could delay all.
         boolean mayOpenAnother = openCount < limits.connections() && !opensNone();
-        if (connection != null && (connection.hasSendWindow() || !mayOpenAnother)) {
+        if (connection != null && (connection.flow.hasSendWindow() || !mayOpenAnother)) {
             callback.onConnected(connection.newStream());
             return;
         }

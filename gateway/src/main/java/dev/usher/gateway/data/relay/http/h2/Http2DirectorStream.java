@@ -34,10 +34,8 @@ final class Http2DirectorStream extends Http2Stream implements DirectorStream {
     /// What the response's head says of its body; [HttpHead#NO_LENGTH] if nothing.
     private long contentLength;
 
-    private long receivedBytes;
-
     Http2DirectorStream(int id, Http2UpstreamHandler upstream, boolean encrypted, boolean onReusedConnection) {
-        super(id, upstream, upstream.peerSettings().initialWindow());
+        super(id, upstream);
         this.upstream = upstream;
         this.encrypted = encrypted;
         this.onReusedConnection = onReusedConnection;
@@ -51,7 +49,7 @@ final class Http2DirectorStream extends Http2Stream implements DirectorStream {
     public void startRequest(HttpExchange newExchange, HttpHead request, int bodyBytesHere) {
         exchange = newExchange;
         startedNanos = upstream.loop.lastNanos();
-        var block = Http2RequestHeadWriter.write(
+        var block = Http2HeadWriter.request(
                 request, DefaultHost.of(request, upstream.channel()), newExchange, encrypted, upstream.http2);
         if (block.listSize() > upstream.peerSettings().headerListMax()) {
             rejectLater(newExchange);
@@ -236,16 +234,6 @@ final class Http2DirectorStream extends Http2Stream implements DirectorStream {
                 || block.listSize() > upstream.peerSettings().headerListMax();
     }
 
-    @Override
-    public void endOutput() {
-        sendEnd(NO_TRAILER);
-    }
-
-    @Override
-    public void flush() {
-        // Everything is sent at the end of the event loop's iteration.
-    }
-
     private boolean deadlinePassed(HttpExchange current) {
         long elapsed = upstream.loop.ticker.nanos() - startedNanos;
         return elapsed >= GrpcTimeoutReader.nanos(current.requestHead());
@@ -259,11 +247,6 @@ final class Http2DirectorStream extends Http2Stream implements DirectorStream {
     @Override
     public long pendingBytes() {
         return queuedBytes();
-    }
-
-    @Override
-    public long receivedBytes() {
-        return receivedBytes;
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.usher.gateway.data.relay.http.h2;
 
+import dev.usher.gateway.data.relay.bytes.RelaySink;
+import dev.usher.gateway.data.relay.http.message.BodySink;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Error;
@@ -11,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// What the peer's window does not allow yet is queued, and the other side of the exchange is not read meanwhile. The
 /// window for the peer's own data is refilled as that data is passed on, so a slow receiver stops one stream only.
-abstract class Http2Stream {
+abstract class Http2Stream implements RelaySink {
 
     private static final int FRAME_MAX = Http2CodecUtil.MAX_FRAME_SIZE_LOWER_BOUND;
     private static final int COPIED_MAX = 8 * 1024;
@@ -40,18 +42,19 @@ abstract class Http2Stream {
     /// The window after it is refilled.
     private int windowSize;
 
+    long receivedBytes;
     private boolean paused;
 
     private boolean localEnded;
     private boolean remoteEnded;
     private boolean closed;
 
-    Http2Stream(int id, Http2Connection connection, int sendWindow) {
+    Http2Stream(int id, Http2Connection connection) {
         this.id = id;
         this.connection = connection;
-        this.sendWindow = sendWindow;
-        this.receiveWindow = connection.streamWindow();
-        this.windowSize = connection.streamWindow();
+        this.sendWindow = connection.peerSettings().initialWindow();
+        this.receiveWindow = connection.flow.streamWindow();
+        this.windowSize = connection.flow.streamWindow();
     }
 
     /// Bytes in buffers that were received and not yet sent on.
@@ -81,6 +84,20 @@ abstract class Http2Stream {
 
     /// Called when the stream had to be reset because of an error of the peer.
     abstract void onPeerError(String problem);
+
+    @Override
+    public void endOutput() {
+        sendEnd(BodySink.NO_TRAILER);
+    }
+
+    @Override
+    public void flush() {
+        // Everything is sent at the end of the event loop's iteration.
+    }
+
+    public long receivedBytes() {
+        return receivedBytes;
+    }
 
     public boolean isWritable() {
         return queuedBytes == 0;
@@ -125,7 +142,7 @@ abstract class Http2Stream {
             enqueue(in, rest);
             queuedBytes += rest;
             if (queuedBytes == rest) {
-                connection.addBlocked(this);
+                connection.flow.addBlocked(this);
                 onWritabilityChange(false);
             }
         }
@@ -150,7 +167,7 @@ abstract class Http2Stream {
     /// Sends as much as the windows allow; returns how much that was.
     private int sendNow(ByteBuf in, int count) {
         int sent = 0;
-        int allowed = connection.takeSendWindow(Math.min(sendWindow, count));
+        int allowed = connection.flow.takeSendWindow(Math.min(sendWindow, count));
         sendWindow -= allowed;
         while (sent < allowed) {
             int frame = Math.min(allowed - sent, FRAME_MAX);
@@ -245,7 +262,7 @@ abstract class Http2Stream {
         unreturnedBytes = 0;
         receiveWindow += increment;
         connection.writer().writeWindowUpdate(id, increment);
-        connection.enlargeStreamWindows();
+        connection.flow.enlargeStreamWindows();
     }
 
     void onWindowsEnlarged(int difference) {

@@ -120,7 +120,9 @@ final class Http2UpstreamHandler extends Http2Connection {
 
     /// Whether a new exchange should rather use this one.
     boolean isBetterThan(Http2UpstreamHandler other) {
-        return hasSendWindow() == other.hasSendWindow() ? streams.size() < other.streams.size() : hasSendWindow();
+        return flow.hasSendWindow() == other.flow.hasSendWindow()
+                ? streams.size() < other.streams.size()
+                : flow.hasSendWindow();
     }
 
     Http2DirectorStream newStream() {

@@ -273,7 +273,7 @@ public final class Http2HeadBuilder extends DefaultHttp2Headers {
     private void joinCookies() {
         var joined = new StringBuilder();
         for (int i = 0; i < target.fieldCount; i++) {
-            if (HttpCharacters.equalsIgnoreCase(target.bytes, target.lineStart[i], target.nameEnd[i], "cookie")) {
+            if (target.nameIs(i, "cookie")) {
                 joined.append(joined.isEmpty() ? "" : "; ").append(target.value(i));
                 target.withheld[i] = true;
             }

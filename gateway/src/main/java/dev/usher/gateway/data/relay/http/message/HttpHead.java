@@ -4,22 +4,14 @@ import dev.usher.gateway.core.exchange.HashKeys;
 import dev.usher.gateway.core.exchange.RoutableRequest;
 import dev.usher.gateway.core.net.UrlPathNormaliser;
 import io.netty.buffer.ByteBuf;
-import java.nio.charset.StandardCharsets;
-import java.util.EnumSet;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Parsed start line and header fields of one HTTP message: a copy of its bytes, and the positions of its
-/// parts.
+/// The parsed head of one HTTP message: the positions of the parts of its start line, and what its fields say.
 ///
 /// Reused for one message after another, so that parsing creates no garbage: the response's head is valid
 /// until the next one is parsed, that of a request until its exchange ends. *Confined to one event loop.*
-public final class HttpHead implements RoutableRequest {
-
-    public static final int FIELDS_MAX = 128;
-
-    /// Limited because each field is compared with each connection option.
-    static final int CONNECTION_OPTIONS_MAX = 64;
+public final class HttpHead extends HeaderFields implements RoutableRequest {
 
     public static final long NO_LENGTH = -1;
 
@@ -32,9 +24,6 @@ public final class HttpHead implements RoutableRequest {
 
     /// Room for the zero byte, and for comparisons that begin at it.
     private static final int BYTES_AFTER_END = 16;
-
-    /// The message; a zero byte follows it, at which every scan ends, and then a generated request id.
-    public byte[] bytes;
 
     public int filled;
 
@@ -62,17 +51,6 @@ public final class HttpHead implements RoutableRequest {
     /// Whether it is a gRPC call, which only HTTP/2 has.
     public boolean isGrpc;
 
-    public int fieldCount;
-    public final int[] lineStart;
-    public final int[] nameEnd;
-    public final int[] valueStart;
-    public final int[] valueEnd;
-    public final int[] lineEnd;
-    public final KnownHeader[] field;
-
-    /// Fields that are not forwarded, whatever their name, as they have a credential or are replaced.
-    public final boolean[] withheld;
-
     public long contentLength;
     public boolean chunked;
     public boolean hasConnectionClose;
@@ -86,8 +64,6 @@ public final class HttpHead implements RoutableRequest {
 
     /// Whether a field has the name of one that frames the body, with `_` for `-`.
     boolean imitatesFraming;
-
-    public final EnumSet<KnownHeader> knownFields = EnumSet.noneOf(KnownHeader.class);
 
     /// Index of the Host field; -1 when there is no usable one, or when the target names the host.
     public int hostField;
@@ -108,11 +84,6 @@ public final class HttpHead implements RoutableRequest {
     /// none was taken.
     int otherSubprotocolsStart;
     public int otherSubprotocolsEnd;
-
-    /// Number of options in Connection fields, without `close` and `keep-alive`.
-    int connectionOptions;
-    final int[] optionStart;
-    final int[] optionEnd;
 
     /// The normalised path; null if the path was sent in that form, or not normalised yet.
     private byte @Nullable [] normalisedPath;
@@ -142,18 +113,9 @@ public final class HttpHead implements RoutableRequest {
     }
 
     private HttpHead(boolean isRequest, boolean hasAllPlaces, int size, int fields, int options) {
+        super(size, fields, options);
         this.isRequest = isRequest;
         this.hasAllPlaces = hasAllPlaces;
-        bytes = new byte[size];
-        lineStart = new int[fields];
-        nameEnd = new int[fields];
-        valueStart = new int[fields];
-        valueEnd = new int[fields];
-        lineEnd = new int[fields];
-        field = new KnownHeader[fields];
-        withheld = new boolean[fields];
-        optionStart = new int[options];
-        optionEnd = new int[options];
     }
 
     /// Whether any usual head fits in, and none so long that it would waste memory.
@@ -207,24 +169,6 @@ public final class HttpHead implements RoutableRequest {
         encoded = other.encoded;
         traceparent = other.traceparent;
         styleOfUnparsed = other.styleOfUnparsed;
-    }
-
-    private void copyFields(HttpHead other) {
-        fieldCount = other.fieldCount;
-        // One more, as the first line's end is stored even when there are no fields.
-        int fields = Math.min(fieldCount + 1, FIELDS_MAX);
-        System.arraycopy(other.lineStart, 0, lineStart, 0, fields);
-        System.arraycopy(other.nameEnd, 0, nameEnd, 0, fieldCount);
-        System.arraycopy(other.valueStart, 0, valueStart, 0, fieldCount);
-        System.arraycopy(other.valueEnd, 0, valueEnd, 0, fieldCount);
-        System.arraycopy(other.lineEnd, 0, lineEnd, 0, fieldCount);
-        System.arraycopy(other.field, 0, field, 0, fieldCount);
-        System.arraycopy(other.withheld, 0, withheld, 0, fieldCount);
-        knownFields.clear();
-        knownFields.addAll(other.knownFields);
-        connectionOptions = other.connectionOptions;
-        System.arraycopy(other.optionStart, 0, optionStart, 0, connectionOptions);
-        System.arraycopy(other.optionEnd, 0, optionEnd, 0, connectionOptions);
     }
 
     /// A generated id comes after the message, which may have been followed by other bytes.
@@ -370,19 +314,6 @@ public final class HttpHead implements RoutableRequest {
         return text(requestIdStart, requestIdEnd);
     }
 
-    /// Whether the value of field `i` equals `text` (lower case), ignoring case.
-    boolean valueIs(int i, String text) {
-        return HttpCharacters.equalsIgnoreCase(bytes, valueStart[i], valueEnd[i], text);
-    }
-
-    public String value(int i) {
-        return text(valueStart[i], valueEnd[i]);
-    }
-
-    public String text(int start, int end) {
-        return new String(bytes, start, end - start, StandardCharsets.ISO_8859_1);
-    }
-
     /// The method, or its beginning.
     public String method(int lengthMax) {
         return text(methodStart, methodStart + Math.min(methodEnd - methodStart, lengthMax));
@@ -392,73 +323,9 @@ public final class HttpHead implements RoutableRequest {
         return text(pathStart, pathEnd);
     }
 
-    /// Whether a Connection field lists field `i`, which then must not be forwarded (RFC 9110, 7.6.1).
-    /// Content-Length and Host are forwarded even if listed.
-    boolean isListedInConnection(int i) {
-        if (connectionOptions == 0 || field[i] == KnownHeader.CONTENT_LENGTH || field[i] == KnownHeader.HOST) {
-            return false;
-        }
-        for (int option = 0; option < connectionOptions; option++) {
-            if (sameName(optionStart[option], optionEnd[option], lineStart[i], nameEnd[i])) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private boolean sameName(int start, int end, int otherStart, int otherEnd) {
-        if (end - start != otherEnd - otherStart) {
-            return false;
-        }
-        for (int i = 0; i < end - start; i++) {
-            if (HttpCharacters.foldNameByte(bytes[start + i]) != HttpCharacters.foldNameByte(bytes[otherStart + i])) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /// Whether there is a field of that name (lower case).
-    public boolean hasField(String name) {
-        return indexOf(name, 0) >= 0;
-    }
-
-    /// The index of the first field of that name (lower case) from index `from` on; -1 if there is none.
-    int indexOf(String name, int from) {
-        for (int i = from; i < fieldCount; i++) {
-            if (HttpCharacters.equalsIgnoreCase(bytes, lineStart[i], nameEnd[i], name)) {
-                return i;
-            }
-        }
-        return -1;
-    }
-
-    @Override
-    public long hashOfField(String name) {
-        int i = indexOf(name, 0);
-        return i < 0 || isListedInConnection(i) ? 0 : HashKeys.of(bytes, valueStart[i], valueEnd[i]);
-    }
-
     @Override
     public long hashOfQueryParameter(String name) {
         return HashKeys.ofQueryParameter(bytes, pathEnd, queryEnd, name);
-    }
-
-    /// A field that is listed in Connection does not count, as the Director does not get it.
-    @Override
-    public boolean hasField(String name, String value) {
-        boolean found = false;
-        for (int i = 0; i < fieldCount; i++) {
-            if (HttpCharacters.equalsIgnoreCase(bytes, lineStart[i], nameEnd[i], name)) {
-                found = valueEnd[i] - valueStart[i] == value.length()
-                        && UrlPathNormaliser.startsWith(bytes, valueStart[i], valueEnd[i], value)
-                        && !isListedInConnection(i);
-                if (!found) {
-                    return false;
-                }
-            }
-        }
-        return found;
     }
 
     @Override

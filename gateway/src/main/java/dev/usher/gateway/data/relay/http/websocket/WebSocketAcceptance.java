@@ -1,6 +1,5 @@
 package dev.usher.gateway.data.relay.http.websocket;
 
-import dev.usher.gateway.data.relay.http.message.HttpCharacters;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.http.message.HttpHeadWriter;
 import java.nio.charset.StandardCharsets;
@@ -21,8 +20,7 @@ public final class WebSocketAcceptance {
     private WebSocketAcceptance() {}
 
     /// Whether `Sec-WebSocket-Accept` is the digest of the key that the Director got. True if it got none or several:
-    /// then
-    /// only the client knows what it expects, and the Director must not be blamed.
+    /// then only the client knows what it expects, and the Director must not be blamed.
     public static boolean isValid(HttpHead request, HttpHead response) {
         var keys = values(request, "sec-websocket-key");
         return keys.size() != 1 || values(response, "sec-websocket-accept").contains(digest(keys.getFirst()));
@@ -31,8 +29,7 @@ public final class WebSocketAcceptance {
     private static List<String> values(HttpHead head, String name) {
         var values = new ArrayList<String>(1);
         for (int i = 0; i < head.fieldCount; i++) {
-            if (HttpCharacters.equalsIgnoreCase(head.bytes, head.lineStart[i], head.nameEnd[i], name)
-                    && HttpHeadWriter.isForwarded(head, i, true)) {
+            if (head.nameIs(i, name) && HttpHeadWriter.isForwarded(head, i, true)) {
                 values.add(head.value(i));
             }
         }

@@ -73,11 +73,6 @@ public final class WebSocketExchange extends RelayedExchange implements Upgraded
     }
 
     @Override
-    public boolean isLive() {
-        return state != State.ENDED;
-    }
-
-    @Override
     protected boolean hasEnded() {
         return state == State.ENDED;
     }

@@ -122,9 +122,7 @@ public final class HpackWriter {
         ensureWritable(valueLength + 7);
         fieldCount++;
         bytes[length++] = (byte) nameIndex;
-        writeStringLength(valueLength);
-        System.arraycopy(source, start, bytes, length, valueLength);
-        length += valueLength;
+        writeString(source, start, valueLength);
     }
 
     public void writeStatus(int status) {
@@ -159,12 +157,8 @@ public final class HpackWriter {
         ensureWritable(name.length + valueLength + 12);
         fieldCount++;
         bytes[length++] = 0;
-        writeStringLength(name.length);
-        System.arraycopy(name, 0, bytes, length, name.length);
-        length += name.length;
-        writeStringLength(valueLength);
-        System.arraycopy(source, valueStart, bytes, length, valueLength);
-        length += valueLength;
+        writeString(name, 0, name.length);
+        writeString(source, valueStart, valueLength);
     }
 
     /// Writes trailer fields, each with its line break.
@@ -208,9 +202,7 @@ public final class HpackWriter {
             byte b = source[i];
             bytes[length++] = b >= 'A' && b <= 'Z' ? (byte) (b + ('a' - 'A')) : b;
         }
-        writeStringLength(valueLength);
-        System.arraycopy(source, valueStart, bytes, length, valueLength);
-        length += valueLength;
+        writeString(source, valueStart, valueLength);
     }
 
     /// Whether no one on the way may keep the field in a table, where an attacker could guess it (RFC 7541, 7.1).
@@ -218,6 +210,12 @@ public final class HpackWriter {
         return HttpCharacters.equalsIgnoreCase(source, start, end, "set-cookie")
                 || HttpCharacters.equalsIgnoreCase(source, start, end, "authorization")
                 || HttpCharacters.equalsIgnoreCase(source, start, end, "cookie");
+    }
+
+    private void writeString(byte[] source, int start, int count) {
+        writeStringLength(count);
+        System.arraycopy(source, start, bytes, length, count);
+        length += count;
     }
 
     private void writeStringLength(int value) {

@@ -3,25 +3,25 @@ package dev.usher.gateway.data.relay.http.h2;
 import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
 import dev.usher.gateway.data.relay.http.h2.frame.HpackWriter;
 import dev.usher.gateway.data.relay.http.h2.frame.Http2EventLoopState;
+import dev.usher.gateway.data.relay.http.message.ErrorResponse;
 import dev.usher.gateway.data.relay.http.message.HttpCharacters;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.http.message.HttpHeadWriter;
 import dev.usher.gateway.data.relay.http.message.KnownHeader;
 import org.jspecify.annotations.Nullable;
 
-/// Writes the heads of requests to Directors for HTTP/2: the same fields as [HttpHeadWriter] does for HTTP/1.1.
-/// *Stateless.*
+/// Writes heads as header blocks for HTTP/2: the same fields as [HttpHeadWriter] does for HTTP/1.1. Each block is valid
+/// until the next one is written. *Stateless.*
 
-final class Http2RequestHeadWriter {
+final class Http2HeadWriter {
 
     private static final byte[] REQUEST_ID = HttpCharacters.bytes("x-request-id");
 
-    private Http2RequestHeadWriter() {}
+    private Http2HeadWriter() {}
 
     /// @param defaultHost null if the request names a host
     /// @param encrypted whether the Director is reached with TLS
-    /// @return the header block, valid until the next one is written
-    static HpackWriter write(
+    static HpackWriter request(
             HttpHead head,
             byte @Nullable [] defaultHost,
             HttpExchange exchange,
@@ -68,5 +68,55 @@ final class Http2RequestHeadWriter {
         if (head.isHttp2 && head.knownFields.contains(KnownHeader.TE)) {
             block.writeField("te", "trailers");
         }
+    }
+
+    /// @param status what the client gets in place of the response's own
+    static HpackWriter response(HttpHead head, int status, Http2EventLoopState http2) {
+        var block = http2.hpackWriter.reset();
+        var encoded = head.encoded;
+        if (encoded != null && block.writeCached(encoded, head, status)) {
+            return block;
+        }
+        block.writeStatus(status);
+        for (int i = 0; i < head.fieldCount; i++) {
+            if (HttpHeadWriter.isForwarded(head, i, true)) {
+                block.writeField(head, i);
+            }
+        }
+        if (encoded != null) {
+            block.storeIn(encoded, head, status);
+        }
+        return block;
+    }
+
+    /// In HTTP/2 the response is a 200, without the key that proves an HTTP/1.1 server's consent (RFC 8441, 5).
+    static HpackWriter webSocketResponse(HttpHead head, boolean subprotocolRequired, Http2EventLoopState http2) {
+        for (int i = 0; i < head.fieldCount; i++) {
+            head.withheld[i] = head.nameIs(i, "sec-websocket-accept");
+        }
+        var block = response(head, 200, http2);
+        if (subprotocolRequired && !head.knownFields.contains(KnownHeader.SEC_WEBSOCKET_PROTOCOL)) {
+            block.writeField("sec-websocket-protocol", "bearer");
+        }
+        return block;
+    }
+
+    static HpackWriter error(ErrorResponse error, Http2EventLoopState http2) {
+        var block = http2.hpackWriter.reset();
+        block.writeStatus(error.status());
+        error.fields().forEach(block::writeField);
+        return block;
+    }
+
+    /// A gRPC response that consists of its trailer.
+    static HpackWriter trailersOnly(byte[] trailer, @Nullable String requestId, Http2EventLoopState http2) {
+        var block = http2.hpackWriter.reset();
+        block.writeStatus(200);
+        block.writeField("content-type", "application/grpc");
+        if (requestId != null) {
+            block.writeField("x-request-id", requestId);
+        }
+        block.writeLines(trailer);
+        return block;
     }
 }

@@ -1,0 +1,146 @@
+package dev.usher.gateway.data.relay.http.message;
+
+import dev.usher.gateway.core.exchange.HashKeys;
+import dev.usher.gateway.core.net.UrlPathNormaliser;
+import java.nio.charset.StandardCharsets;
+import java.util.EnumSet;
+
+/// The bytes of an [HttpHead], and where its header fields are in them. It is a superclass so that parser and writers
+/// reach the positions without another reference. *Confined to one event loop.*
+public abstract sealed class HeaderFields permits HttpHead {
+
+    public static final int FIELDS_MAX = 128;
+
+    /// Limited because each field is compared with each connection option.
+    static final int CONNECTION_OPTIONS_MAX = 64;
+
+    /// The message; a zero byte follows it, at which every scan ends, and then a generated request id.
+    public byte[] bytes;
+    public int fieldCount;
+    public final int[] lineStart;
+    public final int[] nameEnd;
+    public final int[] valueStart;
+    public final int[] valueEnd;
+    public final int[] lineEnd;
+    public final KnownHeader[] field;
+    public final EnumSet<KnownHeader> knownFields = EnumSet.noneOf(KnownHeader.class);
+
+    /// Fields that are not forwarded, whatever their name, as they have a credential or are replaced.
+    public final boolean[] withheld;
+
+    /// Number of options in Connection fields, without `close` and `keep-alive`.
+    int connectionOptions;
+    final int[] optionStart;
+    final int[] optionEnd;
+
+    HeaderFields(int size, int fields, int options) {
+        bytes = new byte[size];
+        lineStart = new int[fields];
+        nameEnd = new int[fields];
+        valueStart = new int[fields];
+        valueEnd = new int[fields];
+        lineEnd = new int[fields];
+        field = new KnownHeader[fields];
+        withheld = new boolean[fields];
+        optionStart = new int[options];
+        optionEnd = new int[options];
+    }
+
+    /// Whether field `i` has that name (lower case).
+    public boolean nameIs(int i, String name) {
+        return HttpCharacters.equalsIgnoreCase(bytes, lineStart[i], nameEnd[i], name);
+    }
+
+    /// Whether the value of field `i` equals `text` (lower case), ignoring case.
+    boolean valueIs(int i, String text) {
+        return HttpCharacters.equalsIgnoreCase(bytes, valueStart[i], valueEnd[i], text);
+    }
+
+    public String value(int i) {
+        return text(valueStart[i], valueEnd[i]);
+    }
+
+    public String text(int start, int end) {
+        return new String(bytes, start, end - start, StandardCharsets.ISO_8859_1);
+    }
+
+    /// The index of the first field of that name (lower case) from index `from` on; -1 if there is none.
+    public int indexOf(String name, int from) {
+        for (int i = from; i < fieldCount; i++) {
+            if (nameIs(i, name)) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    /// Whether there is a field of that name (lower case).
+    public boolean hasField(String name) {
+        return indexOf(name, 0) >= 0;
+    }
+
+    /// A field that is listed in Connection does not count, as the Director does not get it.
+    public boolean hasField(String name, String value) {
+        boolean found = false;
+        for (int i = 0; i < fieldCount; i++) {
+            if (nameIs(i, name)) {
+                found = valueEnd[i] - valueStart[i] == value.length()
+                        && UrlPathNormaliser.startsWith(bytes, valueStart[i], valueEnd[i], value)
+                        && !isListedInConnection(i);
+                if (!found) {
+                    return false;
+                }
+            }
+        }
+        return found;
+    }
+
+    public long hashOfField(String name) {
+        int i = indexOf(name, 0);
+        return i < 0 || isListedInConnection(i) ? 0 : HashKeys.of(bytes, valueStart[i], valueEnd[i]);
+    }
+
+    /// Whether a Connection field lists field `i`, which then must not be forwarded (RFC 9110, 7.6.1).
+    /// Content-Length and Host are forwarded even if listed.
+    boolean isListedInConnection(int i) {
+        if (connectionOptions == 0 || field[i] == KnownHeader.CONTENT_LENGTH || field[i] == KnownHeader.HOST) {
+            return false;
+        }
+        for (int option = 0; option < connectionOptions; option++) {
+            if (sameName(optionStart[option], optionEnd[option], lineStart[i], nameEnd[i])) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean sameName(int start, int end, int otherStart, int otherEnd) {
+        if (end - start != otherEnd - otherStart) {
+            return false;
+        }
+        for (int i = 0; i < end - start; i++) {
+            if (HttpCharacters.foldNameByte(bytes[start + i]) != HttpCharacters.foldNameByte(bytes[otherStart + i])) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    void copyFields(HeaderFields other) {
+        fieldCount = other.fieldCount;
+        // One more, as the first line's end is stored even when there are no fields.
+        int fields = Math.min(fieldCount + 1, FIELDS_MAX);
+        System.arraycopy(other.lineStart, 0, lineStart, 0, fields);
+        System.arraycopy(other.nameEnd, 0, nameEnd, 0, fieldCount);
+        System.arraycopy(other.valueStart, 0, valueStart, 0, fieldCount);
+        System.arraycopy(other.valueEnd, 0, valueEnd, 0, fieldCount);
+        System.arraycopy(other.lineEnd, 0, lineEnd, 0, fieldCount);
+        System.arraycopy(other.field, 0, field, 0, fieldCount);
+        System.arraycopy(other.withheld, 0, withheld, 0, fieldCount);
+        knownFields.clear();
+        knownFields.addAll(other.knownFields);
+        connectionOptions = other.connectionOptions;
+        System.arraycopy(other.optionStart, 0, optionStart, 0, connectionOptions);
+        System.arraycopy(other.optionEnd, 0, optionEnd, 0, connectionOptions);
+    }
+}
