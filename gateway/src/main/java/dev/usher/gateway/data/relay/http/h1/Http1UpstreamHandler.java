@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// exchange after the other.
 ///
 /// *Confined to one event loop,* that of the exchange's client connection.
-public final class Http1UpstreamHandler extends ChannelInboundHandlerAdapter implements DirectorStream {
+final class Http1UpstreamHandler extends ChannelInboundHandlerAdapter implements DirectorStream {
 
     private static final int HEAD_BYTES_MAX = 64 * 1024;
 

@@ -95,6 +95,7 @@ public abstract sealed class HeaderFields permits HttpHead {
         return found;
     }
 
+    /// The hash key of the first field of that name (lower case); 0 if there is none, or Connection lists it.
     public long hashOfField(String name) {
         int i = indexOf(name, 0);
         return i < 0 || isListedInConnection(i) ? 0 : HashKeys.of(bytes, valueStart[i], valueEnd[i]);

@@ -25,7 +25,7 @@ public final class HttpHead extends HeaderFields implements RoutableRequest {
     /// Room for the zero byte, and for comparisons that begin at it.
     private static final int BYTES_AFTER_END = 16;
 
-    public int filled;
+    int filled;
 
     /// Length of the head including the empty line; set when the head is complete.
     public int length;
@@ -55,7 +55,7 @@ public final class HttpHead extends HeaderFields implements RoutableRequest {
     public boolean chunked;
     public boolean hasConnectionClose;
     public boolean hasConnectionKeepAlive;
-    public boolean hasConnectionUpgrade;
+    boolean hasConnectionUpgrade;
     public boolean hasWebSocketUpgrade;
     public boolean expectContinue;
 
@@ -100,7 +100,7 @@ public final class HttpHead extends HeaderFields implements RoutableRequest {
 
     /// Why a request is malformed; null if it is not.
     @Nullable
-    public RequestRule brokenRule;
+    RequestRule brokenRule;
 
     /// Whether it is the head of a request; otherwise that of a response.
     public final boolean isRequest;
@@ -183,7 +183,7 @@ public final class HttpHead extends HeaderFields implements RoutableRequest {
         }
     }
 
-    public void reset() {
+    void reset() {
         methodStart = 0;
         methodEnd = 0;
         pathStart = 0;
@@ -228,7 +228,7 @@ public final class HttpHead extends HeaderFields implements RoutableRequest {
     }
 
     /// Makes room for `size` bytes, of which the first `used` are kept.
-    public void ensureSize(int size, int used) {
+    void ensureSize(int size, int used) {
         int needed = size + BYTES_AFTER_END + GENERATED_ID_BYTES;
         if (bytes.length < needed) {
             var larger = new byte[Math.max(needed, bytes.length * 2)];

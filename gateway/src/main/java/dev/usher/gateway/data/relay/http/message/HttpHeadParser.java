@@ -88,7 +88,7 @@ public final class HttpHeadParser {
     }
 
     /// Records `rule` unless the head has broken another before, and returns [#MALFORMED].
-    public static int malformed(HttpHead head, RequestRule rule) {
+    static int malformed(HttpHead head, RequestRule rule) {
         if (head.brokenRule == null) {
             head.brokenRule = rule;
         }
@@ -96,7 +96,7 @@ public final class HttpHeadParser {
     }
 
     /// Returns `kept`, and records `rule` as broken if that is false.
-    public static boolean check(HttpHead head, RequestRule rule, boolean kept) {
+    static boolean check(HttpHead head, RequestRule rule, boolean kept) {
         if (!kept) {
             malformed(head, rule);
         }
@@ -104,7 +104,7 @@ public final class HttpHeadParser {
     }
 
     /// Returns the position after the request line, or [#INCOMPLETE] or [#MALFORMED].
-    public static int parseRequestLine(HttpHead head) {
+    static int parseRequestLine(HttpHead head) {
         var bytes = head.bytes;
         head.methodStart = 0;
         if (bytes[0] == '\r') {
@@ -171,7 +171,7 @@ public final class HttpHeadParser {
     }
 
     /// Returns the position after the status line, or [#INCOMPLETE] or [#MALFORMED].
-    public static int parseStatusLine(HttpHead head) {
+    static int parseStatusLine(HttpHead head) {
         int start = parseVersion(head, 0);
         if (start <= 0) {
             return start;
@@ -244,7 +244,7 @@ public final class HttpHeadParser {
 
     /// Checks and evaluates a field that was received by HTTP/2 and added as number `i`: its name must be in lower
     /// case, and it must not concern a connection (RFC 9113, 8.2).
-    public static boolean evaluateHttp2Field(HttpHead head, int i) {
+    static boolean evaluateHttp2Field(HttpHead head, int i) {
         var bytes = head.bytes;
         int nameStart = head.lineStart[i];
         int valueStart = head.valueStart[i];
@@ -407,7 +407,7 @@ public final class HttpHeadParser {
     }
 
     /// Checks what depends on several fields; returns the length of the head or an error constant.
-    public static int checkRequest(HttpHead head) {
+    static int checkRequest(HttpHead head) {
         boolean conflictingLengths =
                 (head.chunked || head.hasUnsupportedCoding) && head.contentLength != HttpHead.NO_LENGTH;
         if (conflictingLengths) {

@@ -256,7 +256,9 @@ public final class WebSocketExchange extends RelayedExchange implements Upgraded
 
     /// Ends the exchange now, or when the Director has read everything.
     private void continueWithoutClient() {
-        state = State.WITHOUT_CLIENT;
+        if (state == State.DRAINING) {
+            state = State.CLOSING;
+        }
         toClient.onTargetLost();
         if (directorFinished()) {
             flushToDirector();
@@ -267,6 +269,7 @@ public final class WebSocketExchange extends RelayedExchange implements Upgraded
         // Half-closes only if the client has left within a frame: some servers drop unread messages then.
         toDirector.onEnd();
         withoutClient = clients.add(new DepartedClient(), stages().connection());
+        state = State.WITHOUT_CLIENT;
         upstream.setReading(true);
     }
 
