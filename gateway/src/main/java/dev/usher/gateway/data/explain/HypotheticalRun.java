@@ -26,11 +26,13 @@ import dev.usher.gateway.data.decision.DecisionRecord;
 import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.relay.http.message.ErrorResponse;
+import dev.usher.gateway.data.relay.http.message.Http2HeadBuilder;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.http.message.HttpHeadParser;
 import dev.usher.gateway.data.state.ClusterRotationReader;
 import dev.usher.gateway.data.state.DirectorChoice;
 import io.netty.buffer.Unpooled;
+import io.netty.util.AsciiString;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -94,6 +96,9 @@ final class HypotheticalRun {
             throw new IllegalArgumentException("host, path or headers: not valid in a request"
                     + " (expected: a path that begins with /, headers as NAME: VALUE)");
         }
+        // Only a request by HTTP/2 is a gRPC call, so one that looks like a call is taken to come that way.
+        int contentType = head.indexOf("content-type", 0);
+        head.isGrpc = contentType >= 0 && Http2HeadBuilder.isGrpc(AsciiString.of(head.value(contentType)));
         return head;
     }
 

@@ -80,10 +80,7 @@ public final class Http2HeadBuilder extends DefaultHttp2Headers {
         var nameBytes = (AsciiString) name;
         var valueBytes = (AsciiString) value;
         // A call with a malformed head needs a gRPC status too.
-        target.isGrpc |= target.isRequest
-                && nameBytes.equals(CONTENT_TYPE)
-                && valueBytes.startsWith(GRPC)
-                && !valueBytes.startsWith(GRPC_WEB);
+        target.isGrpc |= target.isRequest && nameBytes.equals(CONTENT_TYPE) && isGrpc(valueBytes);
         if (malformed || tooLarge) {
             return this;
         }
@@ -273,7 +270,7 @@ public final class Http2HeadBuilder extends DefaultHttp2Headers {
     private void joinCookies() {
         var joined = new StringBuilder();
         for (int i = 0; i < target.fieldCount; i++) {
-            if (HttpCharacters.equalsIgnoreCase(target.bytes, target.lineStart[i], target.nameEnd[i], "cookie")) {
+            if (target.nameIs(i, "cookie")) {
                 joined.append(joined.isEmpty() ? "" : "; ").append(target.value(i));
                 target.withheld[i] = true;
             }
@@ -311,5 +308,9 @@ public final class Http2HeadBuilder extends DefaultHttp2Headers {
     private void finishBytes() {
         target.bytes[length] = 0;
         target.filled = length;
+    }
+
+    public static boolean isGrpc(AsciiString contentType) {
+        return contentType.startsWith(GRPC) && !contentType.startsWith(GRPC_WEB);
     }
 }
