@@ -3,14 +3,14 @@ package dev.usher.gateway.app.quickstart;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import java.io.ByteArrayInputStream;
-import java.io.DataInputStream;
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.zip.GZIPInputStream;
 
 /// Counts the log records of OTLP requests without decoding them. *Thread-safe: no state.*
 final class LogRecordCounter {
+
+    /// The longest message that a sample Director accepts.
+    static final int RECEIVED_BYTES_MAX = 4 * 1024 * 1024;
 
     /// Field numbers of `resource_logs`, `scope_logs` and `log_records`, each within the one before.
     private static final int[] LOG_RECORDS = {1, 2, 2};
@@ -24,29 +24,8 @@ final class LogRecordCounter {
     ///
     /// @throws IOException if the message is malformed
     static long count(byte[] message, boolean gzip) throws IOException {
-        return count(new ByteArrayInputStream(message), gzip);
-    }
-
-    /// Counts the records of all gRPC messages in a request's body. Each begins with a byte that tells whether
-    /// it is compressed, and four bytes for its length.
-    ///
-    /// @throws IOException if a message is malformed
-    static long countInGrpcBody(byte[] body) throws IOException {
-        var in = new DataInputStream(new ByteArrayInputStream(body));
-        long records = 0;
-        while (in.available() > 0) {
-            boolean gzip = in.readBoolean();
-            int length = in.readInt();
-            if (length < 0 || length > in.available()) {
-                throw new EOFException("gRPC message: longer than the body");
-            }
-            records += count(in.readNBytes(length), gzip);
-        }
-        return records;
-    }
-
-    private static long count(InputStream message, boolean gzip) throws IOException {
-        var in = CodedInputStream.newInstance(gzip ? new GZIPInputStream(message) : message);
+        var bytes = new ByteArrayInputStream(message);
+        var in = CodedInputStream.newInstance(gzip ? new GZIPInputStream(bytes) : bytes);
         in.setSizeLimit(MESSAGE_MAX);
         return count(in, 0);
     }

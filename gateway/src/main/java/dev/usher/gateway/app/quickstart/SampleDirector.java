@@ -1,14 +1,17 @@
 package dev.usher.gateway.app.quickstart;
 
-import java.io.BufferedInputStream;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.file.FileSystemOptions;
+import io.vertx.core.http.Http2Settings;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Semaphore;
 
 /// Demo Director of the quickstart. Its port answers HTTP/1.1, HTTP/2 without TLS, gRPC and WebSocket:
 ///
@@ -19,34 +22,41 @@ import java.util.concurrent.Semaphore;
 ///
 /// On a second port it counts syslog messages: see [SampleSyslogReceiver].
 ///
-/// Three of them must start fast and need little memory. So it uses blocking sockets and a virtual thread for
-/// each connection, and loads libraries only when it gets HTTP/2 or OTLP. It starts with 0.3 s of CPU time and
-/// 49 MiB; a server of Vert.x took 0.8 s and 157 MiB, with the startup cache.
+/// Three of them run beside a gateway, so each has a single event loop.
 ///
-/// *Thread-safe: connections share only the counters, which have one lock.*
+/// *Thread-safe: connections are confined to the event loop.*
 public final class SampleDirector implements AutoCloseable {
 
     private static final String LOOPBACK = "127.0.0.1";
     private static final int CONNECTIONS_MAX = 2000;
-    private static final int BACKLOG = 1024;
-    private static final int IDLE_MILLIS = 10 * 60 * 1000;
+    private static final int STREAMS_MAX = 1000;
+    private static final int HEAD_BYTES_MAX = 64 * 1024;
+    private static final int WEB_SOCKET_FRAME_BYTES_MAX = 8 << 20;
+    private static final int IDLE_SECONDS = 10 * 60;
 
     private final String name;
-    private final ServerSocket server;
-    private final Semaphore connectionSlots = new Semaphore(CONNECTIONS_MAX);
-    private long requests;
-    private long bytes;
-    private long logRecords;
-    private long syslogMessages;
-    private long syslogBytes;
+    private final InetAddress address;
+    private final SampleCounters counters = new SampleCounters();
+    private final Vertx vertx = Vertx.vertx(new VertxOptions()
+            .setEventLoopPoolSize(1)
+            .setUseDaemonThread(true)
+            .setFileSystemOptions(new FileSystemOptions().setClassPathResolvingEnabled(false)));
+    private final HttpServer server;
+    private int connections;
 
-    SampleDirector(String name, int port) throws IOException {
+    SampleDirector(String name, int port) {
         this(name, LOOPBACK, port);
     }
 
-    private SampleDirector(String name, String address, int port) throws IOException {
+    /// Returns once it listens.
+    private SampleDirector(String name, String address, int port) {
         this.name = name;
-        this.server = new ServerSocket(port, BACKLOG, InetAddress.ofLiteral(address));
+        this.address = InetAddress.ofLiteral(address);
+        this.server = vertx.createHttpServer(serverOptions())
+                .connectionHandler(this::limitConnections)
+                .requestHandler(new SampleRequestHandler(vertx, name, counters))
+                .listen(port, this.address.getHostAddress())
+                .await();
     }
 
     /// `director NAME [ADDRESS:]PORT [FOLDER [SYSLOG_PORT]]`, with a folder of [SampleDirectorReleases].
@@ -70,7 +80,7 @@ public final class SampleDirector implements AutoCloseable {
             if (folder != null) {
                 Files.writeString(folder.resolve("pid"), ProcessHandle.current().pid() + "\n");
             }
-            director.serve();
+            new CountDownLatch(1).await();
         }
     }
 
@@ -79,72 +89,43 @@ public final class SampleDirector implements AutoCloseable {
     }
 
     InetAddress address() {
-        return server.getInetAddress();
+        return address;
     }
 
     int port() {
-        return server.getLocalPort();
+        return server.actualPort();
     }
 
-    /// Accepts connections until closed. Above the limit, new connections wait in the backlog.
-    void serve() throws IOException, InterruptedException {
-        while (!server.isClosed()) {
-            connectionSlots.acquire();
-            var socket = server.accept();
-            Thread.ofVirtual().start(() -> serve(socket));
+    SampleCounters counters() {
+        return counters;
+    }
+
+    private static HttpServerOptions serverOptions() {
+        return new HttpServerOptions()
+                .setIdleTimeout(IDLE_SECONDS)
+                .setHandle100ContinueAutomatically(true)
+                .setMaxInitialLineLength(HEAD_BYTES_MAX)
+                .setMaxHeaderSize(HEAD_BYTES_MAX)
+                .setInitialSettings(
+                        new Http2Settings().setMaxConcurrentStreams(STREAMS_MAX).setMaxHeaderListSize(HEAD_BYTES_MAX))
+                // A gateway sends the cancellations of all its clients over one connection.
+                .setHttp2RstFloodMaxRstFramePerWindow(Integer.MAX_VALUE)
+                .setMaxWebSocketFrameSize(WEB_SOCKET_FRAME_BYTES_MAX)
+                .setPerFrameWebSocketCompressionSupported(false)
+                .setPerMessageWebSocketCompressionSupported(false)
+                // The curl of the quickstart's example answers no close frame.
+                .setWebSocketClosingTimeout(0);
+    }
+
+    private void limitConnections(HttpConnection connection) {
+        connection.closeHandler(_ -> connections--);
+        if (++connections > CONNECTIONS_MAX) {
+            connection.close();
         }
-    }
-
-    private void serve(Socket socket) {
-        try (socket) {
-            socket.setTcpNoDelay(true);
-            socket.setSoTimeout(IDLE_MILLIS);
-            new SampleHttp1Connection(this, new BufferedInputStream(socket.getInputStream()), socket.getOutputStream())
-                    .serve();
-        } catch (IOException _) {
-            // The client disconnected or was idle for too long, so nobody can receive an answer.
-        } finally {
-            connectionSlots.release();
-        }
-    }
-
-    /// Answers a complete request, and counts it unless it is a health check or asks for the counters.
-    SampleResponse respond(SampleRequest request) {
-        if (request.isRead() && request.path().equals("/_count")) {
-            return SampleResponse.json(counters());
-        }
-        long records;
-        try {
-            records = request.logRecords();
-        } catch (IOException malformed) {
-            return SampleResponse.refusal(request, malformed);
-        }
-        if (!request.isRead() || !request.path().equals("/health")) {
-            count(request.length(), records);
-        }
-        return request.isProtobuf()
-                ? SampleResponse.emptyMessage(request)
-                : SampleResponse.json("{\"director\":\"" + name + "\",\"bytes\":" + request.length() + "}\n");
-    }
-
-    private synchronized void count(long length, long records) {
-        requests++;
-        bytes += length;
-        logRecords += records;
-    }
-
-    synchronized void countSyslogMessage(long length) {
-        syslogMessages++;
-        syslogBytes += length;
-    }
-
-    synchronized String counters() {
-        return "{\"requests\":" + requests + ",\"bytes\":" + bytes + ",\"log_records\":" + logRecords
-                + ",\"syslog_messages\":" + syslogMessages + ",\"syslog_bytes\":" + syslogBytes + "}\n";
     }
 
     @Override
-    public void close() throws IOException {
-        server.close();
+    public void close() {
+        vertx.close().await();
     }
 }

@@ -140,7 +140,7 @@ final class SampleSyslogReceiver implements AutoCloseable {
             var text = new String(beginning, StandardCharsets.UTF_8).replaceAll("\\p{Cc}", " ");
             System.out.println(director.name() + " received: " + text);
         }
-        director.countSyslogMessage(length);
+        director.counters().countSyslogMessage(length);
     }
 
     @Override

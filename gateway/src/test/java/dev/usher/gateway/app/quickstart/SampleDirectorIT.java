@@ -6,7 +6,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,21 +16,12 @@ class SampleDirectorIT {
     private SampleDirector director;
 
     @BeforeEach
-    void start() throws IOException {
+    void start() {
         director = new SampleDirector("director-1", 0);
-        Thread.ofVirtual().start(() -> {
-            try {
-                director.serve();
-            } catch (SocketException _) {
-                // Closed by the test.
-            } catch (IOException | InterruptedException e) {
-                throw new IllegalStateException(e);
-            }
-        });
     }
 
     @AfterEach
-    void stop() throws IOException {
+    void stop() {
         director.close();
     }
 
@@ -98,7 +88,17 @@ class SampleDirectorIT {
         assertThat(sendRequests("POST / HTTP/1.1\r\nContent-Length: x\r\n\r\n")).startsWith("HTTP/1.1 400");
         assertThat(sendRequests("POST / HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\nzz\r\n"))
                 .startsWith("HTTP/1.1 400");
-        assertThat(sendRequests("hello\r\n\r\n")).startsWith("HTTP/1.1 400");
+        assertThat(sendRequests("hello\r\n\r\n")).startsWith("HTTP/1.0 400");
+    }
+
+    @Test
+    void closesTheHelloWebSocketOfAClientThatAnswersNoCloseFrame() throws IOException {
+        var response = sendRequests("GET /hello HTTP/1.1\r\nHost: a\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n"
+                + "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n");
+
+        assertThat(response)
+                .startsWith("HTTP/1.1 101")
+                .contains("X-Director: director-1", "{\"director\":\"director-1\"}\n");
     }
 
     private Socket connect() throws IOException {

@@ -16,7 +16,6 @@ import io.vertx.core.http.WebSocketClient;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -46,17 +45,8 @@ class SampleDirectorProtocolsIT {
     private record Response(HttpClientResponse head, Buffer body) {}
 
     @BeforeEach
-    void start() throws IOException {
+    void start() {
         director = new SampleDirector("director-1", 0);
-        Thread.ofVirtual().start(() -> {
-            try {
-                director.serve();
-            } catch (SocketException _) {
-                // Closed by the test.
-            } catch (IOException | InterruptedException e) {
-                throw new IllegalStateException(e);
-            }
-        });
     }
 
     @AfterEach
@@ -87,6 +77,7 @@ class SampleDirectorProtocolsIT {
         var compressedHttp = await(send("/v1/logs", "application/x-protobuf", "gzip", gzip(THREE_RECORDS)));
         await(send("/v1/traces", "application/x-protobuf", "", THREE_RECORDS));
 
+        assertThat(grpc.head.getHeader("X-Director")).isEqualTo("director-1");
         assertThat(grpc.body).isEqualTo(Buffer.buffer(new byte[5]));
         assertThat(grpc.head.getTrailer("grpc-status")).isEqualTo("0");
         assertThat(compressedGrpc.head.getTrailer("grpc-status")).isEqualTo("0");
@@ -109,6 +100,12 @@ class SampleDirectorProtocolsIT {
             assertThat(grpc.head.getTrailer("grpc-status")).isEqualTo("3");
             assertThat(http.head.statusCode()).isEqualTo(400);
         }
+        var brokenOff = await(send(
+                LOGS_SERVICE,
+                "application/grpc",
+                "",
+                grpcFrame(0, THREE_RECORDS).getBuffer(0, 9)));
+        assertThat(brokenOff.head.getTrailer("grpc-status")).isEqualTo("3");
         assertThat(counters().getInteger("requests")).isZero();
     }
 

@@ -25,7 +25,8 @@ class SampleSyslogReceiverIT {
             socket.shutdownOutput();
 
             assertThat(socket.getInputStream().read()).isEqualTo(-1);
-            assertThat(director.counters()).contains("\"requests\":0,", "\"syslog_messages\":4,\"syslog_bytes\":21}");
+            assertThat(director.counters().toJson())
+                    .contains("\"requests\":0,", "\"syslog_messages\":4,\"syslog_bytes\":21}");
         }
     }
 
@@ -42,7 +43,7 @@ class SampleSyslogReceiverIT {
             Eventually.holds(
                     "both are counted",
                     Duration.ofSeconds(60),
-                    () -> director.counters().contains("\"syslog_messages\":2,\"syslog_bytes\":903}"));
+                    () -> director.counters().toJson().contains("\"syslog_messages\":2,\"syslog_bytes\":903}"));
         }
     }
 }
