@@ -1,28 +1,16 @@
 package dev.usher.gateway.app;
 
 import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.control.api.StoreApiDependencies;
-import dev.usher.gateway.control.cluster.ClusterEditor;
-import dev.usher.gateway.control.cluster.ClusterStateTracker;
-import dev.usher.gateway.control.cluster.DeviceEditor;
-import dev.usher.gateway.control.cluster.DirectorEditor;
-import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
-import dev.usher.gateway.control.rollout.RolloutRepository;
 import dev.usher.gateway.control.store.EncryptionKeyLoader;
 import dev.usher.gateway.control.store.SecretEncryptor;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.StoreCopyCache;
 import dev.usher.gateway.control.store.StoreCopyFile;
 import dev.usher.gateway.control.store.sql.SqlStore;
-import dev.usher.gateway.control.token.AccessTokenLifecycle.DeclaredConfiguration;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
-import dev.usher.gateway.core.model.DirectorName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.security.SecureRandom;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The open store, the encryption key for its secrets, and the copy that is used while it is unreachable.
@@ -60,35 +48,6 @@ record StoreComponents(
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    /// What the management API needs to read and change the store.
-    ///
-    /// @param declared clusters and listeners of the current configuration file
-    /// @param stateReporter knows the use of tokens, and this gateway's address
-    StoreApiDependencies apiDependencies(
-            Supplier<DeclaredClustersAndListeners> declared,
-            ClusterStateTracker clusterStates,
-            SharedStoreHeartbeat stateReporter,
-            RolloutRepository rollouts,
-            Ticker ticker) {
-        var random = new SecureRandom();
-        Predicate<DirectorName> connected =
-                director -> clusterStates.sidecarReport(director).isPresent();
-        Supplier<DeclaredConfiguration> declaredConfiguration = () -> new DeclaredConfiguration(
-                declared.get().clusters(), declared.get().listeners());
-        return new StoreApiDependencies(
-                store,
-                copyCache,
-                new DirectorEditor(store, declared, connected, ticker, random),
-                new ClusterEditor(store, secretEncryptor, declared, connected, ticker),
-                new DeviceEditor(store, declared, ticker),
-                rollouts,
-                new dev.usher.gateway.control.token.AccessTokenLifecycle(store, declaredConfiguration, ticker, random),
-                stateReporter.revocationAwaiter(),
-                stateReporter.useRecorder(),
-                stateReporter.connectionCounts(),
-                stateReporter.advertisedAddress());
     }
 
     static StoreComponents open(

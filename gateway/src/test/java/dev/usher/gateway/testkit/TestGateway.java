@@ -15,8 +15,6 @@ import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
-import dev.usher.gateway.core.status.DirectorEvent;
-import dev.usher.gateway.core.status.DirectorEventBus;
 import dev.usher.gateway.data.drain.DirectorDrainer;
 import dev.usher.gateway.data.health.HealthMonitor;
 import dev.usher.gateway.data.ingress.ServerSockets;
@@ -54,6 +52,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -72,7 +71,7 @@ public final class TestGateway implements AutoCloseable {
     private final SnapshotHolder snapshots = new SnapshotHolder();
     private final InMemoryAccessLog accessLog = new InMemoryAccessLog();
     private final GatewayMeters meters = new GatewayMeters("test", snapshots, directorStates);
-    private final List<DirectorEvent> directorEvents = new CopyOnWriteArrayList<>();
+    private final AtomicInteger endedDrains = new AtomicInteger();
     private final List<DirectorRuntimeState> ejected = new CopyOnWriteArrayList<>();
     private final HealthMonitor healthMonitor;
     private final EventLoopGroup acceptors = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
@@ -86,10 +85,8 @@ public final class TestGateway implements AutoCloseable {
         this.options = options;
         this.ticker = options.ticker;
         this.eventLoops = new MultiThreadIoEventLoopGroup(options.eventLoops, EpollIoHandler.newFactory());
-        var events = new DirectorEventBus();
-        events.subscribe(directorEvents::add);
         this.healthMonitor =
-                new HealthMonitor(directorStates, events, ticker, Timers.on(scheduler), this::cutExchanges, null);
+                new HealthMonitor(directorStates, () -> {}, ticker, Timers.on(scheduler), this::cutExchanges, null);
         this.dataPlane = new DataPlane(
                 new DataPlaneDependencies(
                         snapshots,
@@ -112,7 +109,8 @@ public final class TestGateway implements AutoCloseable {
                         this::newChannel,
                         options.connectionsPerDirector,
                         options.bufferBytes));
-        var drainer = new DirectorDrainer(directorStates, dataPlane::cut, events, ticker, dataPlane::closeIdleUpstream);
+        var drainer = new DirectorDrainer(
+                directorStates, dataPlane::cut, endedDrains::incrementAndGet, ticker, dataPlane::closeIdleUpstream);
         snapshots.onPublished(drainer::apply);
         drainer.start(Timers.on(scheduler));
         dataPlane.startLimits(Timers.on(scheduler));
@@ -324,9 +322,9 @@ public final class TestGateway implements AutoCloseable {
         return options.allocator.usedBytes();
     }
 
-    /// The Director events that the data plane has emitted.
-    public List<DirectorEvent> directorEvents() {
-        return directorEvents;
+    /// How many drains the data plane has reported as ended.
+    public int endedDrains() {
+        return endedDrains.get();
     }
 
     /// The Directors of all endpoints that were ejected, in order.

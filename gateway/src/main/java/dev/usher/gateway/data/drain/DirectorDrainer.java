@@ -5,8 +5,6 @@ import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
-import dev.usher.gateway.core.status.DirectorEvent.Drained;
-import dev.usher.gateway.core.status.DirectorEventBus;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.DirectorStateRegistry;
 import java.time.Duration;
@@ -18,7 +16,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /// Completes drains: closes a draining Director's idle connections and WebSockets, waits for its exchanges in
-/// flight, cuts them at the deadline, and then emits a [Drained] event.
+/// flight, cuts them at the deadline, and then reports the end of the drain.
 ///
 /// *Thread-safe:* by a lock, taken only when a snapshot is published and every 50 ms.
 public final class DirectorDrainer {
@@ -27,22 +25,23 @@ public final class DirectorDrainer {
 
     private final DirectorStateRegistry directorStates;
     private final BiFunction<DirectorRuntimeState, RejectionCause, CompletableFuture<Integer>> cutExchanges;
-    private final DirectorEventBus events;
+    private final Runnable onDrained;
     private final Ticker ticker;
     private final Consumer<DirectorRuntimeState> closeIdle;
     private final Map<DirectorRuntimeState, Drain> drains = new HashMap<>();
 
     /// @param cutExchanges cuts the exchanges in flight with a Director, and returns how many
+    /// @param onDrained called once for each drain that ends; must not block
     /// @param closeIdle closes the connections to a Director that no exchange uses
     public DirectorDrainer(
             DirectorStateRegistry directorStates,
             BiFunction<DirectorRuntimeState, RejectionCause, CompletableFuture<Integer>> cutExchanges,
-            DirectorEventBus events,
+            Runnable onDrained,
             Ticker ticker,
             Consumer<DirectorRuntimeState> closeIdle) {
         this.directorStates = directorStates;
         this.cutExchanges = cutExchanges;
-        this.events = events;
+        this.onDrained = onDrained;
         this.ticker = ticker;
         this.closeIdle = closeIdle;
     }
@@ -82,7 +81,7 @@ public final class DirectorDrainer {
                 drain.deadlinePassed = true;
                 cut(drain);
             } else if (!drain.reported && drain.state.inFlight() == 0) {
-                report(drain, 0);
+                report(drain);
             }
         }
     }
@@ -90,14 +89,14 @@ public final class DirectorDrainer {
     /// Called at the deadline, even if the drain was reported as complete: a request that picked the
     /// Director just before the drain began may have started later.
     private void cut(Drain drain) {
-        cutExchanges.apply(drain.state, RejectionCause.DIRECTOR_DRAINED).thenAccept(cut -> report(drain, cut));
+        cutExchanges.apply(drain.state, RejectionCause.DIRECTOR_DRAINED).thenRun(() -> report(drain));
     }
 
-    private synchronized void report(Drain drain, int cut) {
+    private synchronized void report(Drain drain) {
         closeIdle.accept(drain.state);
         if (!drain.reported) {
             drain.reported = true;
-            events.emit(new Drained(drain.state.cluster(), drain.state.name(), cut));
+            onDrained.run();
         }
     }
 

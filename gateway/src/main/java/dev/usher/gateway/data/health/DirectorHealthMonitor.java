@@ -3,7 +3,6 @@ package dev.usher.gateway.data.health;
 import dev.usher.foundation.probe.ProbeListener;
 import dev.usher.foundation.probe.ProbeResult;
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.core.status.DirectorEvent.HealthChanged;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.DirectorRuntimeState.HealthStatus;
@@ -191,7 +190,7 @@ final class DirectorHealthMonitor implements ProbeListener {
 
     private void report(String state, boolean healthy, String reason) {
         LOG.log(healthy ? Level.INFO : Level.WARNING, "director {0} is {1}: {2}", director, state, reason);
-        dependencies.events().emit(new HealthChanged(director.cluster(), director.name(), healthy, reason));
+        dependencies.onChange().run();
     }
 
     private synchronized void checkNow() {

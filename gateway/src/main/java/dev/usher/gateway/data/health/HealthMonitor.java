@@ -7,7 +7,6 @@ import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.status.DataPlaneDirectorStatuses;
-import dev.usher.gateway.core.status.DirectorEventBus;
 import dev.usher.gateway.core.status.DirectorRotationStatus;
 import dev.usher.gateway.core.status.DirectorStatus;
 import dev.usher.gateway.data.state.ClusterRotationReader;
@@ -40,13 +39,14 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
     private final ConcurrentHashMap<DirectorRuntimeState, DirectorHealthMonitor> monitors = new ConcurrentHashMap<>();
     private volatile List<ClusterRotationReader> rotations = List.of();
 
+    /// @param onChange called when the health of a Director or of one of its endpoints has changed; must not block
     /// @param timers schedules the next checks; the checks themselves block only virtual threads
     /// @param onDown called when checks find a Director down, on the check's thread, with the cause by
     /// which its exchanges in flight are to be cut; must be quick
     /// @param clientCertificate for Directors that ask for a certificate; null for none
     public HealthMonitor(
             DirectorStateRegistry directorStates,
-            DirectorEventBus events,
+            Runnable onChange,
             Ticker ticker,
             Timers timers,
             BiConsumer<DirectorRuntimeState, RejectionCause> onDown,
@@ -54,7 +54,7 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
         this(
                 directorStates,
                 new HealthMonitorDependencies(
-                        HealthCheckScheduler.overNetwork(timers), events, ticker, timers, onDown, clientCertificate));
+                        HealthCheckScheduler.overNetwork(timers), onChange, ticker, timers, onDown, clientCertificate));
     }
 
     HealthMonitor(DirectorStateRegistry directorStates, HealthMonitorDependencies dependencies) {

@@ -3,7 +3,6 @@ package dev.usher.gateway.data.health;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.core.status.DirectorEventBus;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import java.util.function.BiConsumer;
 import javax.net.ssl.X509ExtendedKeyManager;
@@ -11,11 +10,12 @@ import org.jspecify.annotations.Nullable;
 
 /// Dependencies that the health monitors of all Directors share.
 ///
+/// @param onChange called when the health of a Director or of one of its endpoints has changed
 /// @param onDown cuts the exchanges in flight at a Director that was found down
 /// @param clientCertificate for Directors that ask for a certificate; null for none
 record HealthMonitorDependencies(
         HealthCheckScheduler scheduler,
-        DirectorEventBus events,
+        Runnable onChange,
         Ticker ticker,
         Timers timers,
         BiConsumer<DirectorRuntimeState, RejectionCause> onDown,

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.foundation.probe.ProbeResult;
 import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
-import dev.usher.gateway.core.status.DirectorEventBus;
 import dev.usher.gateway.data.state.ClusterBalancingState;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.DirectorRuntimeState.HealthStatus;
@@ -36,9 +35,7 @@ class DirectorHealthMonitorTest {
         var check = Objects.requireNonNull(HealthCheckTargetAndSchedule.checkFor(
                 cluster, cluster.directors().getFirst(), null));
         var monitor = DirectorHealthMonitor.start(
-                state,
-                check,
-                new HealthMonitorDependencies(checks, new DirectorEventBus(), time, time, (_, _) -> {}, null));
+                state, check, new HealthMonitorDependencies(checks, () -> {}, time, time, (_, _) -> {}, null));
         var endpoints = new EndpointOutlierDetector(
                 new ClusterBalancingState(cluster, directorStates, new RetryBudget(cluster.retries(), 1, 0), 0),
                 SampleClusters.HTTP);

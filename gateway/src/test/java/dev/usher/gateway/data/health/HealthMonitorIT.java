@@ -10,8 +10,6 @@ import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
 import dev.usher.gateway.core.config.HealthSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.Director;
-import dev.usher.gateway.core.status.DirectorEvent;
-import dev.usher.gateway.core.status.DirectorEventBus;
 import dev.usher.gateway.data.state.DirectorStateRegistry;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.testkit.SampleClusters;
@@ -42,7 +40,7 @@ class HealthMonitorIT {
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
     private final ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
     private final DirectorStateRegistry directorStates = new DirectorStateRegistry();
-    private final BlockingQueue<DirectorEvent.HealthChanged> changes = new LinkedBlockingQueue<>();
+    private final BlockingQueue<ReportedHealthChange> changes = new LinkedBlockingQueue<>();
     private final BlockingQueue<RejectionCause> cutCauses = new LinkedBlockingQueue<>();
     private final CountDownLatch released = new CountDownLatch(1);
     private volatile boolean responsesHang;
@@ -155,18 +153,16 @@ class HealthMonitorIT {
     }
 
     private HealthMonitor newMonitor() {
-        var events = new DirectorEventBus();
-        events.subscribe(event -> changes.add((DirectorEvent.HealthChanged) event));
         return new HealthMonitor(
                 directorStates,
-                events,
+                ReportedHealthChange.addingTo(changes),
                 Ticker.system(),
                 Timers.on(scheduler),
                 (_, cause) -> cutCauses.add(cause),
                 null);
     }
 
-    private DirectorEvent.HealthChanged nextChange() throws InterruptedException {
+    private ReportedHealthChange nextChange() throws InterruptedException {
         var change = changes.poll(10, TimeUnit.SECONDS);
         assertThat(change).as("a change of health").isNotNull();
         return change;

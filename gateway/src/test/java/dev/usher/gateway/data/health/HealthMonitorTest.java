@@ -14,8 +14,6 @@ import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.snapshot.DirectorTls;
-import dev.usher.gateway.core.status.DirectorEvent;
-import dev.usher.gateway.core.status.DirectorEventBus;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.DirectorStateRegistry;
@@ -38,18 +36,21 @@ class HealthMonitorTest {
     private final FakeTicker time = new FakeTicker();
     private final ManualHealthChecks checks = new ManualHealthChecks();
     private final DirectorStateRegistry directorStates = new DirectorStateRegistry();
-    private final DirectorEventBus events = new DirectorEventBus();
-    private final List<DirectorEvent> emitted = new ArrayList<>();
+    private final List<ReportedHealthChange> emitted = new ArrayList<>();
     private final List<String> cut = new ArrayList<>();
     private final HealthMonitor monitor = new HealthMonitor(
             directorStates,
             new HealthMonitorDependencies(
-                    checks, events, time, time, (state, cause) -> cut.add(state.name() + " " + cause.code()), null));
+                    checks,
+                    ReportedHealthChange.addingTo(emitted),
+                    time,
+                    time,
+                    (state, cause) -> cut.add(state.name() + " " + cause.code()),
+                    null));
     private long version;
 
     @BeforeEach
     void applyTwoDirectors() {
-        events.subscribe(emitted::add);
         apply(CHECK, SampleClusters.directors(2));
     }
 
@@ -413,8 +414,7 @@ class HealthMonitorTest {
         return directorStates.of(SampleClusters.directors(2).get(number - 1));
     }
 
-    private static DirectorEvent changed(int number, boolean healthy, String reason) {
-        var director = SampleClusters.directors(2).get(number - 1);
-        return new DirectorEvent.HealthChanged(director.cluster(), director.name(), healthy, reason);
+    private ReportedHealthChange changed(int number, boolean healthy, String reason) {
+        return new ReportedHealthChange(state(number).toString(), healthy, reason);
     }
 }

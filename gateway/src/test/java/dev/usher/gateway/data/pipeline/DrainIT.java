@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
-import dev.usher.gateway.core.status.DirectorEvent.Drained;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.StubDirector;
@@ -42,13 +41,10 @@ class DrainIT {
             for (int i = 0; i < 4; i++) {
                 assertThat(client.post("/", "x").body()).isEqualTo("other");
             }
-            assertThat(gateway.directorEvents()).isEmpty();
+            assertThat(gateway.endedDrains()).isZero();
             release.countDown();
             assertThat(waiting.reply().body()).isEqualTo("drained");
-            ConnectionFaults.await(
-                    "it is drained", () -> !gateway.directorEvents().isEmpty());
-            assertThat(((Drained) gateway.directorEvents().getFirst()).cutExchanges())
-                    .isZero();
+            ConnectionFaults.await("it is drained", () -> gateway.endedDrains() == 1);
             ConnectionFaults.await("its connections are closed", () -> drained.openConnections() == 0);
             gateway.setEligibility(drained, Eligibility.ELIGIBLE, 0);
             assertThat(client.post("/", "x").body() + client.post("/", "x").body())
@@ -86,10 +82,7 @@ class DrainIT {
                     Ticker.system().nanos() + Duration.ofMillis(200).toNanos());
 
             assertThat(waiting.reply().code()).isEqualTo("director_drained");
-            ConnectionFaults.await(
-                    "it is drained", () -> !gateway.directorEvents().isEmpty());
-            assertThat(((Drained) gateway.directorEvents().getFirst()).cutExchanges())
-                    .isEqualTo(1);
+            ConnectionFaults.await("it is drained", () -> gateway.endedDrains() == 1);
             assertThat(gateway.logEntry(0).detail()).isEqualTo("the drain's deadline passed");
         }
     }

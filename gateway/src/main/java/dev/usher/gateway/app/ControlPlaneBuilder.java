@@ -1,0 +1,142 @@
+package dev.usher.gateway.app;
+
+import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.control.api.StoreApiDependencies;
+import dev.usher.gateway.control.cluster.ClusterEditor;
+import dev.usher.gateway.control.cluster.ClusterStateTracker;
+import dev.usher.gateway.control.cluster.DeviceEditor;
+import dev.usher.gateway.control.cluster.DirectorEditor;
+import dev.usher.gateway.control.cluster.DirectorHolds;
+import dev.usher.gateway.control.cluster.RebalanceRequestBroadcaster;
+import dev.usher.gateway.control.publish.SnapshotPublisher;
+import dev.usher.gateway.control.rollout.ClusterObserver;
+import dev.usher.gateway.control.rollout.RolloutDependencies;
+import dev.usher.gateway.control.rollout.RolloutPoller;
+import dev.usher.gateway.control.rollout.RolloutRepository;
+import dev.usher.gateway.control.token.AccessTokenLifecycle;
+import dev.usher.gateway.control.token.AccessTokenLifecycle.DeclaredConfiguration;
+import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.data.tls.CertificateLoadException;
+import java.security.SecureRandom;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Builds and starts what decides what the data plane does: reconciler, control channel and rollouts.
+final class ControlPlaneBuilder {
+
+    private final StartupContext context;
+    private final Ticker ticker;
+    private final @Nullable StoreComponents stored;
+    private final ClusterStateTracker clusterStates;
+    private final SnapshotPublisher publisher;
+    private final DirectorHolds holds;
+    private final ControlChannelLifecycle channel;
+
+    /// @param rosterWatchers not started yet
+    /// @param storeApi null without a store
+    record Components(
+            ClusterStateTracker clusterStates,
+            DirectorHolds holds,
+            ControlChannelLifecycle controlChannel,
+            RosterWatcherRegistry rosterWatchers,
+            ConfigurationReconciler reconciler,
+            @Nullable StoreApiDependencies storeApi) {}
+
+    /// Loads the certificate of the control channel, and the estate's authority.
+    ControlPlaneBuilder(StartupContext context, @Nullable StoreComponents stored) throws CertificateLoadException {
+        this.context = context;
+        this.ticker = context.ticker();
+        this.stored = stored;
+        this.clusterStates = new ClusterStateTracker(context.configuration().clusters(), ticker);
+        this.publisher = new SnapshotPublisher(clusterStates, context.snapshots());
+        this.holds = new DirectorHolds(clusterStates, stored == null ? null : stored.store(), ticker);
+        this.channel =
+                ControlChannelLifecycle.of(context.configuration(), stored, holds, context.startupSockets(), ticker);
+        context.onStop(channel::close);
+    }
+
+    /// @param onStoreCopy called whenever rows of the store were applied
+    /// @param inTakeover whether a second process with this gateway's name is expected
+    Components build(DataPlaneBuilder.Components data, Runnable onStoreCopy, BooleanSupplier inTakeover) {
+        var timers = context.timers();
+        var dataPlane = data.dataPlane();
+        var rosterWatchers = new RosterWatcherRegistry(channel::transportSecurity, ticker, clusterStates::updateRoster);
+        context.onStop(rosterWatchers::close);
+        var heartbeat = stored == null
+                ? null
+                : SharedStoreHeartbeat.of(stored, context.configuration(), dataPlane.tokenUsage(), ticker, timers);
+        var targets = new ConfigurationReconciler.Targets(
+                clusterStates, holds, publisher, rosterWatchers, channel::updateClusters, copy -> {
+                    if (heartbeat != null) {
+                        heartbeat.revocationReporter().onPublished(copy);
+                    }
+                    onStoreCopy.run();
+                });
+        var reconciler = new ConfigurationReconciler(context.configuration(), stored, targets);
+        context.onStop(reconciler::close);
+
+        reconciler.start(timers);
+        if (heartbeat != null) {
+            heartbeat.start(timers, data.shutdown()::isReplaced, inTakeover);
+        }
+        holds.start(timers);
+        publisher.start(timers);
+        dataPlane.rebalancer().start(timers);
+        dataPlane.trafficRecorder().start(timers);
+        if (stored != null) {
+            new RebalanceRequestBroadcaster(stored.store(), ticker, dataPlane.rebalancer()::request).start(timers);
+        }
+        channel.open(clusterStates, context.snapshots(), data.health(), timers, reconciler::reconcileSoon);
+        context.onStop(channel::stop);
+        var storeApi = stored == null || heartbeat == null
+                ? null
+                : storeApi(stored, heartbeat, startRollouts(heartbeat, data));
+
+        ClusterStateGauges.register(data.meters(), clusterStates);
+        data.meters().rosterRejections(rosterWatchers::rejectionCounts);
+        channel.registerCertificates(data.certificates());
+        return new Components(clusterStates, holds, channel, rosterWatchers, reconciler, storeApi);
+    }
+
+    private RolloutRepository startRollouts(SharedStoreHeartbeat heartbeat, DataPlaneBuilder.Components data) {
+        var store = heartbeat.store();
+        var observer = new ClusterObserver(heartbeat.self().name(), clusterStates, data.health(), ticker);
+        var repository = new RolloutRepository(store, clusterStates, context::declarations, observer, ticker);
+        var dependencies = new RolloutDependencies(
+                heartbeat.self(),
+                store,
+                repository,
+                observer,
+                clusterStates,
+                channel::channel,
+                data.dataPlane()::takeTrafficLedger,
+                ticker);
+        context.onStop(new RolloutPoller(dependencies, context.timers()).start()::cancel);
+        return repository;
+    }
+
+    /// What the management API needs to read and change the store.
+    private StoreApiDependencies storeApi(
+            StoreComponents components, SharedStoreHeartbeat heartbeat, RolloutRepository rollouts) {
+        var store = components.store();
+        var random = new SecureRandom();
+        Predicate<DirectorName> connected =
+                director -> clusterStates.sidecarReport(director).isPresent();
+        Supplier<DeclaredConfiguration> declared = () -> new DeclaredConfiguration(
+                context.declarations().clusters(), context.declarations().listeners());
+        return new StoreApiDependencies(
+                store,
+                components.copyCache(),
+                new DirectorEditor(store, context::declarations, connected, ticker, random),
+                new ClusterEditor(store, components.secretEncryptor(), context::declarations, connected, ticker),
+                new DeviceEditor(store, context::declarations, ticker),
+                rollouts,
+                new AccessTokenLifecycle(store, declared, ticker, random),
+                heartbeat.revocationAwaiter(),
+                heartbeat.useRecorder(),
+                heartbeat.connectionCounts(),
+                heartbeat.advertisedAddress());
+    }
+}

@@ -1,0 +1,133 @@
+package dev.usher.gateway.app;
+
+import dev.usher.gateway.core.config.GatewayProcessSettings;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.drain.DirectorDrainer;
+import dev.usher.gateway.data.health.HealthMonitor;
+import dev.usher.gateway.data.limit.HeapUsage;
+import dev.usher.gateway.data.observability.AccessLog;
+import dev.usher.gateway.data.observability.GatewayMeters;
+import dev.usher.gateway.data.pipeline.DataPlane;
+import dev.usher.gateway.data.pipeline.DataPlaneDependencies;
+import dev.usher.gateway.data.pipeline.DataPlaneOptions;
+import dev.usher.gateway.data.pipeline.EventLoopWatchdog;
+import dev.usher.gateway.data.pipeline.NettyResources;
+import dev.usher.gateway.data.state.DeviceAccounts;
+import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.state.DirectorStateRegistry;
+import dev.usher.gateway.data.tls.CertificateLoadException;
+import dev.usher.gateway.data.tls.ReloadableClientCertificate;
+import dev.usher.gateway.data.tracing.RequestTracer;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/// Builds what relays traffic, checks Directors and drains them. It binds no listener.
+final class DataPlaneBuilder {
+
+    private final StartupContext context;
+    private final GatewayProcessSettings settings;
+    private final DirectorStateRegistry directorStates = new DirectorStateRegistry();
+    private final DeviceAccounts deviceAccounts;
+    private final GatewayMeters meters;
+    private final CertificateReloader certificates;
+    private final AccessLog accessLog;
+
+    /// @param onDirectorChange holds what runs when the health of a Director has changed or its drain has ended
+    record Components(
+            DataPlane dataPlane,
+            DataPlaneListeners listeners,
+            HealthMonitor health,
+            EventLoopWatchdog watchdog,
+            GracefulShutdown shutdown,
+            GatewayMeters meters,
+            DeviceAccounts deviceAccounts,
+            CertificateReloader certificates,
+            AtomicReference<Runnable> onDirectorChange) {}
+
+    /// Opens the access log.
+    DataPlaneBuilder(StartupContext context) {
+        this.context = context;
+        this.settings = context.configuration().gateway();
+        this.deviceAccounts = new DeviceAccounts(settings.deviceAccounts(), context.ticker());
+        this.meters =
+                new GatewayMeters(VersionCommand.currentVersion(), context.snapshots(), directorStates, deviceAccounts);
+        this.certificates = new CertificateReloader(meters);
+        this.accessLog = AccessLog.open(context.configuration().log().accessLog());
+        context.onStop(accessLog::close);
+    }
+
+    Components build(NettyResources eventLoops) throws CertificateLoadException {
+        var ticker = context.ticker();
+        var timers = context.timers();
+        var snapshots = context.snapshots();
+        var clientCertificate = loadClientCertificate();
+        var onDirectorChange = new AtomicReference<Runnable>(() -> {});
+        Runnable reportChange = () -> onDirectorChange.get().run();
+
+        // The monitor and the data plane call each other. No check runs before the first snapshot.
+        var builtDataPlane = new CompletableFuture<DataPlane>();
+        BiConsumer<DirectorRuntimeState, RejectionCause> onDown =
+                (director, cause) -> builtDataPlane.resultNow().cut(director, cause);
+        var health = new HealthMonitor(directorStates, reportChange, ticker, timers, onDown, clientCertificate);
+        context.onStop(health::close);
+        var watchdog = EventLoopWatchdog.of(eventLoops);
+        watchdog.start(timers);
+        var dataPlane = new DataPlane(
+                new DataPlaneDependencies(
+                        snapshots, directorStates, meters, accessLog, ticker, health, clientCertificate, options()),
+                eventLoops);
+        builtDataPlane.complete(dataPlane);
+        dataPlane.startLimits(timers);
+
+        var listeners = new DataPlaneListeners(
+                context.configuration().listeners(),
+                new ListenerChange.Dependencies(dataPlane, certificates, timers, settings.drainTimeout()));
+        context.onStop(listeners::close);
+        var shutdown = new GracefulShutdown(
+                settings, dataPlane, listeners, context.startupSockets().sockets(), timers, meters);
+        var drainer =
+                new DirectorDrainer(directorStates, dataPlane::cut, reportChange, ticker, dataPlane::closeIdleUpstream);
+        snapshots.onPublished(health::apply);
+        snapshots.onPublished(drainer::apply);
+        drainer.start(timers);
+
+        meters.accessLogDropped(accessLog::dropped);
+        meters.directorStatuses(health::directorStatuses);
+        meters.sheddingLoad(dataPlane::isSheddingLoad);
+        return new Components(
+                dataPlane,
+                listeners,
+                health,
+                watchdog,
+                shutdown,
+                meters,
+                deviceAccounts,
+                certificates,
+                onDirectorChange);
+    }
+
+    /// Null if none is configured.
+    private @Nullable ReloadableClientCertificate loadClientCertificate() throws CertificateLoadException {
+        var files = settings.clientCertificate();
+        if (files == null) {
+            return null;
+        }
+        var certificate = ReloadableClientCertificate.open(files, SystemInstantSource.INSTANCE);
+        certificates.add("gateway.client_certificate", certificate, () -> {});
+        return certificate;
+    }
+
+    private DataPlaneOptions options() {
+        var tracing = context.configuration().tracing();
+        RequestTracer tracer = null;
+        if (tracing != null) {
+            tracer = new RequestTracer(tracing, settings.name(), VersionCommand.currentVersion());
+            context.onStop(tracer::close);
+            meters.spanCounts(tracer::spanCounts);
+        }
+        return new DataPlaneOptions(
+                settings.loadShedding(), new HeapUsage(context.ticker())::exceeds, settings.explainHistory(), tracer);
+    }
+}
