@@ -187,6 +187,21 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.basedir}/src/main/java</root>
+                <root>${project.basedir}/src/tools/java</root>
+              </compileSourceRoots>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
@@ -208,14 +223,43 @@
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <finalName>usher</finalName>
-          <archive>
-            <manifest>
-              <addClasspath>true</addClasspath>
-              <classpathPrefix>lib/</classpathPrefix>
-              <mainClass>dev.usher.gateway.app.Usher</mainClass>
-            </manifest>
-          </archive>
         </configuration>
+        <executions>
+          <execution>
+            <!-- The programs with which bin/usher makes the start-up caches. -->
+            <id>tools</id>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <phase>prepare-package</phase>
+            <configuration>
+              <classifier>tools</classifier>
+              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+              <includes>
+                <include>dev/usher/gateway/app/tools/**</include>
+              </includes>
+            </configuration>
+          </execution>
+          <execution>
+            <id>default-jar</id>
+            <configuration>
+              <excludes>
+                <exclude>dev/usher/gateway/app/tools/**</exclude>
+              </excludes>
+              <archive>
+                <manifest>
+                  <addClasspath>true</addClasspath>
+                  <classpathPrefix>lib/</classpathPrefix>
+                  <mainClass>dev.usher.gateway.app.Usher</mainClass>
+                </manifest>
+                <manifestEntries>
+                  <!-- Java uses a cache only with the class path of its training. -->
+                  <Class-Path>lib/usher-tools.jar</Class-Path>
+                </manifestEntries>
+              </archive>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

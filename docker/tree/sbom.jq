@@ -16,6 +16,8 @@ def native($jar; $file; $name; $licence; $description):
   | in_file(files | keys[] | select(startswith("native/" + $file)));
 
 def other_parts:
+  (.metadata.component | {type: "library", "bom-ref": "usher-tools", name: "usher-tools", version, licenses,
+    description: "The programs that make Usher's start-up caches."} | in_file("app/lib/usher-tools.jar")),
   native("netty-transport-native-epoll"; "libnetty_transport"; "netty-epoll-native"; "Apache-2.0"; "Netty's epoll transport."),
   native("netty-tcnative-boringssl-static"; "libnetty_tcnative"; "netty-tcnative-native"; "Apache-2.0 AND ISC AND OpenSSL";
     "Netty's TLS engine, linked statically with BoringSSL and the Apache Portable Runtime."),

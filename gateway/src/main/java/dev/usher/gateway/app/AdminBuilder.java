@@ -1,11 +1,14 @@
 package dev.usher.gateway.app;
 
+import dev.usher.gateway.app.process.ProgramFingerprint;
+import dev.usher.gateway.app.reload.ConfigurationReloader;
 import dev.usher.gateway.control.api.AdminApiDependencies;
 import dev.usher.gateway.control.api.GatewayInfo;
 import dev.usher.gateway.control.api.ReadinessCondition;
 import dev.usher.gateway.control.api.StoreApiDependencies;
 import dev.usher.gateway.control.api.events.EventBroadcaster;
 import dev.usher.gateway.control.api.events.EventStreamDependencies;
+import dev.usher.gateway.control.monitoring.ControlPlaneMetrics;
 import dev.usher.gateway.control.token.TokenUseRecorder;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import java.util.List;
@@ -42,7 +45,7 @@ final class AdminBuilder {
         var api = new AdminApiDependencies(
                 new GatewayInfo(
                         context.configuration().gateway().name(),
-                        VersionCommand.currentVersion(),
+                        ProgramFingerprint.version(),
                         context.ticker().epochMillis(),
                         () -> reloader.status().orProblems(data.certificates().problems()),
                         data.meters()::certificates),

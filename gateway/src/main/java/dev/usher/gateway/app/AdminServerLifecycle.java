@@ -1,6 +1,9 @@
 package dev.usher.gateway.app;
 
 import dev.usher.foundation.address.HostAndPort;
+import dev.usher.gateway.app.process.EventLoopFactory;
+import dev.usher.gateway.app.process.SystemInstantSource;
+import dev.usher.gateway.app.reload.CertificateReloader;
 import dev.usher.gateway.control.api.AdminApiDependencies;
 import dev.usher.gateway.control.api.AdminServer;
 import dev.usher.gateway.control.api.AdminServerBinding;

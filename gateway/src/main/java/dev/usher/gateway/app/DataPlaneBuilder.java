@@ -1,5 +1,10 @@
 package dev.usher.gateway.app;
 
+import dev.usher.gateway.app.process.ProgramFingerprint;
+import dev.usher.gateway.app.process.SystemInstantSource;
+import dev.usher.gateway.app.reload.CertificateReloader;
+import dev.usher.gateway.app.reload.DataPlaneListeners;
+import dev.usher.gateway.app.reload.ListenerChange;
 import dev.usher.gateway.core.config.GatewayProcessSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.drain.DirectorDrainer;
@@ -52,7 +57,7 @@ final class DataPlaneBuilder {
         this.settings = context.configuration().gateway();
         this.deviceAccounts = new DeviceAccounts(settings.deviceAccounts(), context.ticker());
         this.meters =
-                new GatewayMeters(VersionCommand.currentVersion(), context.snapshots(), directorStates, deviceAccounts);
+                new GatewayMeters(ProgramFingerprint.version(), context.snapshots(), directorStates, deviceAccounts);
         this.certificates = new CertificateReloader(meters);
         this.accessLog = AccessLog.open(context.configuration().log().accessLog());
         context.onStop(accessLog::close);
@@ -123,7 +128,7 @@ final class DataPlaneBuilder {
         var tracing = context.configuration().tracing();
         RequestTracer tracer = null;
         if (tracing != null) {
-            tracer = new RequestTracer(tracing, settings.name(), VersionCommand.currentVersion());
+            tracer = new RequestTracer(tracing, settings.name(), ProgramFingerprint.version());
             context.onStop(tracer::close);
             meters.spanCounts(tracer::spanCounts);
         }

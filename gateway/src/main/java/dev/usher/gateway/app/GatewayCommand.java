@@ -3,6 +3,12 @@ package dev.usher.gateway.app;
 import dev.usher.foundation.systemd.SystemdNotifier;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.app.cli.Terminal;
+import dev.usher.gateway.app.command.ExitCodes;
+import dev.usher.gateway.app.process.LoggingSetup;
+import dev.usher.gateway.app.process.ProgramFingerprint;
+import dev.usher.gateway.app.process.SighupHandler;
+import dev.usher.gateway.app.process.StartupSockets;
+import dev.usher.gateway.app.reload.ConfigurationFileWatcher;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import java.io.IOException;
@@ -58,7 +64,7 @@ final class GatewayCommand implements Callable<Integer> {
             return 0;
         } catch (CertificateLoadException problem) {
             terminal.err().println(problem.getMessage());
-            return Usher.BAD_CONFIGURATION;
+            return ExitCodes.BAD_CONFIGURATION;
         }
     }
 

@@ -1,6 +1,8 @@
 package dev.usher.gateway.app;
 
 import dev.usher.foundation.systemd.SystemdNotifier;
+import dev.usher.gateway.app.command.ExitCodes;
+import dev.usher.gateway.app.process.StartupSockets;
 import dev.usher.gateway.app.takeover.CommandSocket;
 import dev.usher.gateway.app.takeover.CommandSocketClient;
 import dev.usher.gateway.app.takeover.SocketHandover;
@@ -75,7 +77,7 @@ final class GatewayProcessLifecycle implements SocketHandover.Observer {
 
     /// Stops the gateway, and sets the exit code: SIGTERM is no failure.
     private void shutDown() {
-        int code = Usher.FAILED;
+        int code = ExitCodes.FAILED;
         try {
             commandSocket.close();
             if (takingOver || replaced.isDone()) {
@@ -90,7 +92,7 @@ final class GatewayProcessLifecycle implements SocketHandover.Observer {
                 predecessor.awaitEnd();
             }
             handover.report(gateway.lostSinceLastScrape());
-            code = takingOver ? Usher.FAILED : 0;
+            code = takingOver ? ExitCodes.FAILED : 0;
         } finally {
             Runtime.getRuntime().halt(code);
         }

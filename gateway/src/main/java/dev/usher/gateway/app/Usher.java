@@ -11,9 +11,20 @@ import dev.usher.gateway.app.cli.CompletionCandidates;
 import dev.usher.gateway.app.cli.Terminal;
 import dev.usher.gateway.app.cli.TypedArguments;
 import dev.usher.gateway.app.client.AdminApiException;
+import dev.usher.gateway.app.command.CertificateCommand;
+import dev.usher.gateway.app.command.CommandGroup;
+import dev.usher.gateway.app.command.ExitCodes;
+import dev.usher.gateway.app.command.HashPasswordCommand;
+import dev.usher.gateway.app.command.ReloadCommand;
+import dev.usher.gateway.app.command.SidecarCommand;
+import dev.usher.gateway.app.command.StoreExportCommand;
+import dev.usher.gateway.app.command.TokenCommand;
+import dev.usher.gateway.app.command.ValidateCommand;
+import dev.usher.gateway.app.command.VersionCommand;
+import dev.usher.gateway.app.process.BufferMemoryLimit;
+import dev.usher.gateway.app.process.LoggingSetup;
 import dev.usher.gateway.app.quickstart.ExitWhenQuickstartEnds;
 import dev.usher.gateway.app.quickstart.QuickstartCommand;
-import dev.usher.gateway.app.quickstart.StartupCacheTrainingCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.SecureRandom;
@@ -23,9 +34,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
-import picocli.CommandLine.Spec;
 
 /// Main class: the command `usher`. A new subcommand is one class, listed in [#commandLine].
 @Command(
@@ -33,17 +42,10 @@ import picocli.CommandLine.Spec;
         description = "Gateway and load balancer for telemetry collectors.",
         mixinStandardHelpOptions = true,
         versionProvider = VersionCommand.class,
-        synopsisSubcommandLabel = "COMMAND",
         commandListHeading = "%nCommands:%n",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:fine", "1:failed", "2:wrong usage", "78:bad configuration"})
-public final class Usher implements Runnable, CommandEnvironment.Provider {
-
-    static final int FAILED = 1;
-    static final int BAD_CONFIGURATION = 78;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
+public final class Usher extends CommandGroup implements CommandEnvironment.Provider {
 
     private final CommandEnvironment context;
 
@@ -62,7 +64,7 @@ public final class Usher implements Runnable, CommandEnvironment.Provider {
         System.exit(execute(systemContext(), arguments));
     }
 
-    static CommandEnvironment systemContext() {
+    public static CommandEnvironment systemContext() {
         return new CommandEnvironment(
                 Terminal.system(),
                 System.getenv(),
@@ -94,7 +96,6 @@ public final class Usher implements Runnable, CommandEnvironment.Provider {
                 new ReloadCommand(context),
                 new SidecarCommand(),
                 new QuickstartCommand(),
-                new StartupCacheTrainingCommand(Usher::main),
                 new ValidateCommand(),
                 new CertificateCommand(),
                 new StoreExportCommand(),
@@ -131,19 +132,13 @@ public final class Usher implements Runnable, CommandEnvironment.Provider {
         return help;
     }
 
-    /// Called when no subcommand is given.
-    @Override
-    public void run() {
-        throw new CommandLine.ParameterException(spec.commandLine(), "missing: a command");
-    }
-
     /// Prints one line for each operator's mistake, and a stack trace for an error of our own.
     private static int fail(Exception problem, CommandLine commandLine, ParseResult arguments) {
         var err = commandLine.getErr();
         switch (problem) {
             case ConfigException mistakes -> {
                 err.println(mistakes.getMessage());
-                return BAD_CONFIGURATION;
+                return ExitCodes.BAD_CONFIGURATION;
             }
             case AdminApiException refusal ->
                 err.println(CommandErrors.describe(refusal, commandLine.getCommandSpec()));

@@ -1,5 +1,5 @@
-/// The `usher` command line, and the start, reload and shutdown of a gateway, which builds all its
-/// components with plain constructors. Started by operators.
+/// The main class, and the start and shutdown of a gateway, whose three builders make all its components with plain
+/// constructors. Started by operators; no other package of the product imports it.
 @NullMarked
 package dev.usher.gateway.app;
 

@@ -3,7 +3,10 @@ package dev.usher.gateway.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.control.authentication.FirstUserSetup;
 import dev.usher.gateway.control.authentication.LoginResult;
+import dev.usher.gateway.control.reconcile.InterruptibleStore;
+import dev.usher.gateway.control.reconcile.StoreComponents;
 import dev.usher.gateway.control.store.SecretEncryptor;
 import dev.usher.gateway.control.store.StoreCopyFile;
 import dev.usher.gateway.core.config.GatewayConfiguration;

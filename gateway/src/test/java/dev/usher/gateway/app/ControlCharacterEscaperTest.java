@@ -3,6 +3,7 @@ package dev.usher.gateway.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.app.client.ControlCharacterEscaper;
+import dev.usher.gateway.app.process.LoggingSetup;
 import dev.usher.gateway.core.config.LogSettings;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;

@@ -82,7 +82,28 @@ record PackageRules(String root) {
                             "gateway.control.change",
                             "foundation.configreader",
                             "foundation.time")),
-            Map.entry("gateway.control.authentication", storeUserImports("authentication")),
+            Map.entry(
+                    "gateway.control.authentication",
+                    List.of(
+                            "gateway.core",
+                            "gateway.control.store",
+                            "gateway.control.change",
+                            "foundation.files",
+                            "foundation.time")),
+            Map.entry(
+                    "gateway.control.reconcile",
+                    List.of(
+                            "gateway.core",
+                            "gateway.control.channel",
+                            "gateway.control.cluster",
+                            "gateway.control.publish",
+                            "gateway.control.roster",
+                            "gateway.control.store",
+                            "gateway.control.token",
+                            "membership.mesh",
+                            "membership.protocol",
+                            "membership.discovery",
+                            "foundation.time")),
             Map.entry(
                     "gateway.control.roster",
                     List.of(
@@ -111,6 +132,8 @@ record PackageRules(String root) {
                     "gateway.control.monitoring",
                     List.of(
                             "gateway.core",
+                            "gateway.control.api",
+                            "gateway.control.token",
                             "gateway.control.certificate",
                             "gateway.control.cluster",
                             "gateway.control.condition",
@@ -146,6 +169,25 @@ record PackageRules(String root) {
                             "foundation.time")),
             Map.entry("gateway.control.console", List.of()),
             Map.entry("gateway.app", List.of("gateway", "membership", "foundation")),
+            Map.entry(
+                    "gateway.app.process",
+                    List.of(
+                            "gateway.app.client",
+                            "gateway.app.takeover",
+                            "gateway.core",
+                            "gateway.data",
+                            "foundation")),
+            Map.entry(
+                    "gateway.app.reload",
+                    List.of(
+                            "gateway.app.process",
+                            "gateway.app.takeover",
+                            "gateway.control.api",
+                            "gateway.core",
+                            "gateway.data",
+                            "foundation")),
+            Map.entry("gateway.app.takeover", List.of("gateway.core", "gateway.data", "foundation")),
+            Map.entry("gateway.app.client", List.of("gateway.core", "foundation")),
             Map.entry("foundation.address", List.of("foundation.time")),
             Map.entry("foundation.log", List.of("foundation.time")),
             Map.entry("membership.protocol", List.of()),
@@ -209,15 +251,6 @@ record PackageRules(String root) {
 
     private static final List<String> PURE_LIBRARIES =
             List.of("java", "javax.net.ssl", "org.jspecify", "inet.ipaddr", "com.cronutils");
-
-    private static List<String> storeUserImports(String packageName) {
-        return List.of(
-                "gateway.core",
-                "gateway.control.store",
-                "gateway.control.change",
-                "gateway.control." + packageName,
-                "foundation.time");
-    }
 
     /// A class must be in a package of the table, and import only what that package may.
     ArchCondition<JavaClass> importOnlyAllowedPackages() {

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Paths of all files in a quickstart's data directory. Files with secrets are readable by their owner
 /// only. *Immutable.*
-record QuickstartDirectory(Path root) {
+public record QuickstartDirectory(Path root) {
 
     /// @param chosen the directory that the user chose; null for a new temporary one
-    static QuickstartDirectory open(@Nullable Path chosen) throws IOException {
+    public static QuickstartDirectory open(@Nullable Path chosen) throws IOException {
         if (chosen == null) {
             return new QuickstartDirectory(Files.createTempDirectory("usher-quickstart-"));
         }
@@ -33,7 +33,7 @@ record QuickstartDirectory(Path root) {
         return root.resolve("gateway.key");
     }
 
-    Path gatewayConfigFile() {
+    public Path gatewayConfigFile() {
         return root.resolve("gateway.yaml");
     }
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// Port numbers of a quickstart, all on loopback. *Immutable.*
 ///
 /// @param offset added to every port number, at most [#OFFSET_MAX]
-record QuickstartPorts(int offset) {
+public record QuickstartPorts(int offset) {
 
     static final int DIRECTOR_COUNT = 3;
     static final int OFFSET_MAX = 50_000;
@@ -66,7 +66,7 @@ record QuickstartPorts(int offset) {
 
     /// Describes the first port that another process uses; null if all are free.
     @Nullable
-    String firstPortInUse() {
+    public String firstPortInUse() {
         var tcp = firstTcpPortInUse();
         return tcp != null
                 ? tcp

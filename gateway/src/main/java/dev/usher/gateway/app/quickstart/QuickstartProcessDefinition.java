@@ -9,10 +9,11 @@ import java.util.stream.Stream;
 ///
 /// @param name for example `director-1`
 /// @param arguments for the launcher
-record QuickstartProcessDefinition(String name, List<String> arguments) {
+public record QuickstartProcessDefinition(String name, List<String> arguments) {
 
     /// The processes that are started first. Sidecars follow when they can enrol.
-    static List<QuickstartProcessDefinition> gatewayAndDirectors(QuickstartPorts ports, QuickstartDirectory directory) {
+    public static List<QuickstartProcessDefinition> gatewayAndDirectors(
+            QuickstartPorts ports, QuickstartDirectory directory) {
         return Stream.concat(
                         Stream.of(new QuickstartProcessDefinition(
                                 "gateway",
@@ -31,7 +32,7 @@ record QuickstartProcessDefinition(String name, List<String> arguments) {
                 .toList();
     }
 
-    static QuickstartProcessDefinition sidecar(QuickstartDirectory directory, int number) {
+    public static QuickstartProcessDefinition sidecar(QuickstartDirectory directory, int number) {
         return new QuickstartProcessDefinition(
                 "sidecar-" + number,
                 List.of("sidecar", directory.sidecarConfigFile(number).toString()));

@@ -25,7 +25,7 @@ import java.util.Set;
 /// its access token through the management API, as an operator would. Then it sends requests through the
 /// gateway, as an Agent does, until every Director has answered one. The caller repeats [#advance] until
 /// everything is ready. *Confined to one thread.*
-final class QuickstartProvisioner {
+public final class QuickstartProvisioner {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final int REQUESTS_MAX = 100;
@@ -40,7 +40,7 @@ final class QuickstartProvisioner {
 
     /// Starts the sidecar of Director `number`, counted from 1.
     @FunctionalInterface
-    interface SidecarStarter {
+    public interface SidecarStarter {
         void start(int number) throws IOException;
     }
 
@@ -51,7 +51,7 @@ final class QuickstartProvisioner {
     }
 
     /// Deletes the data of the previous run and writes new files. `::1` is used if this machine has it.
-    QuickstartProvisioner(QuickstartPorts ports, QuickstartDirectory directory, SidecarStarter sidecarStarter)
+    public QuickstartProvisioner(QuickstartPorts ports, QuickstartDirectory directory, SidecarStarter sidecarStarter)
             throws IOException, GeneralSecurityException {
         this.sidecarStarter = sidecarStarter;
         var random = new SecureRandom();
@@ -90,7 +90,7 @@ final class QuickstartProvisioner {
     }
 
     /// Takes the next steps that are possible now. Returns true once each Director has answered a request.
-    boolean advance() throws IOException, InterruptedException {
+    public boolean advance() throws IOException, InterruptedException {
         if (pendingStep == Step.GATEWAY && isGatewayLive()) {
             createDirectors();
             pendingStep = Step.SIDECARS;

@@ -2,7 +2,6 @@ package dev.usher.gateway.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.app.CommandCacheTraining;
 import dev.usher.gateway.core.model.TokenValue;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -180,14 +179,6 @@ class ObjectCommandsIT extends CommandFixture {
             process.destroy();
         }
         assertThat(folder.resolve("typed")).hasContent("get devices --cluster=made");
-    }
-
-    @Tag("full")
-    @Test
-    void theTrainingOfTheCacheRunsAllItsCommands() throws Exception {
-        CommandCacheTraining.main(new String[] {System.getProperty("java.class.path"), folder.toString()});
-
-        assertThat(run("context list").ok()).contains("https://localhost");
     }
 
     @Test

@@ -1,0 +1,185 @@
+package dev.usher.gateway.app.command;
+
+import dev.usher.foundation.address.HostSyntax;
+import dev.usher.foundation.configreader.TypedText;
+import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.app.certificate.CertificateGenerator;
+import dev.usher.gateway.app.certificate.CertificateGenerator.KeyAndChain;
+import dev.usher.gateway.app.cli.CommandEnvironment;
+import dev.usher.gateway.app.cli.OutputCommand;
+import dev.usher.membership.mesh.MeshPem;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
+
+/// `usher certificate …`: writes a new key and its certificate into two files. It never replaces a file.
+@Command(
+        name = "certificate",
+        description = "Makes a private certificate authority, and certificates for gateways and clusters.",
+        mixinStandardHelpOptions = true,
+        subcommands = {
+            CertificateCommand.ForAuthority.class,
+            CertificateCommand.ForServer.class,
+            CertificateCommand.ForCluster.class
+        })
+public final class CertificateCommand extends CommandGroup {
+    private static final String AUTHORITY = "ca";
+    private static final int DAYS_DEFAULT = 365;
+    private static final int DAYS_MAX = 3650;
+
+    /// A command that writes `NAME.crt` and `NAME.key`.
+    abstract static class WritingCommand implements Callable<Integer> {
+        @Spec
+        private CommandSpec spec = CommandSpec.create();
+
+        @Option(names = "--dir", paramLabel = "FOLDER", description = "Where the files are. Default: here.")
+        protected Path folder = Path.of("");
+
+        @Option(names = "--days", paramLabel = "DAYS", description = "How long it is valid. Default: ${DEFAULT-VALUE}.")
+        protected int days = DAYS_DEFAULT;
+
+        final Ticker ticker() {
+            return ((CommandEnvironment.Provider) spec.root().userObject())
+                    .context()
+                    .ticker();
+        }
+
+        final CertificateGenerator generator() {
+            if (days < 1 || days > DAYS_MAX) {
+                throw new ParameterException(
+                        spec.commandLine(), "--days: " + days + " (expected: 1.." + DAYS_MAX + ")");
+            }
+            return new CertificateGenerator(
+                    Instant.ofEpochMilli(ticker().epochMillis()), Duration.ofDays(days), new SecureRandom());
+        }
+
+        final int write(String name, KeyAndChain generated) throws IOException {
+            var certificate = folder.resolve(name + ".crt");
+            var key = folder.resolve(name + ".key");
+            for (var file : List.of(certificate, key)) {
+                if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+                    throw new IOException(file + ": exists (expected: a new file; nothing was written)");
+                }
+            }
+            try {
+                Files.createDirectories(folder.toAbsolutePath());
+                Files.createFile(
+                        key, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+                Files.writeString(key, generated.keyPem());
+                Files.writeString(certificate, generated.chainPem(), StandardOpenOption.CREATE_NEW);
+            } catch (IOException e) {
+                throw new IOException(
+                        "--dir: " + folder.toAbsolutePath() + " (expected: a writable folder; " + e + ")", e);
+            }
+            var end = generated.certificate().getNotAfter().toInstant();
+            spec.commandLine()
+                    .getOut()
+                    .println("Wrote " + certificate + ", valid until " + end + ", and its secret key " + key);
+            return 0;
+        }
+    }
+
+    @Command(
+            name = "authority",
+            description = "Writes ca.crt, which clients trust, and ca.key, which signs the certificates of servers.",
+            mixinStandardHelpOptions = true)
+    static final class ForAuthority extends WritingCommand {
+        ForAuthority() {
+            days = DAYS_MAX;
+        }
+
+        @Override
+        public Integer call() throws GeneralSecurityException, IOException {
+            return write(AUTHORITY, generator().authority("Usher private CA"));
+        }
+    }
+
+    @Command(
+            name = "server",
+            description = "Writes NAME.crt and NAME.key for a gateway's listeners, admin and control; ca.key signs.",
+            mixinStandardHelpOptions = true)
+    static final class ForServer extends WritingCommand {
+        @Parameters(paramLabel = "NAME", converter = OutputCommand.NameConverter.class, description = "Of the files.")
+        private String name = "";
+
+        @Option(
+                names = "--host",
+                required = true,
+                arity = "1..*",
+                split = ",",
+                paramLabel = "HOST",
+                converter = HostConverter.class,
+                description = "Each host name and IP address by which clients reach it.")
+        private List<String> hosts = new ArrayList<>();
+
+        @Override
+        public Integer call() throws GeneralSecurityException, IOException {
+            return write(name, generator().server(name, hosts, readAuthority()));
+        }
+
+        private KeyAndChain readAuthority() throws IOException {
+            var file = folder.resolve(AUTHORITY + ".crt");
+            var pem = MeshPem.read(read(file), read(folder.resolve(AUTHORITY + ".key")), null, ticker());
+            var keys = pem.keys();
+            if (keys == null) {
+                var mistake = pem.mistakes().getFirst();
+                throw new IOException(file + ": " + mistake.key() + ": " + mistake.problem());
+            }
+            if (keys.chain().getFirst().getBasicConstraints() < 0) {
+                throw new IOException(file + ": may not sign certificates (expected: the certificate of an authority)");
+            }
+            return new KeyAndChain(keys.key(), keys.chain());
+        }
+
+        private static String read(Path file) throws IOException {
+            try {
+                return Files.readString(file);
+            } catch (IOException e) {
+                throw new IOException(file + ": not readable (expected: from `usher certificate authority`)", e);
+            }
+        }
+    }
+
+    @Command(
+            name = "cluster",
+            description = "Writes NAME.crt and NAME.key for the TLS of a self-managed cluster; needs no authority.",
+            mixinStandardHelpOptions = true)
+    static final class ForCluster extends WritingCommand {
+        @Parameters(paramLabel = "NAME", converter = OutputCommand.NameConverter.class, description = "The cluster.")
+        private String name = "";
+
+        @Override
+        public Integer call() throws GeneralSecurityException, IOException {
+            return write(name, generator().cluster(name));
+        }
+    }
+
+    private static final class HostConverter implements ITypeConverter<String> {
+        @Override
+        public String convert(String value) {
+            try {
+                return TypedText.parseHost(TypedText.strip(value));
+            } catch (IllegalArgumentException _) {
+                throw new TypeConversionException(value + " (expected: " + HostSyntax.EXPECTED + ")");
+            }
+        }
+    }
+}

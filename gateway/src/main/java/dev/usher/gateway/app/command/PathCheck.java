@@ -1,0 +1,78 @@
+package dev.usher.gateway.app.command;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.usher.gateway.control.store.EncryptionKeyLoader;
+import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.membership.config.SidecarSettings;
+import dev.usher.membership.mesh.PemBlocks;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the files and folders of a configuration that a start could not use, and creates none. It does not check
+/// permissions to write, as the service may run as another user.
+final class PathCheck {
+
+    private static final int PEM_BYTES_MAX = 1 << 20;
+
+    private PathCheck() {}
+
+    static List<String> problems(GatewayConfiguration configuration) {
+        var problems = new ArrayList<String>();
+        checkFolder("gateway.data_dir", configuration.gateway().dataDir(), problems);
+        var accessLog = configuration.log().accessLog();
+        if (accessLog != null && accessLog.file() != null) {
+            checkFile("log.access.file", accessLog.file(), problems);
+        }
+        var store = configuration.store();
+        if (store != null && store.databaseLocation() instanceof DatabaseLocation.Sqlite(var database)) {
+            checkFile("store.url", database, problems);
+            try {
+                EncryptionKeyLoader.check(store);
+            } catch (IOException problem) {
+                problems.add(String.valueOf(problem.getMessage()));
+            }
+        }
+        return problems;
+    }
+
+    static List<String> problems(SidecarSettings settings) {
+        var problems = new ArrayList<String>();
+        checkFolder("data_dir", settings.dataDir(), problems);
+        for (var gateway : settings.gateways()) {
+            if (!hasCertificate(gateway.caFile())) {
+                problems.add("gateways.ca_file: " + gateway.caFile() + " (expected: certificates in PEM)");
+            }
+        }
+        return problems;
+    }
+
+    private static boolean hasCertificate(Path file) {
+        try (var in = Files.newInputStream(file)) {
+            return !PemBlocks.decodeAll(PemBlocks.CERTIFICATE, new String(in.readNBytes(PEM_BYTES_MAX), US_ASCII))
+                    .isEmpty();
+        } catch (IOException | IllegalArgumentException _) {
+            return false;
+        }
+    }
+
+    private static void checkFile(String key, Path file, List<String> problems) {
+        if (Files.isDirectory(file)) {
+            problems.add(key + ": " + file + " is a folder (expected: a file)");
+        }
+        checkFolder(key, file.getParent(), problems);
+    }
+
+    private static void checkFolder(String key, @Nullable Path folder, List<String> problems) {
+        for (var path = folder; path != null; path = path.getParent()) {
+            if (Files.exists(path) && !Files.isDirectory(path)) {
+                problems.add(key + ": " + path + " is a file (expected: a folder)");
+            }
+        }
+    }
+}

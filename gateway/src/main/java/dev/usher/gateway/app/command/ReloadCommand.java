@@ -1,0 +1,159 @@
+package dev.usher.gateway.app.command;
+
+import dev.usher.foundation.configreader.ConfigReader;
+import dev.usher.gateway.app.cli.CommandEnvironment;
+import dev.usher.gateway.app.process.ProgramFingerprint;
+import dev.usher.gateway.app.takeover.CommandSocket;
+import dev.usher.gateway.app.takeover.CommandSocketClient;
+import dev.usher.gateway.app.takeover.ReloadResult;
+import dev.usher.gateway.app.takeover.SocketHandover;
+import dev.usher.gateway.core.config.GatewayConfiguration;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `usher reload FILE`: has the gateway on this machine read its file again, and waits for the result.
+@Command(
+        name = "reload",
+        description = {
+            "Has the gateway on this machine read FILE again, and tells whether it was applied.",
+            "Run it as the gateway's user."
+        },
+        mixinStandardHelpOptions = true)
+public final class ReloadCommand implements Callable<Integer> {
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+    /// The shell ends at once, so the gateway becomes a child of the service manager, which must see it end.
+    private static final String START_IN_BACKGROUND = "\"$0\" gateway --takeover \"$1\" & echo $! >\"$2\"";
+
+    private final CommandEnvironment context;
+
+    @Parameters(paramLabel = "FILE", description = "The configuration that the gateway was started with.")
+    private Path file = Path.of("");
+
+    @Option(
+            names = "--or-replace",
+            description = "If a change needs a restart, or the gateway has another program or environment, starts"
+                    + " usher gateway --takeover FILE in the background, with this command's output and environment."
+                    + " systemctl reload does this.")
+    private boolean orReplace;
+
+    public ReloadCommand(CommandEnvironment context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        var gateway = new CommandSocketClient(
+                CommandSocket.pathOf(GatewayConfiguration.load(file).value().gateway()));
+        var status = gateway.status();
+        var differences = orReplace ? differences(status) : List.<String>of();
+        if (!differences.isEmpty()) {
+            return replace(gateway, differences);
+        }
+        if (!Files.isSameFile(file, Path.of(status.file()))) {
+            throw new IOException("FILE: " + file + " (expected: " + status.file() + ", which the gateway reads)");
+        }
+        var result = gateway.reload();
+        result.warnings().forEach(context.terminal().err()::println);
+        context.terminal().err().flush();
+        return switch (result.outcome()) {
+            case APPLIED -> report("Reloaded: " + String.join(", ", result.lines()) + ".");
+            case CERTIFICATES_UNUSABLE -> fail(result, "The configuration is reloaded, but not these certificates.");
+            case REFUSED -> refuse(result, "");
+            case NEEDS_NEW_PROCESS ->
+                orReplace
+                        ? replace(gateway, result.lines())
+                        : refuse(result, " With --or-replace a new process applies it, and no client is refused.");
+        };
+    }
+
+    /// What this process has and the gateway has not, and cannot get by reading its file.
+    private List<String> differences(CommandSocketClient.Status gateway) throws IOException {
+        var differences = new ArrayList<String>();
+        if (!gateway.program().equals(ProgramFingerprint.identify())) {
+            differences.add("another program is installed");
+        }
+        var own = CommandSocketClient.Status.digests(context.environment());
+        var named = ConfigReader.referencedNames(file, "env").stream();
+        Stream.concat(named, Stream.of("JAVA_TOOL_OPTIONS"))
+                .distinct()
+                .filter(name ->
+                        !Objects.equals(own.get(name), gateway.environment().get(name)))
+                .forEach(name -> differences.add("the environment variable " + name + " has changed"));
+        return differences;
+    }
+
+    private int replace(CommandSocketClient gateway, List<String> reasons) throws IOException, InterruptedException {
+        reasons.forEach(reason -> report("Starting a new process: " + reason));
+        var successor = startSuccessor();
+        long deadline = context.ticker().nanos() + SocketHandover.START_TIMEOUT.toNanos();
+        while (successor.filter(ProcessHandle::isAlive).isPresent()) {
+            if (isServing(gateway, successor.get())) {
+                return report("Process " + successor.get().pid() + " has taken over.");
+            }
+            if (context.ticker().nanos() - deadline > 0) {
+                successor.get().destroyForcibly();
+                throw new IOException("The new process was not ready within " + SocketHandover.START_TIMEOUT.toSeconds()
+                        + " s, and was ended. The old one goes on.");
+            }
+            context.sleeper().sleep(POLL_INTERVAL);
+        }
+        throw new IOException("The new process has ended; its messages above say why. The old one goes on.");
+    }
+
+    /// Empty if it has ended already.
+    private Optional<ProcessHandle> startSuccessor() throws IOException, InterruptedException {
+        var pidFile = Files.createTempFile("usher", ".pid");
+        try {
+            var launcher = System.getProperty("usher.launcher", "usher");
+            new ProcessBuilder("sh", "-c", START_IN_BACKGROUND, launcher, file.toString(), pidFile.toString())
+                    .inheritIO()
+                    .start()
+                    .waitFor();
+            var pid = Files.readString(pidFile).strip();
+            return pid.isEmpty() ? Optional.empty() : ProcessHandle.of(Long.parseLong(pid));
+        } finally {
+            Files.delete(pidFile);
+        }
+    }
+
+    private static boolean isServing(CommandSocketClient gateway, ProcessHandle process) {
+        try {
+            return gateway.status().pid() == process.pid();
+        } catch (IOException _) {
+            // The old process has closed its command socket, and the new one is about to open its own.
+            return false;
+        }
+    }
+
+    private int report(String line) {
+        var out = context.terminal().out();
+        out.println(line);
+        out.flush();
+        return 0;
+    }
+
+    private int refuse(ReloadResult result, String advice) {
+        return fail(result, "Not reloaded; the old configuration stays in use." + advice);
+    }
+
+    private int fail(ReloadResult result, String conclusion) {
+        var err = context.terminal().err();
+        result.lines().forEach(err::println);
+        err.println(conclusion);
+        err.flush();
+        return ExitCodes.BAD_CONFIGURATION;
+    }
+}

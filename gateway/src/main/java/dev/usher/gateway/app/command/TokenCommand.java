@@ -1,0 +1,135 @@
+package dev.usher.gateway.app.command;
+
+import dev.usher.gateway.app.cli.AccessTokenCommands;
+import dev.usher.gateway.app.cli.OutputCommand;
+import dev.usher.gateway.control.token.AccessTokenRules;
+import dev.usher.gateway.core.config.AccessTokenRequestBody.Validity;
+import dev.usher.gateway.core.model.Permission;
+import dev.usher.gateway.core.model.TokenValue;
+import io.vertx.core.json.Json;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/// `usher token …`: creates, lists and revokes access tokens.
+@Command(
+        name = "token",
+        description = "Access tokens.",
+        mixinStandardHelpOptions = true,
+        subcommands = {
+            TokenCommand.Generate.class,
+            AccessTokenCommands.Create.class,
+            AccessTokenCommands.ListAll.class,
+            AccessTokenCommands.Revoke.class
+        })
+public final class TokenCommand extends CommandGroup {
+
+    /// A command that makes a token, with the option `--expires`.
+    abstract static class ExpiringTokenCommand extends OutputCommand {
+
+        @Option(
+                names = "--expires",
+                paramLabel = "TIME",
+                converter = AccessTokenCommands.ValidityConverter.class,
+                description =
+                        "1_month, 3_months (default), 1_year or unlimited. Not with --api, whose token never expires.")
+        protected Validity expires = Validity.THREE_MONTHS;
+    }
+
+    /// `usher token new`: generates a token offline, with its entry for the configuration file.
+    @Command(
+            name = "new",
+            description =
+                    "Generates an access or API token: prints its value, once, and its entry for the configuration file.",
+            mixinStandardHelpOptions = true)
+    static final class Generate extends ExpiringTokenCommand {
+        private static final String ACCESS_ENTRY = """
+                access.tokens.list of a cluster, for Agents; access.tokens.enabled must be true:
+                  - {name: %2$s, digest: "%3$s", expires: %4$s}
+
+                For a script that calls the management API, add --api EMAIL.
+                """;
+        private static final String API_ENTRY = """
+                admin:
+                  api_tokens:
+                    - {name: %2$s, digest: "%3$s", email: %5$s, permissions: %6$s}
+                """;
+
+        @Option(
+                names = "--name",
+                required = true,
+                paramLabel = "NAME",
+                converter = NameConverter.class,
+                description = "Its name, unique in its cluster.")
+        private String name = "";
+
+        @Option(
+                names = "--api",
+                paramLabel = "EMAIL",
+                description = "Makes it an API token, for scripts; the activity log shows this address.")
+        private @Nullable String email;
+
+        @Option(
+                names = "--permission",
+                split = ",",
+                paramLabel = "PERMISSION",
+                description = "With --api: ${COMPLETION-CANDIDATES}. Default: those to read.")
+        private List<Permission> permissions =
+                List.of(Permission.CLUSTER_READ, Permission.DIRECTOR_READ, Permission.DEVICE_READ);
+
+        @Override
+        public Integer call() {
+            var given = spec.commandLine().getParseResult();
+            if (given.hasMatchedOption(email == null ? "--permission" : "--expires")) {
+                throw new CommandLine.ParameterException(
+                        spec.commandLine(),
+                        email == null
+                                ? "--permission: given (expected: only with --api)"
+                                : "--expires: given (expected: not with --api, as API tokens do not expire)");
+            }
+            if (email != null) {
+                expires = Validity.UNLIMITED;
+            }
+            var template = switch (format) {
+                case TABLE -> """
+                    value    %s
+                    name     %s
+                    digest   %s
+                    expires  %s
+
+                    The value is shown this once. It is valid as soon as the configuration file has its entry:
+
+                    """ + (email == null ? ACCESS_ENTRY : API_ENTRY);
+                case JSON -> """
+                    {"value": "%s", "name": "%s", "digest": "%s", "expires": "%s"}
+                    """;
+                case YAML -> """
+                    value: %s
+                    name: %s
+                    digest: "%s"
+                    expires: %s
+                    """;
+            };
+            var value = TokenValue.generate(context().random());
+            var expiry = AccessTokenRules.expiry(context().ticker().epochMillis(), expires);
+            context()
+                    .terminal()
+                    .out()
+                    .printf(
+                            template,
+                            value.reveal(),
+                            name,
+                            value.digest(),
+                            expiry == null
+                                    ? expires
+                                    : Instant.ofEpochMilli(expiry).truncatedTo(ChronoUnit.SECONDS),
+                            Json.encode(email),
+                            permissions);
+            return 0;
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package dev.usher.gateway.app.process;
+
+import dev.usher.foundation.address.HostAndPort;
+import dev.usher.gateway.data.ingress.ServerSockets;
+import dev.usher.gateway.data.pipeline.NettyResources;
+import io.netty.util.internal.PlatformDependent;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.internal.VertxInternal;
+import java.util.List;
+
+/// Creates the Vert.x instances of the data plane and of the management API. Each has its own event loops,
+/// so that API requests delay no data plane connection.
+public final class EventLoopFactory {
+
+    private static final int CONNECTIONS_PER_DIRECTOR = 8192;
+    private static final int WORKERS = 4;
+
+    private EventLoopFactory() {}
+
+    /// Creates one event loop for each processor.
+    public static Vertx forDataPlane() {
+        return Vertx.vertx(options(Runtime.getRuntime().availableProcessors()));
+    }
+
+    public static Vertx forManagementApi(ServerSockets sockets, List<HostAndPort> addresses) {
+        return forServers(options(1), sockets, addresses);
+    }
+
+    /// An instance whose servers use inherited sockets, and can hand theirs over.
+    ///
+    /// @param addresses of its servers, in the order in which they begin to listen
+    public static Vertx forServers(VertxOptions options, ServerSockets sockets, List<HostAndPort> addresses) {
+        var transport = new InheritingTransport(sockets, addresses);
+        return transport.available()
+                ? Vertx.builder().with(options).withTransport(transport).build()
+                : Vertx.vertx(options);
+    }
+
+    /// Uses the platform's native transport (epoll).
+    private static VertxOptions options(int eventLoops) {
+        return new VertxOptions()
+                .setPreferNativeTransport(true)
+                .setEventLoopPoolSize(eventLoops)
+                .setWorkerPoolSize(WORKERS)
+                .setInternalBlockingPoolSize(WORKERS);
+    }
+
+    /// The event loops and channel factories of `vertx`, for the data plane.
+    public static NettyResources dataPlaneLoops(Vertx vertx, ServerSockets sockets) {
+        var internal = (VertxInternal) vertx;
+        var transport = internal.transport();
+        return new NettyResources(
+                internal.acceptorEventLoopGroup(),
+                internal.nettyEventLoopGroup(),
+                transport.serverChannelFactory(false),
+                sockets,
+                transport.channelFactory(false),
+                CONNECTIONS_PER_DIRECTOR,
+                PlatformDependent.maxDirectMemory());
+    }
+}

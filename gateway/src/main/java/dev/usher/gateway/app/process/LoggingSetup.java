@@ -1,0 +1,89 @@
+package dev.usher.gateway.app.process;
+
+import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
+import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLines;
+
+import dev.usher.gateway.core.config.LogSettings;
+import io.vertx.core.json.JsonObject;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.time.temporal.ChronoUnit;
+import java.util.logging.ConsoleHandler;
+import java.util.logging.Formatter;
+import java.util.logging.Level;
+import java.util.logging.LogManager;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+
+/// Configures the process log: one line for each event on standard error, as text or JSON.
+public final class LoggingSetup {
+
+    private static final Logger ROOT = Logger.getLogger("");
+    /// In a field, as the JDK keeps only weak references to loggers and would lose the level.
+    private static final Logger OURS = Logger.getLogger("dev.usher");
+
+    /// Its clients log a warning with a stack trace for each connection that ends; the roster watcher logs
+    /// what matters of that. In a field for the same reason.
+    private static final Logger HAZELCAST = Logger.getLogger("com.hazelcast");
+
+    /// It logs a stack trace for each export that fails; the span queue logs one line instead.
+    private static final Logger SPAN_EXPORTER = Logger.getLogger("io.opentelemetry.exporter");
+
+    private LoggingSetup() {}
+
+    /// Logs our own events from INFO on and those of libraries from WARNING on.
+    public static void install(LogSettings.Format format) {
+        for (var handler : ROOT.getHandlers()) {
+            ROOT.removeHandler(handler);
+        }
+        var handler = new ConsoleHandler();
+        handler.setLevel(Level.ALL);
+        handler.setFormatter(formatter(format));
+        // Anybody can cause this line, and Vert.x logs it before it hands the connection over.
+        handler.setFilter(event -> !String.valueOf(event.getMessage()).startsWith("HTTP/2 client preface string"));
+        ROOT.addHandler(handler);
+        ROOT.setLevel(Level.WARNING);
+        OURS.setLevel(Level.INFO);
+        HAZELCAST.setLevel(Level.SEVERE);
+        SPAN_EXPORTER.setLevel(Level.OFF);
+    }
+
+    /// Formats an event as one line, even if it contains untrusted text with line breaks.
+    public static Formatter formatter(LogSettings.Format format) {
+        return new Formatter() {
+            @Override
+            public String format(LogRecord event) {
+                var time = event.getInstant().truncatedTo(ChronoUnit.MILLIS).toString();
+                int severity = event.getLevel().intValue();
+                var level = severity >= Level.SEVERE.intValue()
+                        ? "ERROR"
+                        : severity >= Level.WARNING.intValue() ? "WARN" : "INFO";
+                var stack = new StringWriter();
+                if (event.getThrown() != null) {
+                    event.getThrown().printStackTrace(new PrintWriter(stack));
+                }
+                if (format == LogSettings.Format.TEXT) {
+                    return time + " " + level + " " + escapeLine(formatMessage(event)) + "\n"
+                            + escapeLines(stack.toString());
+                }
+                var line = new JsonObject()
+                        .put("time", time)
+                        .put("level", level)
+                        .put("logger", event.getLoggerName())
+                        .put("message", formatMessage(event));
+                return (event.getThrown() == null ? line : line.put("stack", stack.toString())).encode() + "\n";
+            }
+        };
+    }
+
+    /// Log manager that keeps its handlers until the process ends.
+    ///
+    /// The JDK's own removes them in a shutdown hook, which runs beside ours, so that the gateway's
+    /// shutdown would not be logged. Public, as the JDK creates it by the class name that the main class sets.
+    public static final class LoggingUntilExit extends LogManager {
+
+        /// Does nothing, so that the handlers stay.
+        @Override
+        public void reset() {}
+    }
+}

@@ -1,0 +1,106 @@
+package dev.usher.gateway.app.reload;
+
+import dev.usher.foundation.configreader.ConfigReader;
+import dev.usher.foundation.configreader.TypedPath;
+import dev.usher.foundation.configreader.UnclearValueException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Collection;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
+
+/// Detects changed content of a configuration file, or of a secret file that it refers to: written in
+/// place, replaced, or reached through a changed symbolic link.
+///
+/// A change is reported only when two checks in a row find the same file metadata, so that no half-written
+/// file is read, and only when the content differs. *Confined to one thread.*
+public final class ConfigurationFileWatcher {
+
+    private final Path file;
+    private Map<Path, Long> contents;
+    private Map<Path, String> lastFingerprints = Map.of();
+    /// Fingerprints that belong to `contents`; empty when the files may have been written while they were
+    /// read.
+    private Map<Path, String> contentFingerprints = Map.of();
+
+    public ConfigurationFileWatcher(Path file) {
+        this.file = file.toAbsolutePath();
+        this.contents = readFiles();
+    }
+
+    public Path file() {
+        return file;
+    }
+
+    /// Takes the present content as known, so that it is not reported as a change.
+    void markAsSeen() {
+        contents = readFiles();
+        contentFingerprints = Map.of();
+    }
+
+    /// Whether the configuration should be reloaded. Called regularly.
+    boolean hasChanged() {
+        var fingerprints = fingerprints(contents.keySet());
+        boolean settled = fingerprints.equals(lastFingerprints);
+        lastFingerprints = fingerprints;
+        if (!settled || fingerprints.equals(contentFingerprints)) {
+            return false;
+        }
+        var before = contents;
+        contents = readFiles();
+        contentFingerprints = contents.keySet().equals(fingerprints.keySet()) ? fingerprints : Map.of();
+        return !contents.equals(before);
+    }
+
+    /// Fingerprints files by modification time, size and inode, to detect that one was written, replaced,
+    /// or reached through another link.
+    static Map<Path, String> fingerprints(Collection<Path> files) {
+        return files.stream()
+                .distinct()
+                .collect(Collectors.toMap(Function.identity(), ConfigurationFileWatcher::fingerprint));
+    }
+
+    private static String fingerprint(Path file) {
+        try {
+            var attributes = Files.readAttributes(file, BasicFileAttributes.class);
+            return attributes.lastModifiedTime() + " " + attributes.size() + " " + attributes.fileKey();
+        } catch (IOException _) {
+            return "missing";
+        }
+    }
+
+    /// The checksums of the configuration file and of all secret files that it refers to.
+    private Map<Path, Long> readFiles() {
+        var secrets = ConfigReader.referencedNames(file, "file").stream().flatMap(this::secretFile);
+        return Stream.concat(Stream.of(file), secrets)
+                .distinct()
+                .collect(Collectors.toMap(Function.identity(), ConfigurationFileWatcher::checksum));
+    }
+
+    /// Empty for a name that is no path here, as with other letters than ASCII in a POSIX locale. If it is a real
+    /// reference, reading the configuration reports it.
+    private Stream<Path> secretFile(String name) {
+        try {
+            return Stream.of(file.resolveSibling(TypedPath.expand(name, System::getenv)));
+        } catch (InvalidPathException | UnclearValueException _) {
+            return Stream.empty();
+        }
+    }
+
+    /// A file that cannot be read counts as empty.
+    private static long checksum(Path file) {
+        try (var stream = new CheckedInputStream(Files.newInputStream(file), new CRC32C())) {
+            long length = stream.skip(ConfigReader.FILE_BYTES_MAX + 1L);
+            return length << Integer.SIZE | stream.getChecksum().getValue();
+        } catch (IOException _) {
+            return 0;
+        }
+    }
+}

@@ -1,0 +1,157 @@
+package dev.usher.gateway.app.reload;
+
+import dev.usher.foundation.configreader.ConfigException;
+import dev.usher.foundation.configreader.ConfigMistake;
+import dev.usher.foundation.configreader.LoadedConfig;
+import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.app.takeover.ReloadResult;
+import dev.usher.gateway.app.takeover.ReloadResult.Outcome;
+import dev.usher.gateway.control.api.ConfigurationLoadStatus;
+import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.data.observability.GatewayMeters;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+
+/// Reloads the configuration file when it changes, or on request. A configuration with a mistake, or with a
+/// change that needs a restart, is rejected completely.
+///
+/// *Thread-safe:* all reloads run one after the other, on a thread of its own.
+public final class ConfigurationReloader implements AutoCloseable {
+
+    private static final Logger LOG = System.getLogger(ConfigurationReloader.class.getName());
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
+
+    private final ConfigurationFileWatcher watcher;
+    private final ConfigurationApplier applier;
+    private final GatewayMeters meters;
+    private final Ticker ticker;
+    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("config-reload").factory());
+    private GatewayConfiguration current;
+    /// The watcher is usually faster than an operator's `usher reload`, which then finds nothing to do.
+    private String sinceLastChange = "";
+
+    private volatile ConfigurationLoadStatus status;
+
+    /// Applies a configuration whose changes need no restart.
+    public interface ConfigurationApplier {
+        /// @throws IOException with the reason why nothing of it was applied
+        void apply(GatewayConfiguration next) throws IOException;
+    }
+
+    /// @param current the configuration in use
+    public ConfigurationReloader(
+            ConfigurationFileWatcher watcher,
+            GatewayConfiguration current,
+            ConfigurationApplier applier,
+            GatewayMeters meters,
+            Ticker ticker) {
+        this.watcher = watcher;
+        this.current = current;
+        this.applier = applier;
+        this.meters = meters;
+        this.ticker = ticker;
+        this.status = new ConfigurationLoadStatus(ticker.epochMillis(), null);
+    }
+
+    /// Starts checking the file for changes.
+    public void start() {
+        Timers.on(thread).every(CHECK_INTERVAL, () -> {
+            if (watcher.hasChanged()) {
+                reload();
+            }
+        });
+    }
+
+    /// Reloads the configuration soon, whether its file changed or not.
+    ///
+    /// @param first runs before that, on the same thread
+    public CompletableFuture<ReloadResult> reloadSoon(Runnable first) {
+        try {
+            return CompletableFuture.supplyAsync(
+                    () -> {
+                        first.run();
+                        watcher.markAsSeen();
+                        return reload();
+                    },
+                    thread);
+        } catch (RejectedExecutionException _) {
+            return CompletableFuture.completedFuture(
+                    new ReloadResult(Outcome.REFUSED, List.of("the gateway is shutting down")));
+        }
+    }
+
+    /// When the active configuration was loaded, and why a later reload was rejected.
+    public ConfigurationLoadStatus status() {
+        return status;
+    }
+
+    private ReloadResult reload() {
+        try {
+            return applyIfReloadable(GatewayConfiguration.load(watcher.file()));
+        } catch (ConfigException mistakes) {
+            return reject(
+                    Outcome.REFUSED,
+                    mistakes.mistakes().stream().map(ConfigMistake::toString).toList());
+        } catch (IOException problem) {
+            return reject(Outcome.REFUSED, List.of(String.valueOf(problem.getMessage())));
+        } catch (RuntimeException problem) {
+            LOG.log(Level.ERROR, "configuration not reloaded: internal error", problem);
+            return reject(Outcome.REFUSED, List.of("internal error (the gateway's log has the details)"));
+        }
+    }
+
+    private ReloadResult applyIfReloadable(LoadedConfig<GatewayConfiguration> loaded) throws IOException {
+        loaded.warnings().forEach(warning -> LOG.log(Level.WARNING, "{0}", warning));
+        var next = loaded.value();
+        var difference = ConfigurationDifference.between(current, next);
+        if (!difference.restartRequired().isEmpty()) {
+            return reject(
+                    Outcome.NEEDS_NEW_PROCESS,
+                    difference.restartRequired().stream()
+                            .map(path -> watcher.file() + ": " + path + " (needs a restart)")
+                            .toList());
+        }
+        long nowMillis = ticker.epochMillis();
+        var changes = String.join(", ", difference.reloadable());
+        if (changes.isEmpty()) {
+            changes = "nothing changed in the file" + sinceLastChange;
+        } else {
+            applier.apply(next);
+            current = next;
+            sinceLastChange = " since the gateway applied " + changes + " at "
+                    + Instant.ofEpochMilli(nowMillis).truncatedTo(ChronoUnit.SECONDS);
+        }
+        status = new ConfigurationLoadStatus(nowMillis, null);
+        LOG.log(Level.INFO, "configuration reloaded: {0}", changes);
+        meters.configReloaded(true);
+        return new ReloadResult(
+                Outcome.APPLIED,
+                List.of(changes),
+                loaded.warnings().stream().map(String::valueOf).toList());
+    }
+
+    private ReloadResult reject(Outcome outcome, List<String> problems) {
+        status = new ConfigurationLoadStatus(status.loadedEpochMillis(), String.join("\n", problems));
+        LOG.log(Level.WARNING, "configuration not reloaded, the old one stays in use; problems: {0}", problems.size());
+        problems.forEach(problem -> LOG.log(Level.WARNING, "{0}", problem));
+        meters.configReloaded(false);
+        return new ReloadResult(outcome, problems);
+    }
+
+    /// Stops; a reload that is running may still be applied.
+    @Override
+    public void close() {
+        thread.shutdownNow();
+    }
+}

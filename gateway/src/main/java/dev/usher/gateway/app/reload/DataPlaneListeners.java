@@ -1,0 +1,109 @@
+package dev.usher.gateway.app.reload;
+
+import dev.usher.gateway.core.config.ListenerSettings;
+import dev.usher.gateway.data.ingress.ProcessFiles;
+import dev.usher.gateway.data.pipeline.BoundListener;
+import dev.usher.gateway.data.tls.CertificateLoadException;
+import dev.usher.gateway.data.tls.ReloadableCertificates;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// The listeners of the data plane: loads their certificates, binds them, replaces them when the configuration
+/// changes, and closes them. *Thread-safe:* one monitor.
+public final class DataPlaneListeners implements AutoCloseable {
+    private final ListenerChange.Dependencies dependencies;
+    private @Nullable ListenerChange first;
+    private List<BoundListener> running = List.of();
+    private List<ListenerSettings> configured;
+    private volatile boolean listening;
+
+    /// Loads all certificates; binds nothing yet.
+    ///
+    /// @throws CertificateLoadException with what is wrong with them
+    public DataPlaneListeners(List<ListenerSettings> settings, ListenerChange.Dependencies dependencies)
+            throws CertificateLoadException {
+        this.dependencies = dependencies;
+        this.configured = settings;
+        this.first = new ListenerChange(running, withLoweredSessions(settings), dependencies);
+    }
+
+    private static List<ListenerSettings> withLoweredSessions(List<ListenerSettings> settings) {
+        return UdpSessionLimits.apply(settings, ProcessFiles::limit);
+    }
+
+    /// Binds all listeners.
+    ///
+    /// @throws UncheckedIOException naming the listener that could not be bound
+    public synchronized void listen() {
+        var change = Objects.requireNonNull(first);
+        first = null;
+        try {
+            change.bind();
+        } catch (IOException cause) {
+            throw new UncheckedIOException(cause.getMessage(), cause);
+        }
+        running = change.commit();
+        dependencies.dataPlane().warnIfOpenFilesAreTooFew();
+        listening = true;
+    }
+
+    /// Makes `next` the listeners, together with the snapshot that has their routes; or changes nothing.
+    ///
+    /// @param publishSnapshot runs when nothing else can fail any more
+    /// @throws IOException with the reason why nothing was changed
+    public synchronized void replace(List<ListenerSettings> next, Runnable publishSnapshot) throws IOException {
+        if (!listening) {
+            throw new IOException("the gateway is shutting down");
+        }
+        if (next.equals(configured)) {
+            publishSnapshot.run();
+            return;
+        }
+        ListenerChange change;
+        try {
+            change = new ListenerChange(running, withLoweredSessions(next), dependencies);
+        } catch (CertificateLoadException problem) {
+            throw new IOException(problem.getMessage(), problem);
+        }
+        change.bind();
+        try {
+            publishSnapshot.run();
+        } catch (RuntimeException bug) {
+            change.rollBack();
+            throw bug;
+        }
+        running = change.commit();
+        dependencies.dataPlane().warnIfOpenFilesAreTooFew();
+        configured = next;
+    }
+
+    /// Whether all listeners are bound and none was closed.
+    public boolean isListening() {
+        return listening;
+    }
+
+    /// Stops listening; open connections stay.
+    public synchronized void stopListening() {
+        listening = false;
+        running.forEach(BoundListener::stopListening);
+    }
+
+    @Override
+    public synchronized void close() {
+        running.stream()
+                .map(BoundListener::certificates)
+                .filter(Objects::nonNull)
+                .forEach(ReloadableCertificates::close);
+    }
+
+    @Override
+    public synchronized String toString() {
+        return configured.stream()
+                .map(listener -> listener.name() + " on " + listener.address())
+                .collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,247 @@
+package dev.usher.gateway.app.reload;
+
+import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.app.process.SystemInstantSource;
+import dev.usher.gateway.core.config.ListenerSettings;
+import dev.usher.gateway.core.config.SourceAddressMode;
+import dev.usher.gateway.core.config.UdpListenerSettings;
+import dev.usher.gateway.data.pipeline.BoundListener;
+import dev.usher.gateway.data.pipeline.DataPlane;
+import dev.usher.gateway.data.tls.CertificateLoadException;
+import dev.usher.gateway.data.tls.ReloadableCertificates;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// One change from the running listeners to others, applied whole or not at all. All that can fail comes first: the
+/// constructor loads certificates, and [#bind] opens sockets that accept nothing yet.
+///
+/// An address that stays in use keeps its socket, whichever listener has it next, so no client is refused. *Confined
+/// to one thread.*
+public final class ListenerChange {
+    private static final Logger LOG = System.getLogger(ListenerChange.class.getName());
+
+    private final Dependencies dependencies;
+    private final List<Planned> planned = new ArrayList<>();
+
+    /// The running listeners that are removed or replaced.
+    private final List<BoundListener> ending;
+
+    /// Those of them that had to free their address first.
+    private final List<BoundListener> released = new ArrayList<>();
+
+    /// @param drainTimeout how long the connections of a listener that ends may take to finish
+    public record Dependencies(
+            DataPlane dataPlane, CertificateReloader certificateReloader, Timers timers, Duration drainTimeout) {}
+
+    /// One listener of the new configuration.
+    private static final class Planned {
+        private final ListenerSettings settings;
+
+        /// The running listener that takes the settings; null if there must be a new one.
+        private final @Nullable BoundListener kept;
+
+        private @Nullable ReloadableCertificates certificates;
+        private boolean loadedCertificates;
+        private @Nullable BoundListener bound;
+
+        Planned(ListenerSettings settings, @Nullable BoundListener kept) {
+            this.settings = settings;
+            this.kept = kept;
+        }
+    }
+
+    ListenerChange(List<BoundListener> running, List<ListenerSettings> next, Dependencies dependencies)
+            throws CertificateLoadException {
+        this.dependencies = dependencies;
+        this.ending = new ArrayList<>(running);
+        for (var settings : next) {
+            var kept = findEnding(old -> old.settings().name().equals(settings.name()) && old.canBecome(settings));
+            ending.remove(kept);
+            planned.add(new Planned(settings, kept));
+        }
+        try {
+            for (var listener : planned) {
+                loadCertificates(listener);
+            }
+        } catch (CertificateLoadException problem) {
+            rollBack();
+            throw problem;
+        }
+    }
+
+    private @Nullable BoundListener findEnding(Predicate<BoundListener> test) {
+        return ending.stream().filter(test).findFirst().orElse(null);
+    }
+
+    private void loadCertificates(Planned listener) throws CertificateLoadException {
+        var tls = listener.settings.tls();
+        if (listener.kept != null
+                && Objects.equals(tls, listener.kept.settings().tls())) {
+            listener.certificates = listener.kept.certificates();
+        } else if (tls != null) {
+            listener.certificates = ReloadableCertificates.open(tls, SystemInstantSource.INSTANCE);
+            listener.loadedCertificates = true;
+            // From now on, so that a file that changes before the commit is not missed.
+            dependencies.certificateReloader.add(
+                    "listener " + listener.settings.name(), listener.certificates, () -> {});
+        }
+    }
+
+    /// @throws IOException naming the listener that could not be bound; then everything is as before
+    void bind() throws IOException {
+        // Those that interrupt another come last, so that a mistake elsewhere interrupts nothing.
+        var added = planned.stream()
+                .filter(listener -> listener.kept == null)
+                .sorted(Comparator.comparing(listener -> findEnding(old -> isInTheWay(old, listener.settings)) != null))
+                .toList();
+        boolean bound = false;
+        try {
+            for (var listener : added) {
+                checkSourceAddress(listener.settings);
+                checkAddressCanBeFreed(listener.settings);
+            }
+            for (var listener : added) {
+                listener.bound = bind(listener);
+            }
+            bound = true;
+        } finally {
+            if (!bound) {
+                rollBack();
+            }
+        }
+        ending.forEach(old -> old.keepPolicy(!hasSuccessorOfItsKind(old.settings())));
+    }
+
+    /// If systemd holds the old socket too, closing it frees nothing, and the listener could not get it back.
+    private void checkAddressCanBeFreed(ListenerSettings settings) throws IOException {
+        var old = findEnding(each -> isInTheWay(each, settings) && each.hasInheritedSocket());
+        if (old != null) {
+            throw new IOException("listener " + settings.name() + ": " + settings.address() + " overlaps "
+                    + old.settings().address() + ", whose socket is from systemd or an earlier process"
+                    + " (expected: the same address or another port; otherwise restart the gateway)");
+        }
+    }
+
+    private void checkSourceAddress(ListenerSettings settings) throws IOException {
+        var problem = settings.protocol().sourceAddress() == SourceAddressMode.TRANSPARENT
+                ? dependencies.dataPlane.transparentSourceProblem()
+                : null;
+        if (problem != null) {
+            throw new IOException("listener " + settings.name() + ": " + problem);
+        }
+    }
+
+    private BoundListener bind(Planned listener) throws IOException {
+        var settings = listener.settings;
+        for (var old : ending) {
+            if (isInTheWay(old, settings) && !released.contains(old)) {
+                released.add(old);
+                old.releaseAddress();
+            }
+        }
+        try {
+            return dependencies.dataPlane.bind(
+                    settings, listener.certificates, findEnding(old -> passesSocketTo(old.settings(), settings)));
+        } catch (IOException cause) {
+            throw new IOException(
+                    "listener " + settings.name() + ": " + settings.address() + " (" + cause.getMessage() + ")", cause);
+        }
+    }
+
+    /// With port 0, listeners have the same address in the file only.
+    private static boolean passesSocketTo(ListenerSettings old, ListenerSettings next) {
+        return isUdp(old) == isUdp(next)
+                && old.address().equals(next.address())
+                && (next.address().port() != 0 || old.name().equals(next.name()));
+    }
+
+    /// Whether the addresses differ but cannot both be bound, such as `127.0.0.1:80` and `0.0.0.0:80`.
+    private static boolean isInTheWay(BoundListener running, ListenerSettings next) {
+        var old = running.settings();
+        return isUdp(old) == isUdp(next)
+                && !old.address().equals(next.address())
+                && old.address().conflictsWith(next.address());
+    }
+
+    private static boolean isUdp(ListenerSettings settings) {
+        return settings.protocol() instanceof UdpListenerSettings;
+    }
+
+    /// Whether a new listener has the same name and protocol. If so, its routes and access rules apply to the old one's
+    /// last connections.
+    private boolean hasSuccessorOfItsKind(ListenerSettings old) {
+        return planned.stream()
+                .map(listener -> listener.settings)
+                .anyMatch(next -> next.name().equals(old.name())
+                        && next.protocol().name() == old.protocol().name());
+    }
+
+    /// Undoes everything.
+    void rollBack() {
+        for (var listener : planned) {
+            if (listener.bound != null) {
+                listener.bound.stopListening();
+            }
+            if (listener.loadedCertificates && listener.certificates != null) {
+                dependencies.certificateReloader.remove(listener.certificates);
+                listener.certificates.close();
+            }
+        }
+        ending.forEach(old -> old.keepPolicy(false));
+        for (var old : released) {
+            try {
+                old.listenAgain();
+            } catch (IOException problem) {
+                LOG.log(
+                        Level.ERROR,
+                        "listener {0} no longer listens, and needs a restart: {1}",
+                        old.settings().name(),
+                        problem.getMessage());
+            }
+        }
+    }
+
+    /// Returns the listeners that run from now on.
+    List<BoundListener> commit() {
+        var running = new ArrayList<BoundListener>();
+        // Two readers of one UDP socket would reorder its datagrams.
+        ending.stream().filter(old -> isUdp(old.settings())).forEach(BoundListener::stopListening);
+        for (var listener : planned) {
+            if (listener.kept == null) {
+                Objects.requireNonNull(listener.bound).start();
+                running.add(listener.bound);
+            } else {
+                if (listener.loadedCertificates) {
+                    closeCertificatesLater(listener.kept);
+                }
+                listener.kept.update(listener.settings, listener.certificates);
+                running.add(listener.kept);
+            }
+        }
+        for (var old : ending) {
+            closeCertificatesLater(old);
+            old.close(dependencies.drainTimeout);
+        }
+        return running;
+    }
+
+    /// A connection that is already accepted may still need the certificates. The delay is more than it can spend on
+    /// all steps up to the end of its handshake: PROXY header, first byte and the handshake itself.
+    private void closeCertificatesLater(BoundListener listener) {
+        var certificates = listener.certificates();
+        if (certificates != null) {
+            var timeouts = listener.settings().timeouts();
+            dependencies.certificateReloader.remove(certificates);
+            dependencies.timers.after(
+                    timeouts.header().plus(timeouts.handshake().multipliedBy(3)).plusSeconds(1), certificates::close);
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package dev.usher.gateway.control.monitoring;
+
+import dev.usher.gateway.control.api.AdminApiDependencies;
+import dev.usher.gateway.control.certificate.CertificateAuthority;
+import dev.usher.gateway.control.condition.InventoryConditions;
+import dev.usher.gateway.control.store.StoreCopyCache;
+import dev.usher.gateway.control.token.TokenUseRecorder;
+import dev.usher.gateway.core.status.GaugeWriter;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Writes the control plane's gauges for each scrape, from what the management API shows. *Thread-safe.*
+public final class ControlPlaneMetrics {
+    private final AdminApiDependencies api;
+    private final Supplier<@Nullable CertificateAuthority> authority;
+    private final TokenUseRecorder tokenUses;
+    private final @Nullable TokenSilenceCache tokenSilence;
+
+    public ControlPlaneMetrics(
+            AdminApiDependencies api, Supplier<@Nullable CertificateAuthority> authority, TokenUseRecorder tokenUses) {
+        this.api = api;
+        this.authority = authority;
+        this.tokenUses = tokenUses;
+        var stored = api.storeDependencies();
+        this.tokenSilence = stored == null ? null : new TokenSilenceCache(stored.store(), api.ticker());
+    }
+
+    public void write(GaugeWriter out) {
+        writeGateway(out);
+        writeTokens(out);
+        var conditions = api.events().lastConditions();
+        if (conditions != null) {
+            ConditionGauges.write(conditions, api.directorStatusProvider().directorStatuses(), out);
+            writeCertificates(conditions, out);
+        }
+        var stored = api.storeDependencies();
+        if (stored != null) {
+            writeStore(stored.copyCache(), out);
+        }
+    }
+
+    private void writeGateway(GaugeWriter out) {
+        boolean ready = api.readinessChecks().stream()
+                .allMatch(check -> check.condition().getAsBoolean());
+        out.gauge("usher_ready", "1 if /readyz answers 200, else 0.").add(ready ? 1 : 0);
+        out.gauge(
+                        "usher_config_last_reload_successful",
+                        "0 while the gateway runs without its file's last change, else 1.")
+                .add(api.gatewayInfo().configuration().get().reloadProblem() == null ? 1 : 0);
+    }
+
+    private void writeTokens(GaugeWriter out) {
+        var declared = api.declarations().get();
+        new TokenGauges(
+                        cluster -> declared.cluster(cluster) != null,
+                        tokenUses::lastUsedEpochMillis,
+                        tokenSilence == null ? Map.of() : tokenSilence.current(),
+                        api.ticker().epochMillis())
+                .write(api.snapshots().current().clusters().values(), out);
+    }
+
+    private void writeCertificates(InventoryConditions conditions, GaugeWriter out) {
+        var clusters = conditions.inventory().clusters().stream()
+                .map(cluster -> cluster.view().settings())
+                .toList();
+        CertificateGauges.write(clusters, conditions.directors().keySet(), authority.get(), out);
+    }
+
+    private void writeStore(StoreCopyCache copies, GaugeWriter out) {
+        out.gauge("usher_store_reachable", "1 if the store answers, else 0.")
+                .add(copies.storeStatus().reachable() ? 1 : 0);
+        out.gauge("usher_store_rows_not_understood", "Stored rows with values that this version cannot read.")
+                .add(copies.rowProblems().size());
+        var confirmed = copies.current();
+        if (confirmed != null) {
+            out.gauge("usher_store_copy_age_seconds", "Time since the rows in use were known to be those of the store.")
+                    .add(copies.age(confirmed).toSeconds());
+            DeviceGauges.write(confirmed.copy().devices(), api.devices(), out);
+        }
+    }
+}

@@ -1,0 +1,224 @@
+package dev.usher.gateway.control.reconcile;
+
+import dev.usher.gateway.control.channel.ServedClusters;
+import dev.usher.gateway.control.store.ClusterOverrideRow;
+import dev.usher.gateway.control.store.ClusterRow;
+import dev.usher.gateway.control.store.DirectorRow;
+import dev.usher.gateway.control.store.SidecarAssignmentRow;
+import dev.usher.gateway.control.store.StoreCopy;
+import dev.usher.gateway.control.store.TokenRow;
+import dev.usher.gateway.core.config.AccessTokenSettings;
+import dev.usher.gateway.core.config.ClusterPolicies;
+import dev.usher.gateway.core.config.ClusterSettings;
+import dev.usher.gateway.core.config.DirectorSettings;
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.gateway.core.net.IpRange;
+import java.lang.System.Logger.Level;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Merges the clusters that the configuration file declares with those of the store.
+///
+/// A cluster that did not change since the last merge stays the same object, so that nothing built from it
+/// is rebuilt. The store can disable a declared cluster and revoke its tokens; a revoked token is rejected
+/// by every declared cluster. *Confined to one thread at a time.*
+final class ClusterMerger {
+
+    private static final System.Logger LOG = System.getLogger(ClusterMerger.class.getName());
+
+    private Set<ClusterName> shadowed = Set.of();
+    private Map<ClusterName, CachedSettings> previous = Map.of();
+
+    /// Settings, and the input that they were built from.
+    private record CachedSettings(Object origin, ClusterSettings settings) {}
+
+    private record StoredOrigin(ClusterRow row, List<TokenRow> tokens, Set<DirectorName> disabled) {}
+
+    private record DeclaredOrigin(
+            ClusterSettings settings, @Nullable ClusterOverrideRow override, Set<TokenDigest> revoked) {}
+
+    ServedClusters merge(List<ClusterSettings> declared, StoreCopy copy) {
+        var next = new HashMap<ClusterName, CachedSettings>();
+        var clusters = new ArrayList<ClusterSettings>();
+        addDeclared(declared, copy, next, clusters);
+        addStored(copy, next, clusters);
+        previous = next;
+        var stored = copy.clusters().stream()
+                .filter(row -> !shadowed.contains(row.name()))
+                .map(ClusterRow::settings);
+        var inClusters = Stream.concat(clusters.stream(), stored)
+                .flatMap(cluster -> cluster.directors().stream())
+                .map(DirectorSettings::name)
+                .collect(Collectors.toSet());
+        var standalone = copy.directors().stream()
+                .map(DirectorRow::name)
+                .filter(name -> !inClusters.contains(name))
+                .collect(Collectors.toUnmodifiableSet());
+        return new ServedClusters(
+                clusters,
+                standalone,
+                declared.stream().map(ClusterSettings::name).collect(Collectors.toSet()),
+                understoodAssignments(copy));
+    }
+
+    private void addDeclared(
+            List<ClusterSettings> declared,
+            StoreCopy copy,
+            Map<ClusterName, CachedSettings> next,
+            List<ClusterSettings> clusters) {
+        var overrides = copy.overrides().stream().collect(Collectors.toMap(ClusterOverrideRow::cluster, row -> row));
+        var revoked = copy.tokens().stream()
+                .filter(TokenRow::revokesDeclaredToken)
+                .map(TokenRow::digest)
+                .collect(Collectors.toUnmodifiableSet());
+        for (var settings : declared) {
+            var override = overrides.get(settings.name());
+            var origin = new DeclaredOrigin(settings, override, revoked);
+            clusters.add(reuseOrBuild(next, settings.name(), origin, () -> applyOverride(settings, override, revoked)));
+        }
+    }
+
+    private void addStored(StoreCopy copy, Map<ClusterName, CachedSettings> next, List<ClusterSettings> clusters) {
+        var disabled = copy.directors().stream()
+                .filter(director -> !director.enabled())
+                .map(DirectorRow::name)
+                .collect(Collectors.toUnmodifiableSet());
+        var tokens = copy.tokens().stream()
+                .map(ClusterMerger::withoutLastUse)
+                .collect(Collectors.groupingBy(TokenRow::cluster));
+        var declared = List.copyOf(next.keySet());
+        var nowShadowed = new HashSet<ClusterName>();
+        for (var row : copy.clusters()) {
+            var declaredName =
+                    declared.stream().filter(row.name()::equalsIgnoreCase).findFirst();
+            if (declaredName.isPresent()) {
+                nowShadowed.add(row.name());
+                if (!shadowed.contains(row.name())) {
+                    LOG.log(
+                            Level.WARNING,
+                            "stored cluster {0} is ignored, as the configuration file declares {1}",
+                            row.name(),
+                            declaredName.get());
+                }
+                continue;
+            }
+            var policies = policies(row);
+            if (policies != null) {
+                var clusterTokens = tokens.getOrDefault(row.name(), List.of());
+                var origin = new StoredOrigin(row, clusterTokens, disabled);
+                clusters.add(reuseOrBuild(
+                        next,
+                        row.name(),
+                        origin,
+                        () -> toSettings(row, clusterTokens, disabled).withPolicies(policies)));
+            }
+        }
+        shadowed = nowShadowed;
+    }
+
+    /// The last ones stay in use where those of the row are not usable; null if there are none either.
+    private @Nullable ClusterPolicies policies(ClusterRow row) {
+        if (row.unreadable() == null || row.unreadable().policiesUsable()) {
+            return row.settings().policies();
+        }
+        var before = previous.get(row.name());
+        return before == null ? null : before.settings.policies();
+    }
+
+    /// Sidecars of a cluster that is not wholly understood get their configuration from newer gateways only.
+    private static List<SidecarAssignmentRow> understoodAssignments(StoreCopy copy) {
+        return copy.assignments().stream()
+                .filter(row -> row.cluster() == null
+                        || copy.problems().stream()
+                                .noneMatch(problem -> problem.isAboutCluster(String.valueOf(row.cluster()))))
+                .toList();
+    }
+
+    private static ClusterSettings toSettings(ClusterRow row, List<TokenRow> tokens, Set<DirectorName> disabled) {
+        var settings = row.settings();
+        var valid = tokens.stream()
+                .filter(token -> token.revokedEpochMillis() == null)
+                .flatMap(token -> tokenSettings(token).stream())
+                .toList();
+        var revoked = tokens.stream()
+                .filter(token -> token.revokedEpochMillis() != null)
+                .collect(Collectors.toMap(TokenRow::digest, TokenRow::name, (first, _) -> first));
+        return settings.withDirectors(settings.directors().stream()
+                        .map(director -> director.withEnabled(!disabled.contains(director.name())))
+                        .toList())
+                .withAccess(settings.access().withTokens(valid, revoked));
+    }
+
+    /// Empty for a token with a source that is not understood, which might else be accepted from anywhere.
+    private static Optional<AccessTokenSettings> tokenSettings(TokenRow token) {
+        var expires = token.expiresEpochMillis();
+        try {
+            return Optional.of(new AccessTokenSettings(
+                    token.name(),
+                    token.digest(),
+                    expires == null ? null : Instant.ofEpochMilli(expires),
+                    token.sources().stream().map(IpRange::parse).toList(),
+                    token.listeners()));
+        } catch (IllegalArgumentException _) {
+            // The store copy has it among its problems.
+            return Optional.empty();
+        }
+    }
+
+    private ClusterSettings reuseOrBuild(
+            Map<ClusterName, CachedSettings> next, ClusterName name, Object origin, Supplier<ClusterSettings> builder) {
+        var before = previous.get(name);
+        var now = before != null && before.origin.equals(origin) ? before : new CachedSettings(origin, builder.get());
+        next.put(name, now);
+        return now.settings;
+    }
+
+    private static ClusterSettings applyOverride(
+            ClusterSettings settings, @Nullable ClusterOverrideRow override, Set<TokenDigest> revoked) {
+        boolean enabled = override == null ? settings.enabled() : override.enabled();
+        var tokens = settings.access().tokens();
+        var validTokens = tokens.list().stream()
+                .filter(token -> !revoked.contains(token.digest()))
+                .toList();
+        if (enabled == settings.enabled() && validTokens.size() == tokens.list().size()) {
+            return settings;
+        }
+        var revokedTokens = tokens.list().stream()
+                .filter(token -> revoked.contains(token.digest()))
+                .collect(Collectors.toMap(AccessTokenSettings::digest, AccessTokenSettings::name));
+        return settings.withEnabled(enabled)
+                .withDirectors(settings.directors().stream()
+                        .map(director -> director.withEnabled(director.enabled() && enabled))
+                        .toList())
+                .withAccess(settings.access().withTokens(validTokens, revokedTokens));
+    }
+
+    /// Removes the time of last use, so that using a token does not rebuild its cluster.
+    private static TokenRow withoutLastUse(TokenRow token) {
+        return token.lastUsedEpochMillis() == null
+                ? token
+                : new TokenRow(
+                        token.id(),
+                        token.cluster(),
+                        token.name(),
+                        token.digest(),
+                        token.createdEpochMillis(),
+                        token.expiresEpochMillis(),
+                        token.revokedEpochMillis(),
+                        token.listeners(),
+                        token.sources(),
+                        null);
+    }
+}

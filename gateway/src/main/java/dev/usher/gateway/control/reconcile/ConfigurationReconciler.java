@@ -1,0 +1,298 @@
+package dev.usher.gateway.control.reconcile;
+
+import dev.usher.foundation.log.ProblemMemory;
+import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.control.channel.ServedClusters;
+import dev.usher.gateway.control.cluster.ClusterStateTracker;
+import dev.usher.gateway.control.cluster.DirectorHolds;
+import dev.usher.gateway.control.publish.SnapshotBuilder;
+import dev.usher.gateway.control.publish.SnapshotPublisher;
+import dev.usher.gateway.control.store.ClusterRow;
+import dev.usher.gateway.control.store.RowProblem;
+import dev.usher.gateway.control.store.StoreCopy;
+import dev.usher.gateway.control.store.StoreUnavailableException;
+import dev.usher.gateway.core.config.ClusterSettings;
+import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.core.model.ClusterName;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Applies the configuration file and the store's rows to the running gateway when either changes: to the
+/// cluster states, the data plane's snapshot, the roster watchers and the control channel.
+///
+/// A change of the store is read once for all of them, on a thread of its own. While the store is
+/// unreachable, the rows last read stay in use.
+/// *Thread-safe:* all work happens on that thread, except in `start` and `applyConfiguration`.
+public final class ConfigurationReconciler implements AutoCloseable {
+
+    private static final Logger LOG = System.getLogger(ConfigurationReconciler.class.getName());
+
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
+    private static final int LOGGED_ROW_PROBLEMS_MAX = 20;
+
+    private volatile GatewayConfiguration configuration;
+    private final @Nullable StoreComponents storeComponents;
+    private final ClusterMerger merger = new ClusterMerger();
+    private final Targets targets;
+    private final SnapshotBuilder configBuilder;
+    private final ExecutorService thread = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().daemon().name("reconciler").factory());
+    private final AtomicBoolean reconcileRequested = new AtomicBoolean();
+    private volatile boolean storeLoaded;
+
+    /// Whether the store must be read again although it did not change: the control channel rejected the
+    /// last clusters, or a configuration was applied while the store was unreachable.
+    private volatile boolean retryNeeded;
+
+    /// What a store copy that is too old to be used still forbids; null without such a copy.
+    private @Nullable StoreCopy expiredCopyRestrictions;
+    private final ProblemMemory problems = new ProblemMemory();
+    private Set<RowProblem> loggedRowProblems = Set.of();
+
+    /// When each stored cluster that was last applied was created.
+    private Map<ClusterName, Long> creationTimes = Map.of();
+
+    /// The components that apply configuration and store.
+    ///
+    /// @param updateControlChannel called last, with all clusters and the Directors without one; false when
+    /// it must be called again later
+    /// @param onStoreCopyPublished called with the store copy that the data plane uses from now on
+    public record Targets(
+            ClusterStateTracker clusterStates,
+            DirectorHolds holds,
+            SnapshotPublisher publisher,
+            RosterWatcherRegistry rosterWatchers,
+            Predicate<ServedClusters> updateControlChannel,
+            Consumer<StoreCopy> onStoreCopyPublished) {}
+
+    /// @param storeComponents null without a store
+    public ConfigurationReconciler(
+            GatewayConfiguration configuration, @Nullable StoreComponents storeComponents, Targets targets) {
+        this.configuration = configuration;
+        this.storeComponents = storeComponents;
+        this.targets = targets;
+        this.configBuilder = new SnapshotBuilder(configuration.gateway().zone());
+    }
+
+    /// Applies the configuration and the store's rows; if the store cannot be read now, those of the saved
+    /// copy. Blocks while reading.
+    public void start(Timers timers) {
+        if (storeComponents == null) {
+            reconcile();
+            storeLoaded = true;
+            return;
+        }
+        storeComponents.store().addChangeListener((_, _) -> reconcileIfNeeded());
+        if (!reconcile()) {
+            applySavedCopy(storeComponents);
+        }
+        timers.every(CHECK_INTERVAL, this::reconcileIfNeeded);
+    }
+
+    private synchronized void applySavedCopy(StoreComponents components) {
+        var lastCopy = components.copyWriter().readSavedCopy();
+        if (lastCopy == null) {
+            applyToTargets(ServedClusters.declared(configuration.clusters(), Set.of()), null);
+        } else if (isExpired(components.copyCache().age(lastCopy))) {
+            expiredCopyRestrictions = lastCopy.copy().restrictionsOnly();
+            applyToTargets(expiredCopyRestrictions);
+        } else {
+            components.copyCache().updateFromFile(lastCopy);
+            applyToTargets(lastCopy.copy());
+        }
+    }
+
+    /// A store copy still has tokens that were revoked since, so its age is limited.
+    private boolean isExpired(Duration age) {
+        var limit = Objects.requireNonNull(configuration.store()).copyValidFor();
+        if (age.compareTo(limit) <= 0) {
+            return false;
+        }
+        LOG.log(
+                Level.WARNING,
+                "age of the store copy: {0} (expected: at most store.copy_valid_for, {1});"
+                        + " stored clusters answer 503 until the store is reachable",
+                age,
+                limit);
+        return true;
+    }
+
+    /// Rejects a new declared cluster whose name differs only in case from that of a stored cluster, which
+    /// would no longer be served; most likely it is a typing error.
+    ///
+    /// @throws IOException naming both clusters
+    public void checkClusterNames(GatewayConfiguration next) throws IOException {
+        var lastCopy =
+                storeComponents == null ? null : storeComponents.copyCache().current();
+        if (lastCopy == null) {
+            return;
+        }
+        var before =
+                configuration.clusters().stream().map(ClusterSettings::name).toList();
+        for (var declared : next.clusters()) {
+            var name = declared.name();
+            for (var row : lastCopy.copy().clusters()) {
+                if (!before.contains(name) && name.equalsIgnoreCase(row.name()) && !name.equals(row.name())) {
+                    throw new IOException("clusters: " + name + " (expected: a unique cluster name, whatever its case;"
+                            + " the store has " + row.name() + ")");
+                }
+            }
+        }
+    }
+
+    /// Replaces the configuration, and returns once all targets have it. While the store is unreachable
+    /// they get the rows last read.
+    public synchronized void applyConfiguration(GatewayConfiguration next) {
+        configuration = next;
+        if (!reconcile() && storeComponents != null) {
+            var lastCopy = storeComponents.copyCache().current();
+            if (lastCopy != null) {
+                applyToTargets(lastCopy.copy());
+            } else if (expiredCopyRestrictions != null) {
+                applyToTargets(expiredCopyRestrictions);
+            } else {
+                applyToTargets(ServedClusters.declared(next.clusters(), Set.of()), null);
+            }
+            retryNeeded = true;
+        }
+    }
+
+    /// Reads the store and updates all targets again, soon.
+    public void reconcileSoon() {
+        if (reconcileRequested.compareAndSet(false, true)) {
+            try {
+                thread.execute(() -> {
+                    reconcileRequested.set(false);
+                    reconcile();
+                });
+            } catch (RejectedExecutionException _) {
+                LOG.log(Level.DEBUG, "store not read: the gateway is shutting down");
+            }
+        }
+    }
+
+    /// Whether the store was read at least once; always true without a store.
+    public boolean hasLoadedStore() {
+        return storeLoaded;
+    }
+
+    private void reconcileIfNeeded() {
+        if (storeComponents != null) {
+            if (!storeLoaded || retryNeeded || storeComponents.copyCache().isOutdated()) {
+                reconcileSoon();
+            }
+            storeComponents.copyWriter().scheduleWrite();
+        }
+    }
+
+    private synchronized boolean reconcile() {
+        if (storeComponents == null) {
+            applyToTargets(ServedClusters.declared(configuration.clusters(), Set.of()), null);
+            return true;
+        }
+        try {
+            var copy = storeComponents
+                    .store()
+                    .read(storeComponents.copyCache()::readAllRows)
+                    .join();
+            storeComponents.copyCache().updateFromStore(copy);
+            storeComponents.copyWriter().scheduleWrite();
+            storeLoaded = true;
+            applyToTargets(copy);
+            problems.forget();
+            return true;
+        } catch (CompletionException e) {
+            logOnce(String.valueOf(
+                    e.getCause() instanceof StoreUnavailableException unavailable
+                            ? unavailable.getMessage()
+                            : e.getCause()));
+            return false;
+        } catch (RuntimeException e) {
+            LOG.log(Level.ERROR, "the rows of the store could not be applied", e);
+            return false;
+        }
+    }
+
+    /// Logs each problem once, not at each attempt.
+    private void logOnce(String problem) {
+        if (problems.isNew(problem)) {
+            LOG.log(Level.WARNING, "store not read: {0}; the rows last read stay in use", problem);
+        }
+    }
+
+    private void logRowProblems(List<RowProblem> rows) {
+        rows.stream()
+                .filter(row -> !loggedRowProblems.contains(row))
+                .limit(LOGGED_ROW_PROBLEMS_MAX)
+                .forEach(row -> LOG.log(
+                        Level.WARNING,
+                        "stored row not understood: {0}; allow-lists and revocations still apply"
+                                + " (expected: an upgrade of this gateway)",
+                        row));
+        loggedRowProblems = Set.copyOf(rows);
+    }
+
+    private void applyToTargets(StoreCopy copy) {
+        logRowProblems(copy.problems());
+        var served = merger.merge(configuration.clusters(), copy);
+        removeRecreatedClusters(served, copy);
+        applyToTargets(served, copy);
+        targets.onStoreCopyPublished().accept(copy);
+    }
+
+    /// A cluster may be deleted and created again between two reads of the store. Its deletion is then applied first,
+    /// so that every component forgets the health and the counts that it keeps by name.
+    private void removeRecreatedClusters(ServedClusters served, StoreCopy copy) {
+        var before = creationTimes;
+        creationTimes = copy.clusters().stream()
+                .filter(row -> !served.declared().contains(row.name()))
+                .collect(Collectors.toMap(ClusterRow::name, ClusterRow::createdEpochMillis));
+        var others = new ArrayList<>(served.clusters());
+        boolean anyRecreated = others.removeIf(cluster -> {
+            var created = creationTimes.get(cluster.name());
+            return created != null && !created.equals(before.getOrDefault(cluster.name(), created));
+        });
+        if (anyRecreated) {
+            // An incomplete snapshot asks the senders to try again.
+            publish(others, copy, /* complete= */ false);
+        }
+    }
+
+    private void applyToTargets(ServedClusters served, @Nullable StoreCopy copy) {
+        publish(served.clusters(), copy, storeComponents == null || storeLoaded);
+        retryNeeded = !targets.updateControlChannel().test(served);
+    }
+
+    private void publish(List<ClusterSettings> clusters, @Nullable StoreCopy copy, boolean complete) {
+        retryNeeded = true;
+        var config = configBuilder.build(configuration.listeners(), clusters, complete);
+        targets.publisher().updateConfig(config, () -> {
+            targets.clusterStates().updateClusters(clusters);
+            if (copy != null) {
+                targets.holds().onStoreCopy(copy.drains());
+            }
+        });
+        targets.rosterWatchers().updateClusters(clusters);
+    }
+
+    @Override
+    public void close() {
+        thread.shutdown();
+    }
+}

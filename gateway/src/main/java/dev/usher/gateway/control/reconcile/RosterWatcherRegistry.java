@@ -1,0 +1,109 @@
+package dev.usher.gateway.control.reconcile;
+
+import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.control.roster.HazelcastRosterWatcher;
+import dev.usher.gateway.control.roster.RosterWatchTarget;
+import dev.usher.gateway.core.config.ClusterSettings;
+import dev.usher.gateway.core.config.ClusterTls;
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.status.LastReadClusterRoster;
+import dev.usher.membership.mesh.SidecarMeshAddress;
+import dev.usher.membership.mesh.SidecarToSidecarEncryption;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Runs one roster watcher for each cluster, from [#start] on.
+///
+/// When a cluster changes, its watcher is updated rather than replaced, so that it keeps what it has read.
+/// *Thread-safe.*
+public final class RosterWatcherRegistry implements AutoCloseable {
+
+    private final Function<ClusterSettings, @Nullable SidecarToSidecarEncryption> security;
+    private final Ticker ticker;
+    private final Consumer<LastReadClusterRoster> listener;
+    private final Map<ClusterName, WatchedCluster> watchers = new HashMap<>();
+    private List<ClusterSettings> clusters = List.of();
+    private boolean started;
+    private boolean closed;
+
+    /// How to connect to a cluster's sidecars.
+    private record ConnectionSettings(List<SidecarMeshAddress> sidecars, ClusterTls tls) {}
+
+    private record WatchedCluster(ConnectionSettings connection, HazelcastRosterWatcher watcher) {}
+
+    /// @param security transport security for a cluster's sidecars; null while there are no keys, and the
+    /// cluster is not watched
+    public RosterWatcherRegistry(
+            Function<ClusterSettings, @Nullable SidecarToSidecarEncryption> security,
+            Ticker ticker,
+            Consumer<LastReadClusterRoster> listener) {
+        this.security = security;
+        this.ticker = ticker;
+        this.listener = listener;
+    }
+
+    /// Starts watching. To be called once the gateway listens: loading Hazelcast takes a third of the CPU time
+    /// of a start, and until a roster is read the health checks suffice.
+    public synchronized void start() {
+        started = true;
+        updateClusters(clusters);
+    }
+
+    /// Watches the rosters of exactly these clusters.
+    synchronized void updateClusters(List<ClusterSettings> next) {
+        clusters = next;
+        if (!started || closed) {
+            return;
+        }
+        var unmatched = new HashMap<>(watchers);
+        for (var cluster : clusters) {
+            var connection = new ConnectionSettings(RosterWatchTarget.sidecars(cluster), cluster.tls());
+            var watched = unmatched.remove(cluster.name());
+            if (watched == null) {
+                startWatcher(cluster, connection);
+            } else if (!watched.connection.equals(connection)) {
+                updateWatcher(cluster, connection, watched.watcher);
+            }
+        }
+        unmatched.forEach((name, watched) -> {
+            watchers.remove(name);
+            watched.watcher.close();
+        });
+    }
+
+    private void updateWatcher(ClusterSettings cluster, ConnectionSettings connection, HazelcastRosterWatcher watcher) {
+        var keys = security.apply(cluster);
+        if (keys != null) {
+            watcher.updateTarget(RosterWatchTarget.of(cluster, keys));
+            watchers.put(cluster.name(), new WatchedCluster(connection, watcher));
+        }
+    }
+
+    private void startWatcher(ClusterSettings cluster, ConnectionSettings connection) {
+        var keys = security.apply(cluster);
+        if (keys != null) {
+            var watcher = new HazelcastRosterWatcher(RosterWatchTarget.of(cluster, keys), ticker, listener);
+            watchers.put(cluster.name(), new WatchedCluster(connection, watcher));
+            watcher.start();
+        }
+    }
+
+    /// Number of rejected peers and roster entries, by cluster and reason.
+    public synchronized Map<ClusterName, Map<String, Long>> rejectionCounts() {
+        var counts = new HashMap<ClusterName, Map<String, Long>>();
+        watchers.forEach((name, watched) -> counts.put(name, watched.watcher.rejectionCounts()));
+        return counts;
+    }
+
+    /// Closes all watchers without waiting for them.
+    @Override
+    public synchronized void close() {
+        closed = true;
+        watchers.values().forEach(watched -> watched.watcher.close());
+        watchers.clear();
+    }
+}

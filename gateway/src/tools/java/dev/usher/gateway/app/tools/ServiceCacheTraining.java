@@ -1,0 +1,65 @@
+package dev.usher.gateway.app.tools;
+
+import dev.usher.gateway.app.Usher;
+import dev.usher.gateway.app.process.LoggingSetup;
+import dev.usher.gateway.app.quickstart.QuickstartDirectory;
+import dev.usher.gateway.app.quickstart.QuickstartPorts;
+import dev.usher.gateway.app.quickstart.QuickstartProcessDefinition;
+import dev.usher.gateway.app.quickstart.QuickstartProvisioner;
+import dev.usher.gateway.app.quickstart.SampleDirector;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.stream.IntStream;
+
+/// Trains Java's AOT cache, which makes later starts fast: runs a whole quickstart and a command in this
+/// one process. Java writes the cache when the process exits. `gateway/bin/usher` runs this once after a
+/// build. Code that does not run within the time limit is only missing from the cache.
+public final class ServiceCacheTraining {
+
+    private static final int ATTEMPTS_MAX = 200;
+    private static final Duration ATTEMPT_PAUSE = Duration.ofMillis(100);
+
+    private ServiceCacheTraining() {}
+
+    /// @param arguments a folder for its files
+    public static void main(String[] arguments) throws IOException, GeneralSecurityException, InterruptedException {
+        // As in Usher.main, which runs here only after the first logger is created.
+        System.setProperty("java.util.logging.manager", LoggingSetup.LoggingUntilExit.class.getName());
+        var directory = QuickstartDirectory.open(Path.of(arguments[0]));
+        // So they stay below the ports that Linux gives to outgoing connections, from 32768 on.
+        var ports = IntStream.iterate(10_000, offset -> offset + 100)
+                .limit(100)
+                .mapToObj(QuickstartPorts::new)
+                .filter(candidate -> candidate.firstPortInUse() == null)
+                .findFirst()
+                .orElseThrow();
+        var provisioner = new QuickstartProvisioner(
+                ports, directory, number -> runInThread(QuickstartProcessDefinition.sidecar(directory, number)));
+        QuickstartProcessDefinition.gatewayAndDirectors(ports, directory).forEach(ServiceCacheTraining::runInThread);
+        for (int attempt = 0; attempt < ATTEMPTS_MAX && !provisioner.advance(); attempt++) {
+            Thread.sleep(ATTEMPT_PAUSE);
+        }
+        Usher.main(new String[] {"validate", directory.gatewayConfigFile().toString()});
+    }
+
+    private static void runInThread(QuickstartProcessDefinition definition) {
+        var arguments = definition.arguments();
+        Thread.ofPlatform().daemon().name(definition.name()).start(() -> {
+            if (arguments.getFirst().equals("director")) {
+                runDirector(arguments.subList(1, arguments.size()).toArray(String[]::new));
+            } else {
+                Usher.main(arguments.toArray(String[]::new));
+            }
+        });
+    }
+
+    private static void runDirector(String[] arguments) {
+        try {
+            SampleDirector.main(arguments);
+        } catch (IOException | InterruptedException e) {
+            throw new IllegalStateException("sample Director", e);
+        }
+    }
+}
