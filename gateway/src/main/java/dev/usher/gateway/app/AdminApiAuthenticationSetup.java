@@ -42,48 +42,34 @@ final class AdminApiAuthenticationSetup implements AutoCloseable {
     /// Whether the first user could not be loaded, as the store was unreachable.
     private volatile boolean firstUserPending;
 
-    private AdminApiAuthenticationSetup(
+    /// @param onFirstUserCreated gets the first user's e-mail address and password when it is created, and
+    /// never again
+    /// @throws UncheckedIOException naming the first user's file when it cannot be read or written
+    AdminApiAuthenticationSetup(
             GatewayConfiguration configuration,
-            FirstUserSetup.@Nullable PasswordHashStore firstUser,
             @Nullable StoreComponents storeComponents,
             Ticker ticker,
-            BiConsumer<String, String> onFirstUserCreated)
-            throws IOException {
+            BiConsumer<String, String> onFirstUserCreated) {
         var settings = configuration.admin();
         // Without a store sessions end with this process.
         var sessions = storeComponents == null
                 ? new InMemoryLoginSessions(settings.sessions(), ticker)
                 : new DatabaseLoginSessions(storeComponents.store(), settings.sessions(), ticker);
-        this.firstUser = firstUser;
+        var store = configuration.store();
+        this.firstUser =
+                store == null || storeComponents == null ? null : firstUser(configuration, store, storeComponents);
         this.onFirstUserCreated = onFirstUserCreated;
-        this.logins = new LoginAuthenticator(new OperatorAccounts(loadUsers(settings)), sessions);
+        try {
+            this.logins = new LoginAuthenticator(new OperatorAccounts(loadUsers(settings)), sessions);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         this.apiTokens = new ApiTokenAuthenticator(settings.apiTokens());
         this.trustedProxies = IpAllowList.of(settings.trustedProxies());
         if (firstUser == null
                 && settings.users().isEmpty()
                 && settings.apiTokens().isEmpty()) {
             LOG.log(Level.INFO, "nobody can log in: the console and commands need admin.users or admin.api_tokens");
-        }
-    }
-
-    /// @param onFirstUserCreated gets the first user's e-mail address and password when it is created, and
-    /// never again
-    /// @throws UncheckedIOException naming the first user's file when it cannot be read or written
-    static AdminApiAuthenticationSetup of(
-            GatewayConfiguration configuration,
-            @Nullable StoreComponents storeComponents,
-            Ticker ticker,
-            BiConsumer<String, String> onFirstUserCreated) {
-        try {
-            var store = configuration.store();
-            return new AdminApiAuthenticationSetup(
-                    configuration,
-                    store == null || storeComponents == null ? null : firstUser(configuration, store, storeComponents),
-                    storeComponents,
-                    ticker,
-                    onFirstUserCreated);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 

@@ -26,7 +26,7 @@ final class AdminBuilder {
     /// Loads the certificate of the management API.
     AdminBuilder(StartupContext context) throws CertificateLoadException {
         this.context = context;
-        this.server = AdminServerLifecycle.of(
+        this.server = new AdminServerLifecycle(
                 context.configuration(), context.startupSockets().sockets());
         context.onStop(server::close);
     }

@@ -1,6 +1,5 @@
 package dev.usher.gateway.app;
 
-import dev.usher.foundation.address.HostAndPort;
 import dev.usher.gateway.app.process.EventLoopFactory;
 import dev.usher.gateway.app.process.SystemInstantSource;
 import dev.usher.gateway.app.reload.CertificateReloader;
@@ -17,7 +16,6 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Starts and stops the listeners of the management API and the metrics, on an event loop of their own, and
@@ -31,40 +29,27 @@ final class AdminServerLifecycle implements AutoCloseable {
     private final @Nullable ReloadableCertificates certificates;
     private volatile @Nullable AdminServer server;
 
-    private AdminServerLifecycle(
-            AdminServerBinding admin,
-            @Nullable AdminServerBinding metrics,
-            @Nullable ReloadableCertificates certificates,
-            ServerSockets sockets) {
-        var addresses = Stream.concat(Stream.of(admin), Stream.ofNullable(metrics))
-                .map(binding -> new HostAndPort(binding.host(), binding.port()))
-                .toList();
-        this.vertx = EventLoopFactory.forManagementApi(sockets, addresses);
-        this.admin = admin;
-        this.metrics = metrics;
-        this.certificates = certificates;
-    }
-
     /// Loads the certificate; binds nothing yet.
     ///
     /// @throws CertificateLoadException with everything that is wrong with its files
-    static AdminServerLifecycle of(GatewayConfiguration configuration, ServerSockets sockets)
-            throws CertificateLoadException {
+    AdminServerLifecycle(GatewayConfiguration configuration, ServerSockets sockets) throws CertificateLoadException {
         var address = configuration.admin().address();
         var metricsAddress = configuration.metricsAddress();
-        var metrics = metricsAddress == null
+        this.metrics = metricsAddress == null
                 ? null
                 : AdminServerBinding.plainHttp(metricsAddress.host(), metricsAddress.port());
         var tls = configuration.admin().tls();
         if (tls == null) {
-            return new AdminServerLifecycle(
-                    AdminServerBinding.plainHttp(address.host(), address.port()), metrics, null, sockets);
+            this.certificates = null;
+            this.admin = AdminServerBinding.plainHttp(address.host(), address.port());
+        } else {
+            this.certificates = ReloadableCertificates.open(
+                    new ListenerTlsSettings(List.of(tls), MinVersion.TLS_1_2), SystemInstantSource.INSTANCE);
+            this.admin = new AdminServerBinding(
+                    address.host(), address.port(), new AdminServerBinding.Tls(tls.certificate(), tls.key()));
         }
-        var certificates = ReloadableCertificates.open(
-                new ListenerTlsSettings(List.of(tls), MinVersion.TLS_1_2), SystemInstantSource.INSTANCE);
-        var binding = new AdminServerBinding(
-                address.host(), address.port(), new AdminServerBinding.Tls(tls.certificate(), tls.key()));
-        return new AdminServerLifecycle(binding, metrics, certificates, sockets);
+        this.vertx = EventLoopFactory.forManagementApi(
+                sockets, metricsAddress == null ? List.of(address) : List.of(address, metricsAddress));
     }
 
     /// Starts listening; returns once it does.

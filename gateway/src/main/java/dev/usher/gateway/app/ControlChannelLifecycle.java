@@ -62,7 +62,11 @@ final class ControlChannelLifecycle implements AutoCloseable {
     private final ProblemMemory problems = new ProblemMemory();
     private boolean closed;
 
-    private ControlChannelLifecycle(
+    /// Loads the certificate authority from the store, and the channel's TLS certificate.
+    ///
+    /// @param storeComponents null without a store; then there is no control channel either
+    /// @throws CertificateLoadException when the certificate cannot be used
+    ControlChannelLifecycle(
             GatewayConfiguration configuration,
             @Nullable StoreComponents storeComponents,
             SidecarDrainTargets drainTargets,
@@ -81,24 +85,9 @@ final class ControlChannelLifecycle implements AutoCloseable {
                         new ListenerTlsSettings(List.of(settings.tls()), MinVersion.TLS_1_2),
                         SystemInstantSource.INSTANCE);
         this.servedClusters = ServedClusters.declared(configuration.clusters(), Set.of());
-    }
-
-    /// Loads the certificate authority from the store, and the channel's TLS certificate.
-    ///
-    /// @param storeComponents null without a store; then there is no control channel either
-    /// @throws CertificateLoadException when the certificate cannot be used
-    static ControlChannelLifecycle of(
-            GatewayConfiguration configuration,
-            @Nullable StoreComponents storeComponents,
-            SidecarDrainTargets drainTargets,
-            StartupSockets startupSockets,
-            Ticker ticker)
-            throws CertificateLoadException {
-        var control = new ControlChannelLifecycle(configuration, storeComponents, drainTargets, startupSockets, ticker);
-        if (configuration.control() != null) {
-            control.loadAuthority();
+        if (settings != null) {
+            loadAuthority();
         }
-        return control;
     }
 
     /// Transport security between this gateway and the sidecars of `cluster`; null while no keys can be

@@ -57,7 +57,7 @@ final class ControlPlaneBuilder {
         this.publisher = new SnapshotPublisher(clusterStates, context.snapshots());
         this.holds = new DirectorHolds(clusterStates, stored == null ? null : stored.store(), ticker);
         this.channel =
-                ControlChannelLifecycle.of(context.configuration(), stored, holds, context.startupSockets(), ticker);
+                new ControlChannelLifecycle(context.configuration(), stored, holds, context.startupSockets(), ticker);
         context.onStop(channel::close);
     }
 

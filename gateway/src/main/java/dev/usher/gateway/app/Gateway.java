@@ -86,7 +86,7 @@ final class Gateway {
         this.data = dataBuilder.build(EventLoopFactory.dataPlaneLoops(vertx, startupSockets.sockets()));
         // After all certificates, as it may show a first user's password once.
         this.operatorAccess =
-                AdminApiAuthenticationSetup.of(configuration, storeComponents, ticker, options.onFirstUserCreated());
+                new AdminApiAuthenticationSetup(configuration, storeComponents, ticker, options.onFirstUserCreated());
         stops.push(operatorAccess::close);
         this.control = controlBuilder.build(
                 data,

@@ -101,7 +101,7 @@ class AdminApiAuthenticationSetupTest {
     }
 
     private AdminApiAuthenticationSetup start(GatewayConfiguration configuration) {
-        return AdminApiAuthenticationSetup.of(
+        return new AdminApiAuthenticationSetup(
                 configuration, storeComponents, Ticker.system(), (_, password) -> passwords.add(password));
     }
 

@@ -50,7 +50,7 @@ class ControlChannelLifecycleIT {
                 store.store, SecretEncryptor.of(SecretEncryptor.newKey()), copy, false, Ticker.system());
         var configuration = declaring(8080);
         this.clusterStates = new ClusterStateTracker(configuration.clusters(), Ticker.system());
-        this.control = ControlChannelLifecycle.of(
+        this.control = new ControlChannelLifecycle(
                 configuration,
                 storeComponents,
                 new DirectorHolds(new ClusterStateTracker(List.of(), Ticker.system()), null, Ticker.system()),

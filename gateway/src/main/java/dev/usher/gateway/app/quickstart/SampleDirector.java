@@ -7,6 +7,7 @@ import io.vertx.core.http.Http2Settings;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.net.impl.ConnectionBase;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -22,13 +23,14 @@ import java.util.concurrent.CountDownLatch;
 ///
 /// On a second port it counts syslog messages: see [SampleSyslogReceiver].
 ///
-/// Three of them run beside a gateway, so each has a single event loop.
+/// Three of them run beside a gateway, so each has a single event loop. It starts with 0.9 s of CPU time and 71 MiB.
+/// The start-up cache of the services would save little of that time, and double the memory.
 ///
 /// *Thread-safe: connections are confined to the event loop.*
 public final class SampleDirector implements AutoCloseable {
 
     private static final String LOOPBACK = "127.0.0.1";
-    private static final int CONNECTIONS_MAX = 2000;
+    static final int CONNECTIONS_MAX = 2000;
     private static final int STREAMS_MAX = 1000;
     private static final int HEAD_BYTES_MAX = 64 * 1024;
     private static final int WEB_SOCKET_FRAME_BYTES_MAX = 8 << 20;
@@ -118,7 +120,8 @@ public final class SampleDirector implements AutoCloseable {
     }
 
     private void limitConnections(HttpConnection connection) {
-        connection.closeHandler(_ -> connections--);
+        // The connection's own close handler is not called once it has become a WebSocket.
+        ((ConnectionBase) connection).channel().closeFuture().addListener(_ -> connections--);
         if (++connections > CONNECTIONS_MAX) {
             connection.close();
         }

@@ -105,7 +105,8 @@ final class SampleRequestHandler implements Handler<HttpServerRequest> {
         request.response()
                 .putHeader("Content-Type", contentType)
                 .putHeader("Content-Length", Integer.toString(body.length()))
-                .end(body);
+                // With HTTP/2, Vert.x would send the body in answer to HEAD.
+                .end(request.method().equals(HttpMethod.HEAD) ? Buffer.buffer() : body);
     }
 
     private void serveWebSocket(ServerWebSocket socket) {

@@ -13,6 +13,10 @@ import org.junit.jupiter.api.Test;
 
 class SampleDirectorIT {
 
+    private static final String HELLO =
+            "GET /hello HTTP/1.1\r\nHost: a\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n"
+                    + "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n";
+
     private SampleDirector director;
 
     @BeforeEach
@@ -93,12 +97,18 @@ class SampleDirectorIT {
 
     @Test
     void closesTheHelloWebSocketOfAClientThatAnswersNoCloseFrame() throws IOException {
-        var response = sendRequests("GET /hello HTTP/1.1\r\nHost: a\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n"
-                + "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n");
+        var response = sendRequests(HELLO);
 
         assertThat(response)
                 .startsWith("HTTP/1.1 101")
                 .contains("X-Director: director-1", "{\"director\":\"director-1\"}\n");
+    }
+
+    @Test
+    void closedWebSocketsDoNotCountTowardsTheLimitOfConnections() throws IOException {
+        for (int i = 0; i <= SampleDirector.CONNECTIONS_MAX; i++) {
+            assertThat(sendRequests(HELLO)).startsWith("HTTP/1.1 101");
+        }
     }
 
     private Socket connect() throws IOException {

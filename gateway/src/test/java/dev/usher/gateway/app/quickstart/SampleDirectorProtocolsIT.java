@@ -70,6 +70,14 @@ class SampleDirectorProtocolsIT {
     }
 
     @Test
+    void answersHeadWithoutABody() throws Exception {
+        var body = await(client.request(HttpMethod.HEAD, director.port(), "127.0.0.1", "/")
+                .compose(request -> request.send().compose(HttpClientResponse::body)));
+
+        assertThat(body.length()).isZero();
+    }
+
+    @Test
     void countsLogRecordsOfGrpcAndHttp() throws Exception {
         var grpc = await(send(LOGS_SERVICE, "application/grpc", "", grpcFrame(0, THREE_RECORDS)));
         var compressedGrpc = await(send(LOGS_SERVICE, "application/grpc+proto", "", grpcFrame(1, gzip(THREE_RECORDS))));
