@@ -30,7 +30,7 @@ import java.util.concurrent.CountDownLatch;
 public final class SampleDirector implements AutoCloseable {
 
     private static final String LOOPBACK = "127.0.0.1";
-    static final int CONNECTIONS_MAX = 2000;
+    private static final int CONNECTIONS_MAX = 2000;
     private static final int STREAMS_MAX = 1000;
     private static final int HEAD_BYTES_MAX = 64 * 1024;
     private static final int WEB_SOCKET_FRAME_BYTES_MAX = 8 << 20;
@@ -47,15 +47,15 @@ public final class SampleDirector implements AutoCloseable {
     private int connections;
 
     SampleDirector(String name, int port) {
-        this(name, LOOPBACK, port);
+        this(name, LOOPBACK, port, CONNECTIONS_MAX);
     }
 
     /// Returns once it listens.
-    private SampleDirector(String name, String address, int port) {
+    SampleDirector(String name, String address, int port, int connectionsMax) {
         this.name = name;
         this.address = InetAddress.ofLiteral(address);
         this.server = vertx.createHttpServer(serverOptions())
-                .connectionHandler(this::limitConnections)
+                .connectionHandler(connection -> limitConnections(connection, connectionsMax))
                 .requestHandler(new SampleRequestHandler(vertx, name, counters))
                 .listen(port, this.address.getHostAddress())
                 .await();
@@ -76,7 +76,8 @@ public final class SampleDirector implements AutoCloseable {
         }
         int colon = args[1].lastIndexOf(':');
         var address = colon < 0 ? LOOPBACK : args[1].substring(0, colon);
-        try (var director = new SampleDirector(args[0], address, Integer.parseInt(args[1].substring(colon + 1)));
+        int port = Integer.parseInt(args[1].substring(colon + 1));
+        try (var director = new SampleDirector(args[0], address, port, CONNECTIONS_MAX);
                 var _ = args.length == 4 ? SampleSyslogReceiver.start(director, Integer.parseInt(args[3])) : null) {
             System.out.println(args[0] + ": listening on " + address + ":" + director.port());
             if (folder != null) {
@@ -119,10 +120,10 @@ public final class SampleDirector implements AutoCloseable {
                 .setWebSocketClosingTimeout(0);
     }
 
-    private void limitConnections(HttpConnection connection) {
+    private void limitConnections(HttpConnection connection, int connectionsMax) {
         // The connection's own close handler is not called once it has become a WebSocket.
         ((ConnectionBase) connection).channel().closeFuture().addListener(_ -> connections--);
-        if (++connections > CONNECTIONS_MAX) {
+        if (++connections > connectionsMax) {
             connection.close();
         }
     }

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class SampleDirectorIT {
 
+    private static final int CONNECTIONS_MAX = 8;
     private static final String HELLO =
             "GET /hello HTTP/1.1\r\nHost: a\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n"
                     + "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n";
@@ -21,7 +22,7 @@ class SampleDirectorIT {
 
     @BeforeEach
     void start() {
-        director = new SampleDirector("director-1", 0);
+        director = new SampleDirector("director-1", "127.0.0.1", 0, CONNECTIONS_MAX);
     }
 
     @AfterEach
@@ -106,7 +107,7 @@ class SampleDirectorIT {
 
     @Test
     void closedWebSocketsDoNotCountTowardsTheLimitOfConnections() throws IOException {
-        for (int i = 0; i <= SampleDirector.CONNECTIONS_MAX; i++) {
+        for (int i = 0; i <= CONNECTIONS_MAX; i++) {
             assertThat(sendRequests(HELLO)).startsWith("HTTP/1.1 101");
         }
     }
