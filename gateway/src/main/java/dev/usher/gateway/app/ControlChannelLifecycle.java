@@ -3,6 +3,10 @@ package dev.usher.gateway.app;
 import dev.usher.foundation.log.ProblemMemory;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.app.process.EventLoopFactory;
+import dev.usher.gateway.app.process.StartupSockets;
+import dev.usher.gateway.app.process.SystemInstantSource;
+import dev.usher.gateway.app.reload.CertificateReloader;
 import dev.usher.gateway.control.certificate.CertificateAuthority;
 import dev.usher.gateway.control.channel.ControlChannelDependencies;
 import dev.usher.gateway.control.channel.ControlChannelServer;
@@ -11,6 +15,7 @@ import dev.usher.gateway.control.channel.ServedClusters;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.ClusterTlsValidator;
 import dev.usher.gateway.control.cluster.SidecarDrainTargets;
+import dev.usher.gateway.control.reconcile.StoreComponents;
 import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.config.GatewayConfiguration;
@@ -57,7 +62,11 @@ final class ControlChannelLifecycle implements AutoCloseable {
     private final ProblemMemory problems = new ProblemMemory();
     private boolean closed;
 
-    private ControlChannelLifecycle(
+    /// Loads the certificate authority from the store, and the channel's TLS certificate.
+    ///
+    /// @param storeComponents null without a store; then there is no control channel either
+    /// @throws CertificateLoadException when the certificate cannot be used
+    ControlChannelLifecycle(
             GatewayConfiguration configuration,
             @Nullable StoreComponents storeComponents,
             SidecarDrainTargets drainTargets,
@@ -76,24 +85,9 @@ final class ControlChannelLifecycle implements AutoCloseable {
                         new ListenerTlsSettings(List.of(settings.tls()), MinVersion.TLS_1_2),
                         SystemInstantSource.INSTANCE);
         this.servedClusters = ServedClusters.declared(configuration.clusters(), Set.of());
-    }
-
-    /// Loads the certificate authority from the store, and the channel's TLS certificate.
-    ///
-    /// @param storeComponents null without a store; then there is no control channel either
-    /// @throws CertificateLoadException when the certificate cannot be used
-    static ControlChannelLifecycle of(
-            GatewayConfiguration configuration,
-            @Nullable StoreComponents storeComponents,
-            SidecarDrainTargets drainTargets,
-            StartupSockets startupSockets,
-            Ticker ticker)
-            throws CertificateLoadException {
-        var control = new ControlChannelLifecycle(configuration, storeComponents, drainTargets, startupSockets, ticker);
-        if (configuration.control() != null) {
-            control.loadAuthority();
+        if (settings != null) {
+            loadAuthority();
         }
-        return control;
     }
 
     /// Transport security between this gateway and the sidecars of `cluster`; null while no keys can be

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.FakeTicker;
 import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.app.process.StartupSockets;
 import dev.usher.gateway.control.channel.ServedClusters;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.DirectorHolds;
+import dev.usher.gateway.control.reconcile.InterruptibleStore;
+import dev.usher.gateway.control.reconcile.StoreComponents;
 import dev.usher.gateway.control.store.SecretEncryptor;
 import dev.usher.gateway.control.store.StoreCopyFile;
 import dev.usher.gateway.core.config.GatewayConfiguration;
@@ -47,7 +50,7 @@ class ControlChannelLifecycleIT {
                 store.store, SecretEncryptor.of(SecretEncryptor.newKey()), copy, false, Ticker.system());
         var configuration = declaring(8080);
         this.clusterStates = new ClusterStateTracker(configuration.clusters(), Ticker.system());
-        this.control = ControlChannelLifecycle.of(
+        this.control = new ControlChannelLifecycle(
                 configuration,
                 storeComponents,
                 new DirectorHolds(new ClusterStateTracker(List.of(), Ticker.system()), null, Ticker.system()),

@@ -6,7 +6,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -14,24 +13,20 @@ import org.junit.jupiter.api.Test;
 
 class SampleDirectorIT {
 
+    private static final int CONNECTIONS_MAX = 8;
+    private static final String HELLO =
+            "GET /hello HTTP/1.1\r\nHost: a\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n"
+                    + "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n";
+
     private SampleDirector director;
 
     @BeforeEach
-    void start() throws IOException {
-        director = new SampleDirector("director-1", 0);
-        Thread.ofVirtual().start(() -> {
-            try {
-                director.serve();
-            } catch (SocketException _) {
-                // Closed by the test.
-            } catch (IOException | InterruptedException e) {
-                throw new IllegalStateException(e);
-            }
-        });
+    void start() {
+        director = new SampleDirector("director-1", "127.0.0.1", 0, CONNECTIONS_MAX);
     }
 
     @AfterEach
-    void stop() throws IOException {
+    void stop() {
         director.close();
     }
 
@@ -98,7 +93,23 @@ class SampleDirectorIT {
         assertThat(sendRequests("POST / HTTP/1.1\r\nContent-Length: x\r\n\r\n")).startsWith("HTTP/1.1 400");
         assertThat(sendRequests("POST / HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\nzz\r\n"))
                 .startsWith("HTTP/1.1 400");
-        assertThat(sendRequests("hello\r\n\r\n")).startsWith("HTTP/1.1 400");
+        assertThat(sendRequests("hello\r\n\r\n")).startsWith("HTTP/1.0 400");
+    }
+
+    @Test
+    void closesTheHelloWebSocketOfAClientThatAnswersNoCloseFrame() throws IOException {
+        var response = sendRequests(HELLO);
+
+        assertThat(response)
+                .startsWith("HTTP/1.1 101")
+                .contains("X-Director: director-1", "{\"director\":\"director-1\"}\n");
+    }
+
+    @Test
+    void closedWebSocketsDoNotCountTowardsTheLimitOfConnections() throws IOException {
+        for (int i = 0; i <= CONNECTIONS_MAX; i++) {
+            assertThat(sendRequests(HELLO)).startsWith("HTTP/1.1 101");
+        }
     }
 
     private Socket connect() throws IOException {
