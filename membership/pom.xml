@@ -45,7 +45,6 @@
       <!-- Creates test certificates; the sidecar itself only needs the JDK. -->
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 

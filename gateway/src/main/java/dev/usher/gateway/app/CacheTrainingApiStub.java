@@ -6,7 +6,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.app.certificate.CertificateGenerator;
+import dev.usher.gateway.control.certificate.CertificateGenerator;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;

@@ -2,11 +2,11 @@ package dev.usher.gateway.app;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.usher.foundation.pem.Pem;
 import dev.usher.gateway.control.store.EncryptionKeyLoader;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
 import dev.usher.membership.config.SidecarSettings;
-import dev.usher.membership.mesh.PemBlocks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +54,7 @@ final class PathCheck {
 
     private static boolean hasCertificate(Path file) {
         try (var in = Files.newInputStream(file)) {
-            return !PemBlocks.decodeAll(PemBlocks.CERTIFICATE, new String(in.readNBytes(PEM_BYTES_MAX), US_ASCII))
+            return !Pem.decodeAll(Pem.CERTIFICATE, new String(in.readNBytes(PEM_BYTES_MAX), US_ASCII))
                     .isEmpty();
         } catch (IOException | IllegalArgumentException _) {
             return false;

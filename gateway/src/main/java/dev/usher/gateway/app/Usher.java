@@ -5,6 +5,7 @@ import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeText;
 import dev.usher.foundation.configreader.ConfigException;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.app.cli.ApiCommand;
+import dev.usher.gateway.app.cli.ApiVerbs;
 import dev.usher.gateway.app.cli.CommandEnvironment;
 import dev.usher.gateway.app.cli.CommandErrors;
 import dev.usher.gateway.app.cli.CompletionCandidates;
@@ -101,8 +102,7 @@ public final class Usher implements Runnable, CommandEnvironment.Provider {
                 new TokenCommand(),
                 new HashPasswordCommand(context),
                 new VersionCommand());
-        var all =
-                Stream.<Object>concat(local.stream(), ApiCommand.all().stream()).toList();
+        var all = Stream.<Object>concat(local.stream(), ApiVerbs.all().stream()).toList();
         all.stream()
                 .filter(verb -> arguments.length > 0
                         && verb.getClass().getAnnotation(Command.class).name().equals(arguments[0]))

@@ -2,11 +2,11 @@ package dev.usher.gateway.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.pem.Pem;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.app.cli.CommandEnvironment;
 import dev.usher.gateway.app.cli.Terminal;
 import dev.usher.gateway.core.config.GatewayConfiguration;
-import dev.usher.gateway.core.config.PemCertificates;
 import dev.usher.gateway.core.config.StoreSettings;
 import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.Permission;
@@ -285,9 +285,8 @@ class UsherTest {
         assertThat(usher("certificate", "server", "edge", "--host", "a.example", "10.0.0.1", dir))
                 .isZero();
 
-        var authority = PemCertificates.parse(Files.readString(folder.resolve("ca.crt")))
-                .getFirst();
-        var chain = PemCertificates.parse(Files.readString(folder.resolve("edge.crt")));
+        var authority = Pem.parse(Files.readString(folder.resolve("ca.crt"))).getFirst();
+        var chain = Pem.parse(Files.readString(folder.resolve("edge.crt")));
         chain.getFirst().verify(authority.getPublicKey());
         assertThat(chain).endsWith(authority);
         assertThat(chain.getFirst().getNotAfter()).isEqualTo(authority.getNotAfter());

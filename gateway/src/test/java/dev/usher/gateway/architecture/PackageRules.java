@@ -153,6 +153,8 @@ record PackageRules(String root) {
             Map.entry("foundation.configreader", List.of()),
             Map.entry("foundation.probe", List.of("foundation.time")),
             Map.entry("foundation.files", List.of()),
+            Map.entry("foundation.pem", List.of()),
+            Map.entry("foundation.crypto", List.of()),
             Map.entry("foundation.systemd", List.of()),
             Map.entry(
                     "membership.config",
@@ -184,7 +186,8 @@ record PackageRules(String root) {
             Map.entry("membership.app", List.of("membership", "foundation")));
 
     /// Packages that every other one may import.
-    private static final List<String> IMPORTED_EVERYWHERE = List.of("foundation.address", "foundation.log");
+    private static final List<String> IMPORTED_EVERYWHERE =
+            List.of("foundation.address", "foundation.log", "foundation.pem", "foundation.crypto");
 
     private static final Map<String, List<String>> LIBRARY_IMPORTERS = Map.ofEntries(
             Map.entry("com.cronutils", List.of("gateway.core.config")),
@@ -196,7 +199,7 @@ record PackageRules(String root) {
             Map.entry("org.sqlite", List.of("gateway.control.store.sql")),
             Map.entry("org.postgresql", List.of("gateway.control.store.sql")),
             Map.entry("com.fasterxml.jackson", List.of("foundation.configreader")),
-            Map.entry("org.snakeyaml", List.of("foundation.configreader")),
+            Map.entry("org.snakeyaml", List.of("foundation.configreader", "gateway.app.cli")),
             Map.entry("io.micrometer", List.of("gateway.data.observability", "gateway.app")),
             Map.entry("io.prometheus", List.of("gateway.data.observability", "gateway.app")),
             Map.entry("io.opentelemetry", List.of("gateway.data.tracing")),

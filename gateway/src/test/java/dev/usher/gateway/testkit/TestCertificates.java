@@ -1,7 +1,7 @@
 package dev.usher.gateway.testkit;
 
+import dev.usher.foundation.pem.Pem;
 import dev.usher.gateway.core.snapshot.DirectorCertificateVerifier;
-import dev.usher.membership.mesh.PemBlocks;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -148,7 +148,7 @@ public final class TestCertificates {
     /// certificate of this authority.
     public SSLContext serverContext(IssuedCertificate issued) {
         try {
-            var pkcs8 = PemBlocks.decodeAll(PemBlocks.PRIVATE_KEY, Files.readString(issued.key()))
+            var pkcs8 = Pem.decodeAll(Pem.PRIVATE_KEY, Files.readString(issued.key()))
                     .getFirst();
             var store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);

@@ -5,6 +5,7 @@ import static dev.usher.gateway.upgrade.RecordedInstallation.POSTGRESQL;
 import static dev.usher.gateway.upgrade.RecordedInstallation.SQLITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.pem.Pem;
 import dev.usher.foundation.time.Eventually;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.certificate.CertificateAuthority;
@@ -12,7 +13,6 @@ import dev.usher.gateway.control.certificate.SidecarAccessDecision;
 import dev.usher.gateway.control.store.EncryptionKeyLoader;
 import dev.usher.gateway.control.store.sql.SqlStore;
 import dev.usher.gateway.core.config.GatewayConfiguration;
-import dev.usher.gateway.core.config.PemCertificates;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.testkit.Release;
@@ -107,7 +107,7 @@ class ReleasedStoresIT {
                 .store());
         var encryptor = EncryptionKeyLoader.load(settings);
         var identity = Files.readString(folder.resolve("sidecars/m-1/identity.pem"));
-        var sidecar = PemCertificates.parse(identity.substring(identity.indexOf("-----BEGIN CERTIFICATE")))
+        var sidecar = Pem.parse(identity.substring(identity.indexOf("-----BEGIN CERTIFICATE")))
                 .getFirst();
 
         try (var store = SqlStore.open(settings.databaseLocation(), Ticker.system())) {

@@ -1,10 +1,10 @@
 package dev.usher.membership.channel;
 
 import dev.usher.foundation.log.ProblemMemory;
+import dev.usher.foundation.pem.Pem;
 import dev.usher.foundation.time.Backoff;
 import dev.usher.foundation.time.Timers.ScheduledTask;
 import dev.usher.membership.channel.SidecarIdentityFile.StoredIdentity;
-import dev.usher.membership.mesh.PemBlocks;
 import dev.usher.membership.protocol.proto.Ack;
 import dev.usher.membership.protocol.proto.FromGateway;
 import dev.usher.membership.protocol.proto.FromSidecar;
@@ -23,7 +23,6 @@ import io.vertx.grpc.client.GrpcClientResponse;
 import io.vertx.grpc.common.GrpcStatus;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.security.cert.CertificateEncodingException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -371,27 +370,14 @@ final class ControlStreamClient {
                 .setHttp2KeepAliveTimeout(0);
         options.setSslHandshakeTimeout(HANDSHAKE_TIMEOUT.toMillis()).setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS);
         if (identity != null) {
-            options.setKeyCertOptions(keyCertOptions(identity));
+            options.setKeyCertOptions(new PemKeyCertOptions()
+                    .addCertValue(Buffer.buffer(Pem.format(identity.chain())))
+                    .addKeyValue(Buffer.buffer(Pem.format(identity.key()))));
         }
         return GrpcClient.builder(controlChannel.vertx())
                 .with(new GrpcClientOptions().setMaxMessageSize(MESSAGE_BYTES_MAX))
                 .with(options)
                 .withAddressResolver(GatewayAddressChooser.RESOLVER)
                 .build();
-    }
-
-    private static PemKeyCertOptions keyCertOptions(SidecarIdentity identity) {
-        var chain = new StringBuilder();
-        try {
-            for (var certificate : identity.chain()) {
-                chain.append(PemBlocks.encode(PemBlocks.CERTIFICATE, certificate.getEncoded()));
-            }
-        } catch (CertificateEncodingException impossible) {
-            throw new IllegalStateException(impossible);
-        }
-        return new PemKeyCertOptions()
-                .addCertValue(Buffer.buffer(chain.toString()))
-                .addKeyValue(Buffer.buffer(
-                        PemBlocks.encode(PemBlocks.PRIVATE_KEY, identity.key().getEncoded())));
     }
 }

@@ -1,6 +1,8 @@
 package dev.usher.membership.channel;
 
 import com.google.protobuf.ByteString;
+import dev.usher.foundation.crypto.Signatures;
+import dev.usher.foundation.pem.Pem;
 import dev.usher.membership.channel.SidecarIdentityFile.StoredIdentity;
 import dev.usher.membership.protocol.proto.EnrolReply;
 import dev.usher.membership.protocol.proto.EnrolRequest;
@@ -11,7 +13,6 @@ import io.vertx.grpc.common.GrpcStatus;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.security.Signature;
 import java.util.concurrent.TimeUnit;
 
 /// gRPC call that exchanges an enrolment key, or an expiring certificate, for a new certificate.
@@ -59,14 +60,12 @@ record EnrolmentCall(String director, KeyPair keyPair, String enrolmentKey) {
     }
 
     private EnrolRequest message() throws GeneralSecurityException {
-        var signature = Signature.getInstance("SHA256withECDSA");
-        signature.initSign(keyPair.getPrivate());
-        signature.update(("usher-enrol:" + director + ":" + enrolmentKey).getBytes(StandardCharsets.UTF_8));
+        var text = ("usher-enrol:" + director + ":" + enrolmentKey).getBytes(StandardCharsets.UTF_8);
         return EnrolRequest.newBuilder()
                 .setDirector(director)
                 .setKey(enrolmentKey)
                 .setPublicKey(ByteString.copyFrom(keyPair.getPublic().getEncoded()))
-                .setProof(ByteString.copyFrom(signature.sign()))
+                .setProof(ByteString.copyFrom(Signatures.sign(keyPair.getPrivate(), text)))
                 .build();
     }
 
@@ -75,7 +74,7 @@ record EnrolmentCall(String director, KeyPair keyPair, String enrolmentKey) {
             var encoded = reply.getCertificateList().stream()
                     .map(ByteString::toByteArray)
                     .toList();
-            var chain = SidecarIdentityFile.certificates(encoded);
+            var chain = Pem.certificates(encoded);
             if (chain.isEmpty() || !chain.getFirst().getPublicKey().equals(keyPair.getPublic())) {
                 return Future.failedFuture(
                         new GeneralSecurityException("the gateway sent a certificate for another key"));

@@ -13,7 +13,6 @@ import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.internal.ContextInternal;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -194,15 +193,8 @@ public final class GrpcControlChannelClient implements ControlChannelClient {
     }
 
     private @Nullable String unusedKey(StoredIdentity storedIdentity) {
-        var configuredKey = settings.enrolmentKey();
-        try {
-            return configuredKey == null
-                            || SidecarIdentityFile.digest(configuredKey).equals(storedIdentity.usedKeyDigest())
-                    ? null
-                    : configuredKey;
-        } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        var key = settings.enrolmentKey();
+        return key == null || SidecarIdentityFile.digest(key).equals(storedIdentity.usedKeyDigest()) ? null : key;
     }
 
     private void useIdentity(SidecarIdentity newIdentity) {

@@ -1,8 +1,9 @@
 package dev.usher.membership.channel;
 
+import dev.usher.foundation.crypto.Sha256;
+import dev.usher.foundation.crypto.Signatures;
 import dev.usher.foundation.files.DurableFile;
-import dev.usher.membership.mesh.PemBlocks;
-import java.io.ByteArrayInputStream;
+import dev.usher.foundation.pem.Pem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,16 +12,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
-import java.security.MessageDigest;
-import java.security.cert.CertificateFactory;
-import java.security.cert.X509Certificate;
-import java.security.spec.ECGenParameterSpec;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
-import java.util.ArrayList;
-import java.util.HexFormat;
-import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -60,35 +53,29 @@ final class SidecarIdentityFile {
             Files.createDirectories(
                     folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         }
-        var generator = KeyPairGenerator.getInstance("EC");
-        generator.initialize(new ECGenParameterSpec("secp256r1"));
-        var stored = new StoredIdentity(generator.generateKeyPair(), null, null);
+        var stored = new StoredIdentity(Signatures.generateKeys(), null, null);
         write(stored);
         return stored;
     }
 
-    void write(StoredIdentity stored) throws IOException, GeneralSecurityException {
+    void write(StoredIdentity stored) throws IOException {
         var text = new StringBuilder();
         var identity = stored.identity();
         if (identity != null) {
             text.append("estate: ").append(identity.estate()).append('\n');
             text.append("enrolled with: ").append(stored.usedKeyDigest()).append('\n');
         }
-        text.append(PemBlocks.encode(
-                PemBlocks.PRIVATE_KEY, stored.keyPair().getPrivate().getEncoded()));
-        text.append(PemBlocks.encode(
-                PemBlocks.PUBLIC_KEY, stored.keyPair().getPublic().getEncoded()));
+        text.append(Pem.format(stored.keyPair().getPrivate()));
+        text.append(Pem.format(stored.keyPair().getPublic()));
         if (identity != null) {
-            for (var certificate : identity.chain()) {
-                text.append(PemBlocks.encode(PemBlocks.CERTIFICATE, certificate.getEncoded()));
-            }
+            text.append(Pem.format(identity.chain()));
         }
         file.write(text.toString().getBytes(StandardCharsets.US_ASCII));
     }
 
     private StoredIdentity parse(String text) throws IOException, GeneralSecurityException {
-        var privateKeys = PemBlocks.decodeAll(PemBlocks.PRIVATE_KEY, text);
-        var publicKeys = PemBlocks.decodeAll(PemBlocks.PUBLIC_KEY, text);
+        var privateKeys = Pem.decodeAll(Pem.PRIVATE_KEY, text);
+        var publicKeys = Pem.decodeAll(Pem.PUBLIC_KEY, text);
         if (privateKeys.size() != 1 || publicKeys.size() != 1) {
             throw new IOException(
                     file.path() + ": no key pair (expected: one private and one public key, as a sidecar writes them)");
@@ -99,7 +86,7 @@ final class SidecarIdentityFile {
                 factory.generatePrivate(new PKCS8EncodedKeySpec(privateKeys.getFirst())));
         var estate = ESTATE.matcher(text);
         var usedKey = USED_KEY.matcher(text);
-        var chain = certificates(PemBlocks.decodeAll(PemBlocks.CERTIFICATE, text));
+        var chain = Pem.certificates(Pem.decodeAll(Pem.CERTIFICATE, text));
         if (chain.isEmpty() || !estate.find()) {
             return new StoredIdentity(keys, null, null);
         }
@@ -107,17 +94,7 @@ final class SidecarIdentityFile {
         return new StoredIdentity(keys, identity, usedKey.find() ? usedKey.group(1) : null);
     }
 
-    static List<X509Certificate> certificates(List<byte[]> encoded) throws GeneralSecurityException {
-        var factory = CertificateFactory.getInstance("X.509");
-        var chain = new ArrayList<X509Certificate>();
-        for (var bytes : encoded) {
-            chain.add((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(bytes)));
-        }
-        return chain;
-    }
-
-    static String digest(String key) throws GeneralSecurityException {
-        var digest = MessageDigest.getInstance("SHA-256").digest(key.getBytes(StandardCharsets.UTF_8));
-        return "sha256:" + HexFormat.of().formatHex(digest);
+    static String digest(String key) {
+        return Sha256.text(key.getBytes(StandardCharsets.UTF_8));
     }
 }

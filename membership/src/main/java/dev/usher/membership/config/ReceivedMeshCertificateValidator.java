@@ -1,13 +1,12 @@
 package dev.usher.membership.config;
 
+import dev.usher.foundation.pem.Pem;
 import dev.usher.membership.mesh.MeshCredentials;
 import dev.usher.membership.mesh.MeshIdentity;
 import dev.usher.membership.protocol.proto.MeshConfiguration;
-import java.io.ByteArrayInputStream;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -60,8 +59,7 @@ final class ReceivedMeshCertificateValidator {
 
     private static X509Certificate certificate(String field, byte[] bytes) {
         try {
-            var factory = CertificateFactory.getInstance("X.509");
-            return (X509Certificate) factory.generateCertificate(new ByteArrayInputStream(bytes));
+            return Pem.certificate(bytes);
         } catch (CertificateException _) {
             throw new IllegalArgumentException(field + ": " + bytes.length + " bytes (expected: an X.509 certificate)");
         }

@@ -1,5 +1,7 @@
 package dev.usher.membership.mesh;
 
+import dev.usher.foundation.crypto.Signatures;
+import dev.usher.foundation.pem.Pem;
 import dev.usher.foundation.time.Ticker;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
@@ -37,10 +39,9 @@ public record MeshPem(@Nullable MeshCredentials keys, List<Mistake> mistakes) {
     /// @param ca null when all nodes share one key
     public static MeshPem read(String certificate, String privateKey, @Nullable String ca, Ticker ticker) {
         var mistakes = new ArrayList<Mistake>();
-        var chain = parse("certificate", certificate, PemBlocks::certificates, mistakes);
-        var key = parse("private_key", privateKey, PemBlocks::privateKey, mistakes);
-        var caCertificates =
-                ca == null ? List.<X509Certificate>of() : parse("ca", ca, PemBlocks::certificates, mistakes);
+        var chain = parse("certificate", certificate, Pem::parseChain, mistakes);
+        var key = parse("private_key", privateKey, Pem::parsePkcs8Key, mistakes);
+        var caCertificates = ca == null ? List.<X509Certificate>of() : parse("ca", ca, Pem::parseChain, mistakes);
         if (chain == null || key == null || caCertificates == null) {
             return new MeshPem(null, mistakes);
         }
@@ -49,7 +50,7 @@ public record MeshPem(@Nullable MeshCredentials keys, List<Mistake> mistakes) {
         checkValidity("certificate", leaf, now, mistakes);
         checkStrength(leaf, mistakes);
         checkOrder(chain, now, mistakes);
-        if (!RosterEntrySigner.isKeyPair(key, leaf.getPublicKey())) {
+        if (!Signatures.isKeyPair(key, leaf.getPublicKey())) {
             mistakes.add(new Mistake("private_key", "of another certificate (expected: the one that belongs to it)"));
         }
         if (caCertificates.size() > 1) {
@@ -71,7 +72,7 @@ public record MeshPem(@Nullable MeshCredentials keys, List<Mistake> mistakes) {
             return this;
         }
         var all = new ArrayList<>(mistakes);
-        var certificates = parse("also_trusted", alsoTrusted, PemBlocks::certificates, all);
+        var certificates = parse("also_trusted", alsoTrusted, Pem::parseChain, all);
         return new MeshPem(
                 keys == null || certificates == null
                         ? null
@@ -87,10 +88,10 @@ public record MeshPem(@Nullable MeshCredentials keys, List<Mistake> mistakes) {
     public static MeshCredentials keys(
             String certificate, String privateKey, @Nullable String ca, @Nullable String alsoTrusted) {
         return new MeshCredentials(
-                PemBlocks.certificates(certificate),
-                PemBlocks.privateKey(privateKey),
-                ca == null ? null : PemBlocks.certificates(ca).getFirst(),
-                alsoTrusted == null ? List.of() : PemBlocks.certificates(alsoTrusted));
+                Pem.parseChain(certificate),
+                Pem.parsePkcs8Key(privateKey),
+                ca == null ? null : Pem.parseChain(ca).getFirst(),
+                alsoTrusted == null ? List.of() : Pem.parseChain(alsoTrusted));
     }
 
     private static <T> @Nullable T parse(String key, String text, Function<String, T> parser, List<Mistake> mistakes) {

@@ -1,25 +1,23 @@
 package dev.usher.membership.mesh;
 
+import dev.usher.foundation.crypto.JdkTls;
 import dev.usher.foundation.time.Timers;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
-import java.security.GeneralSecurityException;
 import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509KeyManager;
 import org.jspecify.annotations.Nullable;
 
@@ -41,13 +39,7 @@ final class MeshTlsHandshaker {
     private record Credentials(SSLContext context, MeshTrust trust) {
 
         static Credentials of(MeshCredentials keys, MeshTrust trust) {
-            try {
-                var context = SSLContext.getInstance("TLSv1.3");
-                context.init(new KeyManager[] {new OwnKey(keys)}, new TrustManager[] {trust}, null);
-                return new Credentials(context, trust);
-            } catch (GeneralSecurityException e) {
-                throw new IllegalStateException(e);
-            }
+            return new Credentials(JdkTls.context(new OwnKey(keys), trust), trust);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.usher.membership.mesh;
 
+import dev.usher.foundation.pem.Pem;
 import dev.usher.foundation.time.Ticker;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
@@ -8,7 +9,6 @@ import java.security.cert.CertPathValidator;
 import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertPathValidatorException.BasicReason;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.PKIXParameters;
 import java.security.cert.TrustAnchor;
 import java.security.cert.X509Certificate;
@@ -107,8 +107,8 @@ final class MeshTrust extends X509ExtendedTrustManager {
             var parameters = new PKIXParameters(Set.of(new TrustAnchor(ca, null)));
             parameters.setRevocationEnabled(false);
             parameters.setDate(now());
-            var path = CertificateFactory.getInstance("X.509").generateCertPath(List.of(leaf));
-            CertPathValidator.getInstance("PKIX").validate(path, parameters);
+
+            CertPathValidator.getInstance("PKIX").validate(Pem.pathOf(leaf), parameters);
         } catch (GeneralSecurityException e) {
             boolean expired = e instanceof CertPathValidatorException invalid
                     && (invalid.getReason() == BasicReason.EXPIRED || invalid.getReason() == BasicReason.NOT_YET_VALID);

@@ -1,9 +1,8 @@
 package dev.usher.membership.mesh;
 
+import dev.usher.foundation.pem.Pem;
 import dev.usher.foundation.time.Ticker;
-import java.io.ByteArrayInputStream;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -61,8 +60,7 @@ public final class RosterEntryVerifier {
         if (der.length > CERTIFICATE_BYTES_MAX) {
             throw new CertificateException(der.length + " bytes (expected: at most " + CERTIFICATE_BYTES_MAX + ")");
         }
-        var certificate = (X509Certificate)
-                CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(der));
+        var certificate = Pem.certificate(der);
         certificates.put(director, certificate);
         return certificate;
     }

@@ -74,10 +74,7 @@ public final class AccessTokenCommands {
     }
 
     /// `usher token create CLUSTER NAME`: has a gateway create an access token of a stored cluster.
-    @Command(
-            name = "create",
-            description = "Creates an access token of a cluster: prints its value, once.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "create", description = "Creates an access token of a cluster: prints its value, once.")
     public static final class Create extends TokenCreation {
 
         @Parameters(index = "0", paramLabel = "CLUSTER", converter = NameConverter.class, description = "Its cluster.")
@@ -109,8 +106,7 @@ public final class AccessTokenCommands {
     /// `usher token list CLUSTER`: prints the access tokens of a cluster, including revoked ones.
     @Command(
             name = "list",
-            description = "Lists the access tokens of a cluster, the revoked ones too, without their values.",
-            mixinStandardHelpOptions = true)
+            description = "Lists the access tokens of a cluster, the revoked ones too, without their values.")
     public static final class ListAll extends ApiCommand {
 
         @Parameters(paramLabel = "CLUSTER", converter = NameConverter.class, description = "Its name.")
@@ -125,10 +121,7 @@ public final class AccessTokenCommands {
     }
 
     /// `usher token revoke CLUSTER ID`: revokes an access token and prints how many connections it closed.
-    @Command(
-            name = "revoke",
-            description = "Revokes an access token and closes its connections.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "revoke", description = "Revokes an access token and closes its connections.")
     public static final class Revoke extends ApiCommand {
 
         @Parameters(index = "0", paramLabel = "CLUSTER", converter = NameConverter.class, description = "Its cluster.")

@@ -36,33 +36,6 @@ public abstract class ApiCommand extends OutputCommand {
 
     private @Nullable AdminApiClient client;
 
-    /// The verbs of this package, in the order of the help text.
-    public static List<Object> all() {
-        return List.of(
-                new LoginCommand(),
-                new LoginCommand.Logout(),
-                new ContextCommand(),
-                new GetCommand(),
-                new DescribeCommand(),
-                new ExplainCommand(),
-                new CreateCommand(),
-                new EditCommand(),
-                new DeleteCommand(),
-                new ManifestCommand.Apply(),
-                new ManifestCommand.Diff(),
-                new ExportCommand(),
-                new WaitCommand(),
-                new DownloadConfigCommand(),
-                new DrainCommand(),
-                new DrainCommand.Undrain(),
-                new RebalanceCommand(),
-                new EnableDisableCommand.Enable(),
-                new EnableDisableCommand.Disable(),
-                new RolloutCommand(),
-                new EnrolmentKeyCommand(),
-                new CompletionCommand());
-    }
-
     /// Closes the connections that a command or its subcommands have left open.
     public static void closeClients(CommandLine command) {
         if (command.getCommand() instanceof ApiCommand api && api.client != null) {
@@ -82,7 +55,7 @@ public abstract class ApiCommand extends OutputCommand {
     private AdminApiClient loggedInClient() throws IOException {
         var saved = SavedContexts.read(context().environment());
         if (!contextName.isEmpty()) {
-            ContextCommand.existing(this, saved, contextName);
+            saved.require(contextName, this::wrongUsage);
         }
         // Not stripped here: a blank token is a mistake, and no reason to use a saved login.
         var token =

@@ -18,12 +18,6 @@ import picocli.CommandLine.Parameters;
         subcommands = {ContextCommand.ListAll.class, ContextCommand.Use.class, ContextCommand.Delete.class})
 final class ContextCommand {
 
-    static void existing(OutputCommand command, SavedContexts saved, String name) {
-        if (saved.named(name).url().isEmpty()) {
-            throw command.wrongUsage("context: " + name + " (expected: one of " + saved.all() + ")");
-        }
-    }
-
     static void noteCurrent(OutputCommand command, String name) {
         command.note("The current context is " + name + ".");
         Stream.of(AdminApiClient.URL_VARIABLE, AdminApiClient.TOKEN_VARIABLE)
@@ -34,7 +28,7 @@ final class ContextCommand {
                 .forEach(variable -> command.note("warning: " + variable + " is set, and takes precedence over it"));
     }
 
-    @Command(name = "list", description = "Lists the contexts.", mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "Lists the contexts.")
     static final class ListAll extends OutputCommand {
         @Override
         public Integer call() throws IOException {
@@ -61,7 +55,7 @@ final class ContextCommand {
         }
     }
 
-    @Command(name = "use", description = "Makes a context the current one.", mixinStandardHelpOptions = true)
+    @Command(name = "use", description = "Makes a context the current one.")
     static final class Use extends OutputCommand {
         @Parameters(paramLabel = "CONTEXT", description = "Its name.")
         private String name = "";
@@ -69,7 +63,7 @@ final class ContextCommand {
         @Override
         public Integer call() throws IOException {
             SavedContexts.change(context().environment(), saved -> {
-                existing(this, saved, name);
+                saved.require(name, this::wrongUsage);
                 saved.use(name);
             });
             noteCurrent(this, name);
@@ -77,7 +71,7 @@ final class ContextCommand {
         }
     }
 
-    @Command(name = "delete", description = "Forgets a context.", mixinStandardHelpOptions = true)
+    @Command(name = "delete", description = "Forgets a context.")
     static final class Delete extends OutputCommand {
         @Parameters(paramLabel = "CONTEXT", description = "Its name.")
         private String name = "";
@@ -85,7 +79,7 @@ final class ContextCommand {
         @Override
         public Integer call() throws IOException {
             SavedContexts.change(context().environment(), saved -> {
-                existing(this, saved, name);
+                saved.require(name, this::wrongUsage);
                 saved.remove(name);
             });
             note("Context " + name + " is deleted.");

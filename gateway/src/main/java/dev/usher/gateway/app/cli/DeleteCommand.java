@@ -8,10 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /// `usher delete KIND NAME...`: checks that all can be deleted, asks, and deletes them as they were when it asked.
-@Command(
-        name = "delete",
-        description = "Deletes Directors, clusters or Devices, or revokes tokens.",
-        mixinStandardHelpOptions = true)
+@Command(name = "delete", description = "Deletes Directors, clusters or Devices, or revokes tokens.")
 final class DeleteCommand extends NamedObjectsCommand {
 
     @Option(

@@ -10,10 +10,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 
 /// `usher describe KIND [NAME...]`: prints an object's state and settings, and what belongs to it.
-@Command(
-        name = "describe",
-        description = "Shows an object's condition, traffic, settings and recent activity.",
-        mixinStandardHelpOptions = true)
+@Command(name = "describe", description = "Shows an object's condition, traffic, settings and recent activity.")
 final class DescribeCommand extends NamedObjectsCommand {
 
     private static final int ROWS_MAX = 10;

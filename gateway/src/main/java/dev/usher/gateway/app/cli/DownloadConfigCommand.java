@@ -8,10 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /// `usher download-config CLUSTER`: prints the configuration file for the sidecars of a self-managed cluster.
-@Command(
-        name = "download-config",
-        description = "Prints the file for the sidecars of a self-managed cluster.",
-        mixinStandardHelpOptions = true)
+@Command(name = "download-config", description = "Prints the file for the sidecars of a self-managed cluster.")
 final class DownloadConfigCommand extends ApiCommand {
 
     @Parameters(paramLabel = "CLUSTER", converter = NameConverter.class, description = "Its name.")

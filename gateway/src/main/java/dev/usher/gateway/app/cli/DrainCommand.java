@@ -18,8 +18,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "drain",
         description = "Stops new requests to a Director; those in flight finish."
-                + " Without a store this does not survive a restart of the gateway.",
-        mixinStandardHelpOptions = true)
+                + " Without a store this does not survive a restart of the gateway.")
 final class DrainCommand extends ApiCommand {
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
@@ -131,10 +130,7 @@ final class DrainCommand extends ApiCommand {
     }
 
     /// `usher undrain DIRECTOR`: ends a drain.
-    @Command(
-            name = "undrain",
-            description = "Lets a drained Director be chosen again.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "undrain", description = "Lets a drained Director be chosen again.")
     static final class Undrain extends ApiCommand {
 
         @Mixin

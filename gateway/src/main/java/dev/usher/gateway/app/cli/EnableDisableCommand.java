@@ -21,14 +21,12 @@ abstract sealed class EnableDisableCommand extends ApiCommand {
 
     @Command(
             name = "enable",
-            description = "Enables a cluster with its Directors, as they were before, or a Director without a cluster.",
-            mixinStandardHelpOptions = true)
+            description = "Enables a cluster with its Directors, as they were before, or a Director without a cluster.")
     static final class Enable extends EnableDisableCommand {}
 
     @Command(
             name = "disable",
-            description = "Disables a cluster with all its Directors, or a Director without a cluster.",
-            mixinStandardHelpOptions = true)
+            description = "Disables a cluster with all its Directors, or a Director without a cluster.")
     static final class Disable extends EnableDisableCommand {}
 
     @Override

@@ -13,8 +13,7 @@ import picocli.CommandLine.Parameters;
 /// `usher enrolment-key DIRECTOR`: has a gateway create the key with which a Director's sidecar enrols.
 @Command(
         name = "enrolment-key",
-        description = "Creates the single-use key with which a Director's sidecar enrols, replacing an earlier one.",
-        mixinStandardHelpOptions = true)
+        description = "Creates the single-use key with which a Director's sidecar enrols, replacing an earlier one.")
 final class EnrolmentKeyCommand extends ApiCommand {
 
     @Parameters(paramLabel = "DIRECTOR", converter = NameConverter.class, description = "Its name.")

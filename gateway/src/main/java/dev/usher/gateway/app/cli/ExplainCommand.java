@@ -30,8 +30,7 @@ import picocli.CommandLine.Parameters;
             "  usher explain --source 10.1.2.3 --listener agents --token branch-office",
             "  usher explain 4bf92f3577b34da6a3ce929d0e0e4736",
             "  usher explain --refused --source 10.1.2.3"
-        },
-        mixinStandardHelpOptions = true)
+        })
 final class ExplainCommand extends ApiCommand {
     @Parameters(
             arity = "0..1",

@@ -20,10 +20,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `usher get KIND [NAME...]`: prints what the management API returns, once or whenever it changes.
-@Command(
-        name = "get",
-        description = "Shows Directors, clusters, Devices, tokens, the activity log or the gateway.",
-        mixinStandardHelpOptions = true)
+@Command(name = "get", description = "Shows Directors, clusters, Devices, tokens, the activity log or the gateway.")
 final class GetCommand extends ApiCommand {
 
     private static final int ACTIVITY_DEFAULT = 100;

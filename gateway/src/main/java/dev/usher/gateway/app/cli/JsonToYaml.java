@@ -1,14 +1,17 @@
 package dev.usher.gateway.app.cli;
 
-import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.Dump;
+import org.snakeyaml.engine.v2.api.DumpSettings;
+import org.snakeyaml.engine.v2.common.FlowStyle;
+import org.snakeyaml.engine.v2.common.ScalarStyle;
+import org.snakeyaml.engine.v2.nodes.Tag;
+import org.snakeyaml.engine.v2.representer.StandardRepresenter;
 
 /// Converts JSON objects to block-style YAML.
-final class JsonToYaml {
+final class JsonToYaml extends StandardRepresenter {
 
     /// Strings that need no quotes: no number, no date, no keyword such as `true`.
     private static final Pattern PLAIN =
@@ -16,40 +19,30 @@ final class JsonToYaml {
 
     private static final Pattern PEM = Pattern.compile("-----BEGIN [ -~\n]*-----\n?");
 
-    private JsonToYaml() {}
+    private static final DumpSettings SETTINGS = DumpSettings.builder()
+            .setDefaultFlowStyle(FlowStyle.BLOCK)
+            .setIndicatorIndent(2)
+            .setIndentWithIndicator(true)
+            .setSplitLines(false)
+            .setDereferenceAliases(true)
+            .build();
+
+    private JsonToYaml() {
+        super(SETTINGS);
+        representers.put(JsonObject.class, object -> representData(((JsonObject) object).getMap()));
+        representers.put(JsonArray.class, array -> representData(((JsonArray) array).getList()));
+        representers.put(String.class, text -> representScalar(Tag.STR, (String) text, style((String) text)));
+    }
 
     static String convert(JsonObject object) {
-        return object.stream()
-                .map(entry -> scalar(entry.getKey()) + ":" + value(entry.getValue()))
-                .collect(Collectors.joining());
+        return new Dump(SETTINGS, new JsonToYaml()).dumpToString(object);
     }
 
-    /// The value of a key. Objects and lists begin on a line of their own.
-    private static String value(@Nullable Object value) {
-        return switch (value) {
-            case JsonObject object when !object.isEmpty() -> "\n  " + indent(convert(object));
-            case JsonArray array
-            when !array.isEmpty() ->
-                array.stream().map(item -> "  - " + item(item)).collect(Collectors.joining("", "\n", ""));
-            case String pem
-            when PEM.matcher(pem).matches() -> (pem.endsWith("\n") ? " |" : " |-") + "\n  " + indent(pem);
-            case null, default -> " " + scalar(value) + "\n";
-        };
-    }
-
-    private static String item(@Nullable Object item) {
-        return item instanceof JsonObject object && !object.isEmpty()
-                ? indent(indent(convert(object)))
-                : scalar(item) + "\n";
-    }
-
-    /// Indents all lines but the first.
-    private static String indent(String lines) {
-        return lines.stripTrailing().replace("\n", "\n  ") + "\n";
-    }
-
-    /// A JSON scalar is a YAML scalar, and so are `{}` and `[]`.
-    private static String scalar(@Nullable Object value) {
-        return value instanceof String string && PLAIN.matcher(string).matches() ? string : Json.encode(value);
+    /// Double quotes keep a text a text for readers of YAML 1.1 too, and only in them can a character be escaped.
+    private static ScalarStyle style(String text) {
+        if (PLAIN.matcher(text).matches()) {
+            return ScalarStyle.PLAIN;
+        }
+        return PEM.matcher(text).matches() ? ScalarStyle.LITERAL : ScalarStyle.DOUBLE_QUOTED;
     }
 }

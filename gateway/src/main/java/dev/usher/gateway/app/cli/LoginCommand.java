@@ -13,10 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `usher login [URL]`: saves a login session or an API token as the current context; never the password.
-@Command(
-        name = "login",
-        description = "Logs in to a gateway, for the commands that follow.",
-        mixinStandardHelpOptions = true)
+@Command(name = "login", description = "Logs in to a gateway, for the commands that follow.")
 final class LoginCommand extends ApiCommand {
 
     @Parameters(arity = "0..1", paramLabel = "URL", description = "The admin address, as with --url.")
@@ -81,10 +78,7 @@ final class LoginCommand extends ApiCommand {
     }
 
     /// `usher logout`: forgets the credential of a context, even if its gateway does not answer.
-    @Command(
-            name = "logout",
-            description = "Ends the login session, or forgets the API token.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "logout", description = "Ends the login session, or forgets the API token.")
     static final class Logout extends ApiCommand {
         @Override
         public Integer call() throws IOException {

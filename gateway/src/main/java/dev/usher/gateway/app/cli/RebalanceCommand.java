@@ -6,10 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /// `usher rebalance CLUSTER`: starts spreading a cluster's long-lived streams evenly.
-@Command(
-        name = "rebalance",
-        description = "Spreads the long-lived streams of a cluster evenly over its Directors.",
-        mixinStandardHelpOptions = true)
+@Command(name = "rebalance", description = "Spreads the long-lived streams of a cluster evenly over its Directors.")
 final class RebalanceCommand extends ApiCommand {
     @Parameters(index = "0", paramLabel = "CLUSTER", converter = NameConverter.class, description = "Its name.")
     private String name = "";

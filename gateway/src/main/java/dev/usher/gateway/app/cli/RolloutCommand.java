@@ -90,10 +90,7 @@ final class RolloutCommand implements Runnable {
         }
     }
 
-    @Command(
-            name = "start",
-            description = "Starts a rollout. Options replace the cluster's update settings for it.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "start", description = "Starts a rollout. Options replace the cluster's update settings for it.")
     static final class Start extends WatchableCommand {
 
         @Parameters(index = "1", arity = "0..1", paramLabel = "VERSION", description = "Default: update.version.")
@@ -150,7 +147,7 @@ final class RolloutCommand implements Runnable {
         }
     }
 
-    @Command(name = "status", description = "Shows the latest rollout.", mixinStandardHelpOptions = true)
+    @Command(name = "status", description = "Shows the latest rollout.")
     static final class Status extends WatchableCommand {
         @Override
         public Integer call() throws IOException, InterruptedException {
@@ -158,7 +155,7 @@ final class RolloutCommand implements Runnable {
         }
     }
 
-    @Command(name = "history", description = "Lists rollouts, the newest first.", mixinStandardHelpOptions = true)
+    @Command(name = "history", description = "Lists rollouts, the newest first.")
     static final class History extends ApiCommand {
 
         private static final int ROLLOUTS_MAX = 100;
@@ -173,10 +170,7 @@ final class RolloutCommand implements Runnable {
         }
     }
 
-    @Command(
-            name = "pause",
-            description = "Updates no further Director until resumed.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "pause", description = "Updates no further Director until resumed.")
     static final class Pause extends WatchableCommand {
         @Override
         public Integer call() throws IOException, InterruptedException {
@@ -184,7 +178,7 @@ final class RolloutCommand implements Runnable {
         }
     }
 
-    @Command(name = "resume", description = "Continues a paused rollout.", mixinStandardHelpOptions = true)
+    @Command(name = "resume", description = "Continues a paused rollout.")
     static final class Resume extends WatchableCommand {
         @Override
         public Integer call() throws IOException, InterruptedException {
@@ -192,10 +186,7 @@ final class RolloutCommand implements Runnable {
         }
     }
 
-    @Command(
-            name = "abort",
-            description = "Ends the rollout; the current Director goes back to its previous version.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "abort", description = "Ends the rollout; the current Director goes back to its previous version.")
     static final class Abort extends WatchableCommand {
         @Override
         public Integer call() throws IOException, InterruptedException {
@@ -203,10 +194,7 @@ final class RolloutCommand implements Runnable {
         }
     }
 
-    @Command(
-            name = "undo",
-            description = "Takes all updated Directors back to their previous versions.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "undo", description = "Takes all updated Directors back to their previous versions.")
     static final class Undo extends WatchableCommand {
         @Override
         public Integer call() throws IOException, InterruptedException {
@@ -214,7 +202,7 @@ final class RolloutCommand implements Runnable {
         }
     }
 
-    @Command(name = "skip", description = "Leaves a Director out of the rollout.", mixinStandardHelpOptions = true)
+    @Command(name = "skip", description = "Leaves a Director out of the rollout.")
     static final class Skip extends WatchableCommand {
 
         @Parameters(index = "1", paramLabel = "DIRECTOR", converter = NameConverter.class, description = "Its name.")

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -103,6 +104,13 @@ final class SavedContexts {
     /// [Login#NONE] if there is none of that name.
     Login named(String name) {
         return logins.getOrDefault(name, Login.NONE);
+    }
+
+    /// Throws what `mistake` makes of its message if there is no context of that name.
+    void require(String name, Function<String, RuntimeException> mistake) {
+        if (named(name).url().isEmpty()) {
+            throw mistake.apply("context: " + name + " (expected: one of " + all() + ")");
+        }
     }
 
     Login current() {

@@ -5,6 +5,7 @@ import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.app.client.AdminApiException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.SocketException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,10 +19,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `usher wait director|cluster NAME... --for STATE`: polls until each was seen in that state, also through outages.
-@Command(
-        name = "wait",
-        description = "Waits until Directors or clusters are connected or healthy.",
-        mixinStandardHelpOptions = true)
+@Command(name = "wait", description = "Waits until Directors or clusters are connected or healthy.")
 final class WaitCommand extends ApiCommand {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
@@ -112,11 +110,12 @@ final class WaitCommand extends ApiCommand {
                 remaining.toSeconds(), RESPONSE_TIMEOUT_MIN.toSeconds(), AdminApiClient.TIMEOUT_DEFAULT.toSeconds()));
     }
 
-    /// Whether the same request may succeed later.
+    /// Whether the same request may succeed later. A handshake may, if only its connection was reset.
     static boolean isOutage(IOException problem) {
         return problem instanceof AdminApiException refusal
                 ? refusal.isTemporary()
-                : !(problem.getCause() instanceof SSLHandshakeException);
+                : !(problem.getCause() instanceof SSLHandshakeException handshake)
+                        || handshake.getCause() instanceof SocketException;
     }
 
     private static String obstacle(AdminApiClient client, String path, Goal goal) throws IOException {

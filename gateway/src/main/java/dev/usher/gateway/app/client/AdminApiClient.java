@@ -3,34 +3,27 @@ package dev.usher.gateway.app.client;
 import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
 
 import dev.usher.foundation.configreader.TypedText;
+import dev.usher.foundation.crypto.JdkTls;
+import dev.usher.foundation.pem.Pem;
 import dev.usher.foundation.time.Ticker;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.URI;
-import java.net.UnknownHostException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateExpiredException;
-import java.security.cert.CertificateFactory;
-import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLHandshakeException;
-import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /// Blocking client for a gateway's management API. *Confined to one thread.*
@@ -42,21 +35,24 @@ public final class AdminApiClient implements AutoCloseable {
     public static final String TOKEN_VARIABLE = "USHER_API_TOKEN";
     public static final String CA_VARIABLE = "USHER_CA";
     public static final String URL_DEFAULT = "http://127.0.0.1:8480";
-    public static final Duration TIMEOUT_DEFAULT = BlockingHttpClient.TIMEOUT_DEFAULT;
+    public static final Duration TIMEOUT_DEFAULT = Duration.ofSeconds(30);
 
     private static final int PAGE_MAX = 500;
     private static final int PAGES_MAX = 1000;
 
     private final URI baseUrl;
     private final Map<String, String> credential;
-    private final BlockingHttpClient http;
+    private final RequestSender sender;
+    private Duration responseTimeout = TIMEOUT_DEFAULT;
 
     /// @param credential the headers that authenticate a request
     /// @param tls null to trust Java's authorities
     public AdminApiClient(URI baseUrl, Map<String, String> credential, @Nullable SSLContext tls) {
         this.baseUrl = baseUrl;
         this.credential = Map.copyOf(credential);
-        this.http = new BlockingHttpClient(new TcpOrTlsConnector(baseUrl, tls), Ticker.system());
+        // The JDK's client would read all public authorities, also for an address without TLS.
+        this.sender =
+                new RequestSender(baseUrl.getScheme().equals("http") ? JdkTls.context(null) : tls, Ticker.system());
     }
 
     /// Creates a client from environment variables alone.
@@ -102,21 +98,13 @@ public final class AdminApiClient implements AutoCloseable {
     /// @param setting the flag or variable that names the file
     public static SSLContext trustOnly(String setting, String pemFile) {
         try (var in = Files.newInputStream(Path.of(pemFile))) {
-            var trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-            trusted.load(null, null);
-            for (var certificate : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
-                if (isValidNow((X509Certificate) certificate)) {
-                    trusted.setCertificateEntry(Integer.toString(trusted.size()), certificate);
-                }
-            }
-            if (trusted.size() == 0) {
+            var trusted = Pem.certificates(in).stream()
+                    .filter(AdminApiClient::isValidNow)
+                    .toList();
+            if (trusted.isEmpty()) {
                 throw new IOException("no valid certificate in it");
             }
-            var trustManagers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trustManagers.init(trusted);
-            var context = SSLContext.getInstance("TLS");
-            context.init(new KeyManager[0], trustManagers.getTrustManagers(), null);
-            return context;
+            return JdkTls.context(null, JdkTls.trusting(trusted));
         } catch (IOException | GeneralSecurityException | InvalidPathException e) {
             throw new IllegalArgumentException(
                     setting + ": " + pemFile
@@ -134,15 +122,13 @@ public final class AdminApiClient implements AutoCloseable {
 
     /// Sets the time for each later request, from connecting to the last byte of its response.
     public void setResponseTimeout(Duration timeout) {
-        http.setResponseTimeout(timeout);
+        responseTimeout = timeout;
     }
 
     /// Starts a login session and returns its credential.
     public Map<String, String> logIn(String email, String password) throws IOException {
         var response = exchange("POST", "/sessions", JsonObject.of("email", email, "password", password), null);
-        var cookie = response.headers()
-                .getOrDefault("set-cookie", "")
-                .lines()
+        var cookie = response.headers().allValues("set-cookie").stream()
                 .map(header -> header.replaceFirst(";.*", ""))
                 .filter(pair -> pair.matches("(__Host-)?usher_session=.+"))
                 .findFirst()
@@ -168,7 +154,7 @@ public final class AdminApiClient implements AutoCloseable {
 
     public String getYaml(String path) throws IOException {
         var response = exchange("GET", path, null, null);
-        var type = response.headers().getOrDefault("content-type", "");
+        var type = response.headers().firstValue("content-type").orElse("");
         if (!type.startsWith("application/yaml") || response.body().isBlank()) {
             throw unexpected("a response without YAML");
         }
@@ -221,7 +207,7 @@ public final class AdminApiClient implements AutoCloseable {
     /// Closes the connection; a later call opens another.
     @Override
     public void close() {
-        http.close();
+        sender.close();
     }
 
     /// The failure for a response that no gateway gives.
@@ -251,71 +237,43 @@ public final class AdminApiClient implements AutoCloseable {
                 : List.of();
     }
 
-    private HttpResponseReader.Response exchange(
+    private HttpResponse<String> exchange(
             String method, String path, @Nullable JsonObject body, @Nullable Long revision) throws IOException {
-        var headers = new HashMap<>(credential);
+        // The JDK's client refuses a TLS server name that ends with a dot.
+        var server = baseUrl.toString().replaceFirst("^(https://[^:/]+)\\.(?=[:/]|$)", "$1");
+        var builder = HttpRequest.newBuilder(URI.create(server + "/api/v1" + path));
+        credential.forEach((name, value) -> builder.header(name, escapeLine(value)));
         if (body != null) {
-            headers.put("Content-Type", "application/json");
+            builder.header("Content-Type", "application/json");
         }
         if (revision != null) {
-            headers.put("If-Match", "\"" + revision + "\"");
+            builder.header("If-Match", "\"" + revision + "\"");
         }
-        HttpResponseReader.Response response;
+        var request = builder.method(method, BodyPublishers.ofString(body == null ? "" : body.encode()))
+                .build();
+        HttpResponse<String> response;
         try {
-            response = http.send(
-                    method, URI.create(baseUrl + "/api/v1" + path), headers, body == null ? "" : body.encode());
+            response = sender.send(request, responseTimeout);
         } catch (IOException e) {
-            throw new IOException(baseUrl + ": " + escapeLine(describe(e)), e);
+            throw new IOException(baseUrl + ": " + escapeLine(RequestFailure.describe(request, e)), e);
         }
-        var location = response.headers().get("location");
-        if (response.status() / 100 == 3 && location != null) {
+        var location = response.headers().firstValue("location").orElse(null);
+        if (response.statusCode() / 100 == 3 && location != null) {
             var detail = baseUrl + ": redirects to " + location + " (expected: the admin address itself)";
-            throw new AdminApiException(response.status(), JsonObject.of("detail", detail, "code", "redirect"));
+            throw new AdminApiException(response.statusCode(), JsonObject.of("detail", detail, "code", "redirect"));
         }
-        if (response.status() >= 300) {
-            throw new AdminApiException(response.status(), json(response));
+        if (response.statusCode() >= 300) {
+            throw new AdminApiException(response.statusCode(), json(response));
         }
         return response;
     }
 
-    private String describe(IOException problem) {
-        return switch (problem) {
-            case ConnectException _, UnknownHostException _ ->
-                "no gateway answers (give its admin address to usher login, or in " + URL_VARIABLE + ")";
-            case SSLHandshakeException e
-            when e.getCause() instanceof CertificateException cause ->
-                "its certificate " + describeCertificate(cause) + ": " + e.getMessage();
-            case SSLException e
-            when String.valueOf(e.getMessage()).contains("unrecognized SSL message") ->
-                "response: not TLS; an address without TLS needs http://";
-            case HttpResponseReader.NotHttpException e
-            when baseUrl.getScheme().equals("http") -> e.getMessage() + "; an address with TLS needs https://";
-            // A failed change, which wraps its reason.
-            case IOException e
-            when e.getCause() instanceof HttpResponseReader.NotHttpException
-                    && baseUrl.getScheme().equals("http") -> e.getMessage() + " An address with TLS needs https://";
-            default -> String.valueOf(problem.getMessage());
-        };
-    }
-
-    private static String describeCertificate(CertificateException problem) {
-        for (Throwable cause = problem; cause != null; cause = cause.getCause()) {
-            if (cause instanceof CertificateExpiredException || cause instanceof CertificateNotYetValidException) {
-                return "has expired or is not valid yet (" + cause.getMessage() + ")";
-            }
-        }
-        // Java has no exception type for a wrong name.
-        return String.valueOf(problem.getMessage()).matches("No (subject alternative|name matching).*")
-                ? "is not valid for this address"
-                : "is not trusted (set " + CA_VARIABLE + " to a PEM file with its authority, or --ca-file)";
-    }
-
-    private JsonObject json(HttpResponseReader.Response response) throws AdminApiException {
+    private JsonObject json(HttpResponse<String> response) throws AdminApiException {
         try {
-            return response.status() == 204 ? new JsonObject() : new JsonObject(response.body());
+            return response.statusCode() == 204 ? new JsonObject() : new JsonObject(response.body());
         } catch (DecodeException _) {
             var detail = baseUrl + ": a response without JSON (expected: the management API of a gateway)";
-            throw new AdminApiException(response.status(), JsonObject.of("detail", detail, "code", "not_json"));
+            throw new AdminApiException(response.statusCode(), JsonObject.of("detail", detail, "code", "not_json"));
         }
     }
 }

@@ -1,6 +1,6 @@
 package dev.usher.gateway.app.quickstart;
 
-import dev.usher.gateway.app.certificate.CertificateGenerator;
+import dev.usher.gateway.control.certificate.CertificateGenerator;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;

@@ -1,16 +1,12 @@
 package dev.usher.gateway.control.api;
 
+import dev.usher.foundation.pem.Pem;
 import dev.usher.gateway.control.cluster.DirectorInventory.InventoryCluster;
 import dev.usher.gateway.core.config.ClusterAccessSettings;
 import dev.usher.gateway.core.config.ClusterTls;
 import dev.usher.gateway.core.net.IpRange;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
-import java.security.cert.X509Certificate;
 import org.jspecify.annotations.Nullable;
 
 /// Renders the configuration of a cluster as JSON, in the form that the API accepts too; never with a
@@ -65,16 +61,6 @@ final class ClusterConfigurationJsonWriter {
     }
 
     private static @Nullable String notAfter(String pem) {
-        if (pem.isEmpty()) {
-            return null;
-        }
-        try {
-            var bytes = new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII));
-            var certificate =
-                    (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(bytes);
-            return certificate.getNotAfter().toInstant().toString();
-        } catch (CertificateException e) {
-            throw new IllegalStateException("a stored certificate is not valid PEM", e);
-        }
+        return pem.isEmpty() ? null : Pem.expiries(pem).getFirst().toString();
     }
 }

@@ -3,10 +3,9 @@ package dev.usher.gateway.control.api;
 import dev.usher.foundation.address.HostAndPort;
 import dev.usher.foundation.address.HostSyntax;
 import dev.usher.foundation.configreader.TypedText;
+import dev.usher.foundation.pem.Pem;
 import dev.usher.gateway.control.store.ReadTransaction;
-import dev.usher.gateway.core.config.PemCertificates;
 import dev.usher.gateway.core.model.DirectorName;
-import dev.usher.membership.mesh.PemBlocks;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -68,10 +67,9 @@ record SidecarSetup(
                 .toList();
         try {
             // The file may also have the private key.
-            var chain = PemCertificates.parse(
-                    PemBlocks.decodeAll(PemBlocks.CERTIFICATE, Files.readString(certificateFile)).stream()
-                            .map(block -> PemBlocks.encode(PemBlocks.CERTIFICATE, block))
-                            .collect(Collectors.joining()));
+            var chain = Pem.parse(Pem.decodeAll(Pem.CERTIFICATE, Files.readString(certificateFile)).stream()
+                    .map(block -> Pem.encode(Pem.CERTIFICATE, block))
+                    .collect(Collectors.joining()));
             var last = chain.getLast();
             if (last.getBasicConstraints() < 0
                     && !last.getIssuerX500Principal().equals(last.getSubjectX500Principal())) {
@@ -85,7 +83,7 @@ record SidecarSetup(
             var problem = isFor(chain.getFirst(), host)
                     ? null
                     : "control.advertise: " + host + " (expected: a host that control.tls.cert_file is for)";
-            return new SidecarSetup(gateways, PemCertificates.format(List.of(last)), problem);
+            return new SidecarSetup(gateways, Pem.format(List.of(last)), problem);
         } catch (IOException | CertificateException | IllegalArgumentException _) {
             return new SidecarSetup(
                     gateways, null, "control.tls.cert_file: unreadable (expected: certificates in PEM)");

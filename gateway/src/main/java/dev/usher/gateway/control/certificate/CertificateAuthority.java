@@ -1,6 +1,9 @@
 package dev.usher.gateway.control.certificate;
 
+import dev.usher.foundation.crypto.Sha256;
+import dev.usher.foundation.crypto.Signatures;
 import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.control.certificate.CertificateGenerator.KeyAndChain;
 import dev.usher.gateway.control.certificate.SidecarAccessDecision.Allowed;
 import dev.usher.gateway.control.certificate.SidecarAccessDecision.Denied;
 import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows;
@@ -20,6 +23,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
+import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,15 +53,20 @@ public final class CertificateAuthority {
     static final long EPOCH_MAX = Long.MAX_VALUE / 2;
 
     private static final Duration CLIENT_CERTIFICATE_LIFETIME = Duration.ofDays(365);
+    private static final Duration AUTHORITY_LIFETIME = Duration.ofDays(3652);
+
+    /// Certificates are valid from this long ago, as clocks of other machines may be behind.
+    private static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
+
     private static final String ESTATE = "estate";
 
     private final CertificateAuthorityStore store;
     private final String gateway;
     private final Ticker ticker;
     private final String estateName;
-    private final CertificateSigner estateSigner;
+    private final KeyAndChain estateSigner;
     private final AtomicLong epoch;
-    private final Map<ClusterName, CertificateSigner> clusterSigners = new ConcurrentHashMap<>();
+    private final Map<ClusterName, KeyAndChain> clusterSigners = new ConcurrentHashMap<>();
 
     /// SHA-256 of the public key certified last for each Director, as last read from the store.
     private final Map<DirectorName, String> publicKeyDigests = new ConcurrentHashMap<>();
@@ -70,7 +79,7 @@ public final class CertificateAuthority {
             String gateway,
             Ticker ticker,
             CertificateAuthorityAndEnrolmentRows.EstateRow estate,
-            CertificateSigner estateSigner) {
+            KeyAndChain estateSigner) {
         this.store = store;
         this.gateway = gateway;
         this.ticker = ticker;
@@ -96,7 +105,7 @@ public final class CertificateAuthority {
                 authorityStore.saveSigner(
                         transaction,
                         ESTATE,
-                        CertificateSigner.createSelfSigned("Usher estate " + estate.name(), now(ticker)));
+                        generator(ticker, AUTHORITY_LIFETIME).authority("Usher estate " + estate.name()));
             }
             var signer = authorityStore.loadSigner(transaction, ESTATE);
             if (signer == null) {
@@ -117,7 +126,7 @@ public final class CertificateAuthority {
     }
 
     public byte[] authorityPem() throws GeneralSecurityException {
-        return CertificateAuthorityStore.toPem(authorityCertificate()).getBytes(StandardCharsets.US_ASCII);
+        return estateSigner.chainPem().getBytes(StandardCharsets.US_ASCII);
     }
 
     /// Exchanges a single-use enrolment key for a client certificate of the public key `subject`, which may
@@ -126,7 +135,7 @@ public final class CertificateAuthority {
     /// @return the certificate chain, the sidecar's own certificate first
     public SidecarAccessDecision<List<X509Certificate>> enrol(DirectorName director, String key, PublicKey subject)
             throws IOException, GeneralSecurityException {
-        var publicKeyDigest = EnrolmentKeyGenerator.sha256(subject.getEncoded());
+        var publicKeyDigest = Sha256.text(subject.getEncoded());
         var decision = store.<SidecarAccessDecision<List<X509Certificate>>>write(transaction -> {
             var enrolment = enrolment(transaction, director);
             var digest = EnrolmentKeyGenerator.digest(key);
@@ -161,10 +170,10 @@ public final class CertificateAuthority {
     }
 
     private Allowed<List<X509Certificate>> issueClientCertificate(DirectorName director, PublicKey subject)
-            throws GeneralSecurityException {
+            throws IOException, GeneralSecurityException {
         var identity = new MeshIdentity(estateName, MeshIdentity.Role.DIRECTOR, director.value());
-        var leaf = estateSigner.issue(
-                identity, subject, now(ticker), CLIENT_CERTIFICATE_LIFETIME, KeyPurposeId.id_kp_clientAuth);
+        var leaf = generator(ticker, CLIENT_CERTIFICATE_LIFETIME)
+                .member(identity, subject, estateSigner, KeyPurposeId.id_kp_clientAuth);
         recordSidecarCertificate(director, leaf);
         return new Allowed<>(List.of(leaf, estateSigner.certificate()));
     }
@@ -181,7 +190,7 @@ public final class CertificateAuthority {
 
     /// The authority of a managed cluster's mesh, if this gateway has used it. Does not block.
     public Optional<X509Certificate> loadedAuthorityCertificate(ClusterName cluster) {
-        return Optional.ofNullable(clusterSigners.get(cluster)).map(CertificateSigner::certificate);
+        return Optional.ofNullable(clusterSigners.get(cluster)).map(KeyAndChain::certificate);
     }
 
     /// Decides whether the holder of a certificate of this estate may open the stream of `director`, and at
@@ -191,8 +200,7 @@ public final class CertificateAuthority {
             throws IOException, GeneralSecurityException {
         refreshPublicKeyDigest(director);
         var certified = publicKeyDigests.get(director);
-        if (certified != null
-                && !EnrolmentKeyGenerator.digestsEqual(certified, EnrolmentKeyGenerator.sha256(subject.getEncoded()))) {
+        if (certified != null && !EnrolmentKeyGenerator.digestsEqual(certified, Sha256.text(subject.getEncoded()))) {
             return new Denied<>(
                     certified.equals(EnrolmentRow.NO_PUBLIC_KEY)
                             ? "not enrolled"
@@ -335,7 +343,7 @@ public final class CertificateAuthority {
 
     /// Issues a new key pair and certificate of this gateway for the mesh of a managed cluster.
     public MeshCredentials issueGatewayKeys(ClusterName cluster) throws IOException, GeneralSecurityException {
-        var keys = CertificateSigner.generateKeys();
+        var keys = Signatures.generateKeys();
         var leaf = issueMeshCertificate(cluster, MeshIdentity.Role.GATEWAY, gateway, keys.getPublic());
         var ca = authorityCertificate(cluster);
         return new MeshCredentials(List.of(leaf, ca), keys.getPrivate(), ca, List.of());
@@ -345,24 +353,23 @@ public final class CertificateAuthority {
     private X509Certificate issueMeshCertificate(
             ClusterName cluster, MeshIdentity.Role role, String name, PublicKey subject)
             throws IOException, GeneralSecurityException {
-        return clusterSigner(cluster)
-                .issue(
+        return generator(ticker, AUTHORITY_LIFETIME)
+                .member(
                         new MeshIdentity(cluster.value(), role, name),
                         subject,
-                        now(ticker),
-                        CertificateSigner.LIFETIME,
+                        clusterSigner(cluster),
                         KeyPurposeId.id_kp_serverAuth,
                         KeyPurposeId.id_kp_clientAuth);
     }
 
-    private CertificateSigner clusterSigner(ClusterName cluster) throws IOException, GeneralSecurityException {
+    private KeyAndChain clusterSigner(ClusterName cluster) throws IOException, GeneralSecurityException {
         var signer = clusterSigners.get(cluster);
         if (signer == null) {
             var name = "cluster-" + cluster;
             signer = store.write(transaction -> {
                 var stored = store.loadSigner(transaction, name);
                 if (stored == null) {
-                    stored = CertificateSigner.createSelfSigned("Usher cluster " + cluster, now(ticker));
+                    stored = generator(ticker, AUTHORITY_LIFETIME).authority("Usher cluster " + cluster);
                     store.saveSigner(transaction, name, stored);
                 }
                 return stored;
@@ -388,7 +395,8 @@ public final class CertificateAuthority {
         return transaction.enrolment(director).orElse(new EnrolmentRow(director.value(), null, 0, null));
     }
 
-    private static Instant now(Ticker ticker) {
-        return Instant.ofEpochMilli(ticker.epochMillis());
+    private static CertificateGenerator generator(Ticker ticker, Duration lifetime) {
+        var now = Instant.ofEpochMilli(ticker.epochMillis());
+        return new CertificateGenerator(now.minus(CLOCK_SKEW), now.plus(lifetime), new SecureRandom());
     }
 }

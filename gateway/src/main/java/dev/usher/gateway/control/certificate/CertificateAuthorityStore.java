@@ -1,5 +1,7 @@
 package dev.usher.gateway.control.certificate;
 
+import dev.usher.foundation.pem.Pem;
+import dev.usher.gateway.control.certificate.CertificateGenerator.KeyAndChain;
 import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows;
 import dev.usher.gateway.control.store.InternalStateTransaction;
 import dev.usher.gateway.control.store.ReadTransaction;
@@ -7,15 +9,10 @@ import dev.usher.gateway.control.store.SecretDecryptionException;
 import dev.usher.gateway.control.store.SecretEncryptor;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.StoreUnavailableException;
-import dev.usher.membership.mesh.PemBlocks;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
-import java.security.cert.CertificateFactory;
-import java.security.cert.X509Certificate;
-import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
@@ -27,7 +24,7 @@ record CertificateAuthorityStore(Store store, SecretEncryptor encryptor) {
 
     /// Work in one store transaction. The store may run it more than once.
     interface StoreTransaction<R extends ReadTransaction, T> {
-        T run(R rows) throws GeneralSecurityException;
+        T run(R rows) throws IOException, GeneralSecurityException;
     }
 
     <T> T read(StoreTransaction<ReadTransaction, T> work) throws IOException, GeneralSecurityException {
@@ -39,28 +36,18 @@ record CertificateAuthorityStore(Store store, SecretEncryptor encryptor) {
     }
 
     @Nullable
-    CertificateSigner loadSigner(ReadTransaction transaction, String name) throws GeneralSecurityException {
+    KeyAndChain loadSigner(ReadTransaction transaction, String name) throws GeneralSecurityException {
         var row = transaction.certificateAuthority(name).orElse(null);
         if (row == null) {
             return null;
         }
-        var key = new PKCS8EncodedKeySpec(encryptor.decrypt(keyPurpose(name), row.encryptedKey()));
-        return new CertificateSigner(
-                (X509Certificate) CertificateFactory.getInstance("X.509")
-                        .generateCertificate(
-                                new ByteArrayInputStream(row.certificate().getBytes(StandardCharsets.US_ASCII))),
-                KeyFactory.getInstance("EC").generatePrivate(key));
+        var key = Pem.privateKey(encryptor.decrypt(keyPurpose(name), row.encryptedKey()));
+        return new KeyAndChain(key, List.of(Pem.certificate(row.certificate().getBytes(StandardCharsets.US_ASCII))));
     }
 
-    void saveSigner(InternalStateTransaction transaction, String name, CertificateSigner issuer)
-            throws GeneralSecurityException {
-        var key = encryptor.encrypt(keyPurpose(name), issuer.privateKey().getEncoded());
-        transaction.put(new CertificateAuthorityAndEnrolmentRows.CertificateAuthorityRow(
-                name, toPem(issuer.certificate()), key));
-    }
-
-    static String toPem(X509Certificate certificate) throws GeneralSecurityException {
-        return PemBlocks.encode(PemBlocks.CERTIFICATE, certificate.getEncoded());
+    void saveSigner(InternalStateTransaction transaction, String name, KeyAndChain issuer) {
+        var key = encryptor.encrypt(keyPurpose(name), issuer.key().getEncoded());
+        transaction.put(new CertificateAuthorityAndEnrolmentRows.CertificateAuthorityRow(name, issuer.chainPem(), key));
     }
 
     private static String keyPurpose(String authority) {
@@ -71,7 +58,7 @@ record CertificateAuthorityStore(Store store, SecretEncryptor encryptor) {
         return rows -> {
             try {
                 return work.run(rows);
-            } catch (GeneralSecurityException e) {
+            } catch (IOException | GeneralSecurityException e) {
                 throw new CompletionException(e);
             }
         };

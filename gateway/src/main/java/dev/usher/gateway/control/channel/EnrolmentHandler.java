@@ -2,6 +2,7 @@ package dev.usher.gateway.control.channel;
 
 import com.google.protobuf.ByteString;
 import dev.usher.foundation.address.NameSyntax;
+import dev.usher.foundation.crypto.Signatures;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.certificate.CertificateAuthority;
 import dev.usher.gateway.control.certificate.SidecarAccessDecision;
@@ -17,7 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PublicKey;
-import java.security.Signature;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPublicKey;
@@ -163,12 +163,11 @@ final class EnrolmentHandler {
             var encoded = new X509EncodedKeySpec(request.getPublicKey().toByteArray());
             var key = KeyFactory.getInstance("EC").generatePublic(encoded);
             var text = "usher-enrol:" + request.getDirector() + ":" + request.getKey();
-            var signature = Signature.getInstance("SHA256withECDSA");
-            signature.initVerify(key);
-            signature.update(text.getBytes(StandardCharsets.UTF_8));
+
             return key instanceof ECPublicKey ec
                             && ec.getParams().getOrder().bitLength() == P256_BITS
-                            && signature.verify(request.getProof().toByteArray())
+                            && Signatures.verify(
+                                    key, request.getProof().toByteArray(), text.getBytes(StandardCharsets.UTF_8))
                     ? key
                     : null;
         } catch (GeneralSecurityException _) {

@@ -2,6 +2,7 @@ package dev.usher.gateway.control.channel;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
+import dev.usher.foundation.crypto.Sha256;
 import dev.usher.gateway.control.certificate.CertificateAuthority;
 import dev.usher.gateway.control.store.SidecarAssignmentRow;
 import dev.usher.gateway.core.config.ClusterPolicies;
@@ -9,7 +10,6 @@ import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.config.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
-import dev.usher.gateway.core.model.EnrolmentKeyGenerator;
 import dev.usher.gateway.core.model.ManagementMode;
 import dev.usher.membership.protocol.proto.ClusterConfiguration;
 import dev.usher.membership.protocol.proto.DirectorConfiguration;
@@ -70,7 +70,7 @@ final class SidecarConfigurations {
             if (cluster.type() == ManagementMode.MANAGED) {
                 var configuration = sharedConfiguration(cluster, authority);
                 boolean isDeclared = served.declared().contains(cluster.name());
-                var declaredHash = isDeclared ? EnrolmentKeyGenerator.sha256(bytes(configuration)) : "";
+                var declaredHash = isDeclared ? Sha256.text(bytes(configuration)) : "";
                 contents.put(cluster.name(), new Content(configuration, declaredHash));
                 if (isDeclared) {
                     declared.add(new DeclaredClusterAssigner.DeclaredCluster(cluster.name(), declaredHash, members));

@@ -1,16 +1,13 @@
 package dev.usher.gateway.control.condition;
 
+import dev.usher.foundation.pem.Pem;
 import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.config.ListenerSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
-import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -74,17 +71,7 @@ record CredentialExpiry(
     }
 
     private static long notAfter(String pem) {
-        if (pem.isEmpty()) {
-            return Long.MAX_VALUE;
-        }
-        try {
-            var bytes = new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII));
-            var certificate =
-                    (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(bytes);
-            return certificate.getNotAfter().toInstant().toEpochMilli();
-        } catch (CertificateException _) {
-            // One damaged row must not hide the conditions of all other clusters.
-            return Long.MAX_VALUE;
-        }
+        var expiries = pem.isEmpty() ? List.<Instant>of() : Pem.expiries(pem);
+        return expiries.isEmpty() ? Long.MAX_VALUE : expiries.getFirst().toEpochMilli();
     }
 }

@@ -2,9 +2,8 @@ package dev.usher.gateway.control.console;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.usher.foundation.crypto.Sha256;
 import io.vertx.core.buffer.Buffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Map;
 
@@ -32,11 +31,6 @@ record ConsoleFile(String type, Buffer plain, Buffer gzipped, String tag) {
     }
 
     private static String tagOf(Buffer content) {
-        try {
-            var digest = MessageDigest.getInstance("SHA-256").digest(content.getBytes());
-            return '"' + HexFormat.of().formatHex(digest, 0, TAG_BYTES) + '"';
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        return '"' + HexFormat.of().formatHex(Sha256.create().digest(content.getBytes()), 0, TAG_BYTES) + '"';
     }
 }

@@ -1,18 +1,14 @@
 package dev.usher.gateway.control.monitoring;
 
+import dev.usher.foundation.pem.Pem;
 import dev.usher.gateway.control.certificate.CertificateAuthority;
 import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.GaugeWriter;
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +50,7 @@ public final class CertificateGauges {
         var prefix = "cluster/" + cluster.name();
         if (cluster.tls().enabled()) {
             // A chain ends with its first expiry, a list of authorities with its last.
-            expiries(cluster.tls().certificate()).stream()
+            Pem.expiries(cluster.tls().certificate()).stream()
                     .min(Comparator.naturalOrder())
                     .ifPresent(end -> add(out, prefix + "/certificate", end));
             lastExpiry(cluster.tls().authorityCertificate()).ifPresent(end -> add(out, prefix + "/ca", end));
@@ -73,19 +69,7 @@ public final class CertificateGauges {
     }
 
     private static Optional<Instant> lastExpiry(String pem) {
-        return expiries(pem).stream().max(Comparator.naturalOrder());
-    }
-
-    private static List<Instant> expiries(String pem) {
-        try {
-            var bytes = new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII));
-            return CertificateFactory.getInstance("X.509").generateCertificates(bytes).stream()
-                    .map(certificate -> notAfter((X509Certificate) certificate))
-                    .toList();
-        } catch (CertificateException _) {
-            // One damaged row must not fail the scrape.
-            return List.of();
-        }
+        return Pem.expiries(pem).stream().max(Comparator.naturalOrder());
     }
 
     private static Instant notAfter(X509Certificate certificate) {

@@ -3,6 +3,7 @@ package dev.usher.gateway.core.config;
 import dev.usher.foundation.address.HostSyntax;
 import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.foundation.pem.Pem;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ServiceName;
 import java.util.LinkedHashMap;
@@ -99,7 +100,7 @@ public record ServiceSettings(Protocol protocol, @Nullable Tls tls) {
             return "";
         }
         try {
-            return PemCertificates.format(PemCertificates.parse(text.reveal()));
+            return Pem.format(Pem.parse(text.reveal()));
         } catch (IllegalArgumentException problem) {
             section.addMistake("ca", String.valueOf(problem.getMessage()));
             return "";

@@ -2,6 +2,7 @@ package dev.usher.gateway.core.config;
 
 import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.foundation.configreader.SecretText;
+import dev.usher.foundation.pem.Pem;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
@@ -34,7 +35,7 @@ public record TracingSettings(
         var authorities = section.optionalPem("ca");
         if (authorities != null) {
             try {
-                PemCertificates.parse(authorities.reveal());
+                Pem.parse(authorities.reveal());
             } catch (IllegalArgumentException _) {
                 section.addMistake("ca", "(not shown) (expected: certificates in PEM)");
             }

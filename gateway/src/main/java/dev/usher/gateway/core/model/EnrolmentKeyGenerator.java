@@ -1,10 +1,9 @@
 package dev.usher.gateway.core.model;
 
+import dev.usher.foundation.crypto.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.random.RandomGenerator;
 
 /// Generates single-use enrolment keys and their digests. A key is `usher_enrol_` and 43 characters of
@@ -24,17 +23,7 @@ public final class EnrolmentKeyGenerator {
     }
 
     public static String digest(String key) {
-        return sha256(key.getBytes(StandardCharsets.UTF_8));
-    }
-
-    public static String sha256(byte[] bytes) {
-        try {
-            return "sha256:"
-                    + HexFormat.of()
-                            .formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        return Sha256.text(key.getBytes(StandardCharsets.UTF_8));
     }
 
     /// Compares two digests in constant time.

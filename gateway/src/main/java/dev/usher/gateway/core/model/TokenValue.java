@@ -1,9 +1,8 @@
 package dev.usher.gateway.core.model;
 
+import dev.usher.foundation.crypto.Sha256;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.random.RandomGenerator;
 import java.util.zip.CRC32;
 
@@ -68,12 +67,7 @@ public final class TokenValue {
 
     /// The SHA-256 of the whole text, which is what the gateway stores.
     public TokenDigest digest() {
-        try {
-            return TokenDigest.of(
-                    MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.US_ASCII)));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        return TokenDigest.of(Sha256.create().digest(text.getBytes(StandardCharsets.US_ASCII)));
     }
 
     /// The secret text. Never put it into a log, a metric or a URL.

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.auth;
 
+import dev.usher.foundation.crypto.Sha256;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.RoutedExchange;
@@ -11,7 +12,6 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.security.DigestException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import org.jspecify.annotations.Nullable;
 
 /// Authenticates a request by the SHA-256 of its credential, computed from the received bytes: no string of
@@ -29,7 +29,7 @@ public final class TokenAuthenticationStage {
     private static final int DIGEST_BYTES = 32;
     private static final VarHandle LONG_VIEW = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
-    private final MessageDigest sha256 = sha256();
+    private final MessageDigest sha256 = Sha256.create();
     private final byte[] digest = new byte[DIGEST_BYTES];
 
     /// Authenticates a request.
@@ -138,13 +138,5 @@ public final class TokenAuthenticationStage {
         var sources = token.sources();
         return (listeners.isEmpty() || listeners.contains(routed.listener().name()))
                 && (sources == null || sources.contains(routed.source()));
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
-        }
     }
 }

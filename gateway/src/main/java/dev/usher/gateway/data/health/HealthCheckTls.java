@@ -3,19 +3,17 @@ package dev.usher.gateway.data.health;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.usher.foundation.address.HostSyntax;
+import dev.usher.foundation.crypto.JdkTls;
 import dev.usher.foundation.probe.ProbeTarget;
 import dev.usher.foundation.probe.ProbeTls;
 import dev.usher.gateway.core.snapshot.DirectorTls;
 import java.io.IOException;
 import java.net.Socket;
-import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Objects;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
@@ -55,23 +53,10 @@ final class HealthCheckTls implements ProbeTls {
     /// Created for the first check: most objects are only compared with the one in use.
     private synchronized SSLContext context() {
         if (context == null) {
-            context = createContext();
+            context = JdkTls.context(clientCertificate, tls.trustManager());
+            context.getClientSessionContext().setSessionTimeout(SESSION_SECONDS);
         }
         return context;
-    }
-
-    private SSLContext createContext() {
-        try {
-            var created = SSLContext.getInstance("TLS");
-            created.init(
-                    clientCertificate == null ? null : new KeyManager[] {clientCertificate},
-                    new TrustManager[] {tls.trustManager()},
-                    null);
-            created.getClientSessionContext().setSessionTimeout(SESSION_SECONDS);
-            return created;
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java has no TLS", e);
-        }
     }
 
     @Override

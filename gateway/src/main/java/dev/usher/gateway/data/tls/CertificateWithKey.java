@@ -1,12 +1,8 @@
 package dev.usher.gateway.data.tls;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
+import dev.usher.foundation.crypto.Signatures;
 import dev.usher.gateway.core.config.CertificateFileSettings;
-import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
-import java.security.PublicKey;
-import java.security.Signature;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -21,11 +17,10 @@ import javax.naming.ldap.LdapName;
 record CertificateWithKey(ServedCertificate served, List<X509Certificate> chain, PrivateKey key) {
 
     private static final int DNS_NAME = 2;
-    private static final byte[] SIGNED_TEXT = "usher".repeat(8).getBytes(US_ASCII);
 
     static CertificateWithKey load(CertificateFileSettings files) throws CertificateLoadException {
-        var chain = PemFileReader.readCertificates(files.certificate());
-        var key = PemFileReader.readPrivateKey(files.key());
+        var chain = TlsFiles.readCertificates(files.certificate());
+        var key = TlsFiles.readPrivateKey(files.key());
         checkPair(files, chain, key);
         checkChain(files, chain);
         var leaf = chain.getFirst();
@@ -40,7 +35,7 @@ record CertificateWithKey(ServedCertificate served, List<X509Certificate> chain,
     private static void checkPair(CertificateFileSettings files, List<X509Certificate> chain, PrivateKey key)
             throws CertificateLoadException {
         for (int i = 0; i < chain.size(); i++) {
-            if (matches(key, chain.get(i).getPublicKey())) {
+            if (Signatures.isKeyPair(key, chain.get(i).getPublicKey())) {
                 if (i > 0) {
                     throw new CertificateLoadException(files.certificate() + ": the key is that of certificate "
                             + (i + 1) + " (expected: the key's own certificate first)");
@@ -50,25 +45,6 @@ record CertificateWithKey(ServedCertificate served, List<X509Certificate> chain,
         }
         throw new CertificateLoadException(
                 files.key() + ": not the key of the certificate (expected: the key of " + files.certificate() + ")");
-    }
-
-    /// A private key matches when the public key verifies its signature; that holds for every algorithm.
-    private static boolean matches(PrivateKey privateKey, PublicKey publicKey) {
-        if (!privateKey.getAlgorithm().equals(publicKey.getAlgorithm())) {
-            return false;
-        }
-        try {
-            var signature = Signature.getInstance(
-                    privateKey.getAlgorithm().equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA");
-            signature.initSign(privateKey);
-            signature.update(SIGNED_TEXT);
-            var signed = signature.sign();
-            signature.initVerify(publicKey);
-            signature.update(SIGNED_TEXT);
-            return signature.verify(signed);
-        } catch (GeneralSecurityException e) {
-            return false;
-        }
     }
 
     private static void checkChain(CertificateFileSettings files, List<X509Certificate> chain)

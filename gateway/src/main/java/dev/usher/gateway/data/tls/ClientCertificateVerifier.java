@@ -1,15 +1,13 @@
 package dev.usher.gateway.data.tls;
 
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
+import dev.usher.foundation.crypto.JdkTls;
+import dev.usher.foundation.pem.Pem;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.CRLReason;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.CertificateRevokedException;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
@@ -21,14 +19,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /// The authorities that a listener accepts client certificates from, and their revocation lists, as loaded at one time.
 ///
 /// A list that is past its next update is used all the same, with a warning: a job that failed to fetch a new one
-/// should not lock out all clients. *Immutable.*
+/// should not lock out all clients.
+///
+/// PKIX validates the path, but its `PKIXRevocationChecker` is not used. That ignores such a list, refuses the clients
+/// of an authority without one, fetches lists from the addresses in a certificate, and never checks an intermediate
+/// authority that is in the file. *Immutable.*
 public final class ClientCertificateVerifier implements X509TrustManager {
     private static final Logger LOG = System.getLogger(ClientCertificateVerifier.class.getName());
     private static final int LIST_BYTES_MAX = 16 << 20;
@@ -37,38 +38,24 @@ public final class ClientCertificateVerifier implements X509TrustManager {
     private final List<X509CRL> lists;
     private final X509TrustManager pathValidator;
 
-    private ClientCertificateVerifier(
-            List<X509Certificate> authorities, List<X509CRL> lists, X509TrustManager pathValidator) {
+    private ClientCertificateVerifier(List<X509Certificate> authorities, List<X509CRL> lists) {
         this.authorities = authorities;
         this.lists = lists;
-        this.pathValidator = pathValidator;
+        this.pathValidator = JdkTls.trusting(authorities);
     }
 
     /// @param listFile null for none
     static ClientCertificateVerifier load(Path authorityFile, @Nullable Path listFile) throws CertificateLoadException {
-        var authorities = PemFileReader.readCertificates(authorityFile);
+        var authorities = TlsFiles.readCertificates(authorityFile);
         var lists = listFile == null ? List.<X509CRL>of() : readLists(listFile, authorities);
-        try {
-            var store = KeyStore.getInstance(KeyStore.getDefaultType());
-            store.load(null, null);
-            for (var authority : authorities) {
-                store.setCertificateEntry("authority-" + store.size(), authority);
-            }
-            var factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            factory.init(store);
-            return new ClientCertificateVerifier(authorities, lists, (X509TrustManager) factory.getTrustManagers()[0]);
-        } catch (GeneralSecurityException | IOException e) {
-            throw new CertificateLoadException(
-                    authorityFile + ": " + e.getMessage() + " (expected: certificate authorities)");
-        }
+        return new ClientCertificateVerifier(authorities, lists);
     }
 
     private static List<X509CRL> readLists(Path file, List<X509Certificate> authorities)
             throws CertificateLoadException {
-        var lists = new ArrayList<X509CRL>();
+        List<X509CRL> lists;
         try {
-            var in = new ByteArrayInputStream(PemFileReader.readBytes(file, LIST_BYTES_MAX, "CRL"));
-            CertificateFactory.getInstance("X.509").generateCRLs(in).forEach(list -> lists.add((X509CRL) list));
+            lists = Pem.revocationLists(TlsFiles.readBytes(file, LIST_BYTES_MAX, "CRL"));
         } catch (GeneralSecurityException e) {
             throw new CertificateLoadException(
                     file + ": " + e.getMessage() + " (expected: revocation lists, PEM or DER)");
@@ -83,7 +70,7 @@ public final class ClientCertificateVerifier implements X509TrustManager {
                         + " (expected: one that a certificate in client_ca_file has signed)");
             }
         }
-        return List.copyOf(lists);
+        return lists;
     }
 
     private static boolean hasSigned(X509Certificate authority, X509CRL list) {

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.tls;
 
+import dev.usher.foundation.crypto.JdkTls;
 import dev.usher.gateway.core.config.CipherSuite;
 import dev.usher.gateway.core.config.ListenerTlsSettings;
 import dev.usher.gateway.core.config.ListenerTlsSettings.MinVersion;
@@ -13,12 +14,9 @@ import io.netty.handler.ssl.OpenSslServerSessionContext;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
-import java.security.cert.CertificateException;
-import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /// Creates BoringSSL contexts for listeners.
@@ -69,7 +67,8 @@ final class ServerTlsContextFactory {
         try {
             var builder = SslContextBuilder.forServer(certificate.key(), certificate.chain())
                     .sslProvider(SslProvider.OPENSSL_REFCNT)
-                    .trustManager(new RejectAllCertificates())
+                    // Without one, each context would load and keep the JDK's more than hundred authorities.
+                    .trustManager(JdkTls.trusting(List.of()))
                     .protocols(minVersion == MinVersion.TLS_1_3 ? List.of("TLSv1.3") : List.of("TLSv1.3", "TLSv1.2"))
                     .ciphers(ciphers.toList())
                     .enableOcsp(staplesOcsp)
@@ -87,26 +86,6 @@ final class ServerTlsContextFactory {
         } catch (SSLException e) {
             throw new CertificateLoadException(certificate.served().file() + ": " + e.getMessage()
                     + " (expected: a certificate BoringSSL can serve)");
-        }
-    }
-
-    /// Trust manager that rejects every certificate, as clients are not asked for one. Without it each context
-    /// would load and keep the JDK's more than hundred certificate authorities.
-    private static final class RejectAllCertificates implements X509TrustManager {
-
-        @Override
-        public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-            throw new CertificateException("client certificate: received one (expected: none)");
-        }
-
-        @Override
-        public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-            throw new CertificateException("server certificate: received one (expected: none)");
-        }
-
-        @Override
-        public X509Certificate[] getAcceptedIssuers() {
-            return new X509Certificate[0];
         }
     }
 }

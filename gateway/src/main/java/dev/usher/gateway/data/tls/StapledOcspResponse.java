@@ -29,7 +29,7 @@ record StapledOcspResponse(byte[] encoded, Instant nextUpdate) {
     }
 
     private static StapledOcspResponse read(Path file, X509Certificate certificate) throws CertificateLoadException {
-        var encoded = PemFileReader.readBytes(file, BYTES_MAX, "DER");
+        var encoded = TlsFiles.readBytes(file, BYTES_MAX, "DER");
         for (var response : parse(file, encoded).getResponses()) {
             if (response.getCertID().getSerialNumber().equals(certificate.getSerialNumber())) {
                 var next = response.getNextUpdate();

@@ -2,9 +2,9 @@ package dev.usher.gateway.control.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.app.certificate.CertificateGenerator;
-import dev.usher.gateway.app.certificate.CertificateGenerator.KeyAndChain;
-import dev.usher.gateway.core.config.PemCertificates;
+import dev.usher.foundation.pem.Pem;
+import dev.usher.gateway.control.certificate.CertificateGenerator;
+import dev.usher.gateway.control.certificate.CertificateGenerator.KeyAndChain;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.membership.channel.ControlChannelClientSettings.GatewayAddress;
 import dev.usher.membership.config.SidecarSettings;
@@ -82,7 +82,7 @@ class SidecarSetupIT {
     @Test
     void aCertificateThatSidecarsCannotRelyOnGivesAProblemAndNoCommands() throws Exception {
         var otherHost = setup("10.0.0.1:8482", server.chainPem()).json(DIRECTOR, "key");
-        var leaf = PemCertificates.format(List.of(server.certificate()));
+        var leaf = Pem.format(List.of(server.certificate()));
 
         assertThat(otherHost.getString("commands")).isNull();
         assertThat(otherHost.getString("problem")).startsWith("control.advertise: 10.0.0.1 (expected");

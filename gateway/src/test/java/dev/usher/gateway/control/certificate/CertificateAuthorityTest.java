@@ -3,6 +3,7 @@ package dev.usher.gateway.control.certificate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usher.foundation.crypto.Signatures;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.certificate.SidecarAccessDecision.Allowed;
 import dev.usher.gateway.control.certificate.SidecarAccessDecision.Denied;
@@ -318,6 +319,6 @@ class CertificateAuthorityTest {
     }
 
     private static KeyPair keys() throws Exception {
-        return CertificateSigner.generateKeys();
+        return Signatures.generateKeys();
     }
 }

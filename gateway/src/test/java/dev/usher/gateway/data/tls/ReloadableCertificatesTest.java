@@ -76,7 +76,7 @@ class ReloadableCertificatesTest {
         var missing = directory.resolve("missing.pem");
         TestCertificates.write(empty, "");
         TestCertificates.write(cut, "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n");
-        TestCertificates.write(large, " ".repeat(PemFileReader.BYTES_MAX + 1));
+        TestCertificates.write(large, " ".repeat(TlsFiles.BYTES_MAX + 1));
 
         var problems = problems(
                 new CertificateFileSettings(missing, one.key()),

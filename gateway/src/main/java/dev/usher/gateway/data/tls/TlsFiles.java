@@ -2,32 +2,24 @@ package dev.usher.gateway.data.tls;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import java.io.ByteArrayInputStream;
+import dev.usher.foundation.pem.Pem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
+import java.security.InvalidKeyException;
 import java.security.PrivateKey;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.Base64;
 import java.util.List;
-import java.util.regex.Pattern;
 
-/// Reads certificates and private keys from PEM files. Errors name the file and never quote its content.
-final class PemFileReader {
+/// Reads the files of TLS settings, up to a size. Errors name the file and never quote its content.
+final class TlsFiles {
 
     /// A certificate chain has a few KiB; a larger file is something else.
     static final int BYTES_MAX = 1 << 20;
 
-    private static final Pattern PKCS8 =
-            Pattern.compile("-----BEGIN PRIVATE KEY-----([A-Za-z0-9+/=\\s]+)-----END PRIVATE KEY-----");
-
-    private PemFileReader() {}
+    private TlsFiles() {}
 
     /// All certificates, in the order of the file.
     static List<X509Certificate> readCertificates(Path file) throws CertificateLoadException {
@@ -37,10 +29,7 @@ final class PemFileReader {
             throw new CertificateLoadException(file + ": no certificate in it (expected: PEM, BEGIN CERTIFICATE)");
         }
         try {
-            var in = new ByteArrayInputStream(text.substring(start).getBytes(US_ASCII));
-            return CertificateFactory.getInstance("X.509").generateCertificates(in).stream()
-                    .map(X509Certificate.class::cast)
-                    .toList();
+            return Pem.certificates(text.substring(start));
         } catch (CertificateException e) {
             throw new CertificateLoadException(file + ": " + e.getMessage() + " (expected: a valid certificate)");
         }
@@ -48,24 +37,10 @@ final class PemFileReader {
 
     /// The first private key.
     static PrivateKey readPrivateKey(Path file) throws CertificateLoadException {
-        var text = read(file);
-        var pkcs8 = PKCS8.matcher(text);
-        var encoded = pkcs8.find() ? decode(file, pkcs8.group(1)) : LegacyKeyReader.readPkcs8(file, text);
-        for (var algorithm : List.of("EC", "RSA")) {
-            try {
-                return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(encoded));
-            } catch (GeneralSecurityException _) {
-                // Not a key of this algorithm.
-            }
-        }
-        throw new CertificateLoadException(file + ": the key has another algorithm (expected: an EC or RSA key)");
-    }
-
-    private static byte[] decode(Path file, String base64) throws CertificateLoadException {
         try {
-            return Base64.getMimeDecoder().decode(base64);
-        } catch (IllegalArgumentException e) {
-            throw new CertificateLoadException(file + ": broken Base64 in the key (expected: PEM, BEGIN PRIVATE KEY)");
+            return Pem.privateKey(read(file));
+        } catch (InvalidKeyException e) {
+            throw new CertificateLoadException(file + ": " + e.getMessage());
         }
     }
 

@@ -1,17 +1,16 @@
-package dev.usher.gateway.app.certificate;
+package dev.usher.gateway.control.certificate;
 
 import dev.usher.foundation.address.HostSyntax;
-import dev.usher.gateway.core.config.PemCertificates;
-import dev.usher.membership.mesh.PemBlocks;
+import dev.usher.foundation.crypto.Signatures;
+import dev.usher.foundation.pem.Pem;
+import dev.usher.membership.mesh.MeshIdentity;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
+import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
-import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,9 +36,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.jspecify.annotations.Nullable;
 
 /// Generates ECDSA P-256 keys with their certificates. *Thread-safe.*
-///
-/// @param now the certificates are valid from one hour before, for clocks that are slow
-public record CertificateGenerator(Instant now, Duration validity, SecureRandom random) {
+public record CertificateGenerator(Instant notBefore, Instant notAfter, SecureRandom random) {
     private static final Duration CLOCK_LEEWAY = Duration.ofHours(1);
     private static final int SERIAL_BITS = 120;
 
@@ -54,18 +51,28 @@ public record CertificateGenerator(Instant now, Duration validity, SecureRandom 
         }
 
         public String chainPem() {
-            return PemCertificates.format(chain);
+            return Pem.format(chain);
         }
 
         public String keyPem() {
-            return PemBlocks.encode(PemBlocks.PRIVATE_KEY, key.getEncoded());
+            return Pem.format(key);
+        }
+
+        @Override
+        public String toString() {
+            return "key of " + certificate().getSubjectX500Principal();
         }
     }
 
-    /// An authority that may sign certificates of servers, but not of other authorities.
+    /// @param now the certificates are valid from one hour before, for clocks that are slow
+    public CertificateGenerator(Instant now, Duration validity, SecureRandom random) {
+        this(now.minus(CLOCK_LEEWAY), now.plus(validity), random);
+    }
+
+    /// An authority that may sign certificates of servers and clients, but not of other authorities.
     public KeyAndChain authority(String name) throws GeneralSecurityException, IOException {
-        var keys = newKeys();
-        var certificate = certificate(name, keys, null)
+        var keys = Signatures.generateKeys();
+        var certificate = certificate(name, keys.getPublic(), null)
                 .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
                 .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
         return new KeyAndChain(keys.getPrivate(), List.of(sign(certificate, keys.getPrivate())));
@@ -76,13 +83,14 @@ public record CertificateGenerator(Instant now, Duration validity, SecureRandom 
     /// @param hosts host names and IP addresses
     public KeyAndChain server(String name, List<String> hosts, KeyAndChain authority)
             throws GeneralSecurityException, IOException {
-        var keys = newKeys();
+        var keys = Signatures.generateKeys();
         var names = hosts.stream()
                 .map(host -> new GeneralName(
                         HostSyntax.parseLiteral(host) == null ? GeneralName.dNSName : GeneralName.iPAddress, host))
                 .toArray(GeneralName[]::new);
         var issuerIdentifier = new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(authority.certificate());
-        var certificate = forTls(certificate(name, keys, authority.certificate()), KeyPurposeId.id_kp_serverAuth)
+        var certificate = forTls(
+                        certificate(name, keys.getPublic(), authority.certificate()), KeyPurposeId.id_kp_serverAuth)
                 .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names))
                 .addExtension(Extension.authorityKeyIdentifier, false, issuerIdentifier);
         var chain = new ArrayList<>(authority.chain());
@@ -92,32 +100,40 @@ public record CertificateGenerator(Instant now, Duration validity, SecureRandom 
 
     /// The self-signed certificate that all sidecars and gateways of a self-managed cluster share.
     public KeyAndChain cluster(String name) throws GeneralSecurityException, IOException {
-        var keys = newKeys();
-        var certificate =
-                forTls(certificate(name, keys, null), KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth);
+        var keys = Signatures.generateKeys();
+        var certificate = forTls(
+                certificate(name, keys.getPublic(), null),
+                KeyPurposeId.id_kp_serverAuth,
+                KeyPurposeId.id_kp_clientAuth);
         return new KeyAndChain(keys.getPrivate(), List.of(sign(certificate, keys.getPrivate())));
     }
 
-    private KeyPair newKeys() throws GeneralSecurityException {
-        var generator = KeyPairGenerator.getInstance("EC");
-        generator.initialize(new ECGenParameterSpec("secp256r1"), random);
-        return generator.generateKeyPair();
+    /// The certificate of a sidecar or gateway that holds the key `subject`. It does not outlive its authority.
+    X509Certificate member(MeshIdentity identity, PublicKey subject, KeyAndChain authority, KeyPurposeId... purposes)
+            throws GeneralSecurityException, IOException {
+        var issuer = authority.certificate();
+        var uri = new GeneralName(GeneralName.uniformResourceIdentifier, identity.uri());
+        var issuerIdentifier = new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(issuer.getPublicKey());
+        var certificate = forTls(certificate(identity.name(), subject, issuer), purposes)
+                .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(uri))
+                .addExtension(Extension.authorityKeyIdentifier, false, issuerIdentifier);
+        return sign(certificate, authority.key());
     }
 
     /// @param issuer null for a self-signed certificate
-    private X509v3CertificateBuilder certificate(String name, KeyPair keys, @Nullable X509Certificate issuer)
+    private X509v3CertificateBuilder certificate(String name, PublicKey key, @Nullable X509Certificate issuer)
             throws GeneralSecurityException, IOException {
         var subject = new X500NameBuilder().addRDN(BCStyle.CN, name).build();
         var issuerName = subject;
-        var end = now.plus(validity);
+        var end = notAfter;
         if (issuer != null) {
             issuerName = X500Name.getInstance(issuer.getSubjectX500Principal().getEncoded());
             end = Collections.min(List.of(end, issuer.getNotAfter().toInstant()));
         }
         var serial = new BigInteger(SERIAL_BITS, random).add(BigInteger.ONE);
-        var start = Date.from(now.minus(CLOCK_LEEWAY));
-        var identifier = new JcaX509ExtensionUtils().createSubjectKeyIdentifier(keys.getPublic());
-        return new JcaX509v3CertificateBuilder(issuerName, serial, start, Date.from(end), subject, keys.getPublic())
+        var start = Date.from(notBefore);
+        var identifier = new JcaX509ExtensionUtils().createSubjectKeyIdentifier(key);
+        return new JcaX509v3CertificateBuilder(issuerName, serial, start, Date.from(end), subject, key)
                 .addExtension(Extension.subjectKeyIdentifier, false, identifier);
     }
 
@@ -132,8 +148,8 @@ public record CertificateGenerator(Instant now, Duration validity, SecureRandom 
     private static X509Certificate sign(X509v3CertificateBuilder certificate, PrivateKey key)
             throws GeneralSecurityException {
         try {
-            var algorithm = key.getAlgorithm().equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA";
-            var signer = new JcaContentSignerBuilder(algorithm).build(key);
+
+            var signer = new JcaContentSignerBuilder(Signatures.algorithm(key)).build(key);
             return new JcaX509CertificateConverter().getCertificate(certificate.build(signer));
         } catch (OperatorCreationException e) {
             throw new GeneralSecurityException(e);

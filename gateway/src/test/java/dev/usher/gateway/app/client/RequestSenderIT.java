@@ -14,10 +14,8 @@ import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
+import java.net.http.HttpRequest;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.Security;
-import java.security.Signature;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,47 +24,24 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import javax.net.ssl.SSLServerSocket;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Connections and handshakes of the command line, against a TLS server that notes where each request arrives.
-/// As in a command, the [P256VerificationProvider] applies to the whole process.
-@Isolated
-class BlockingHttpClientIT {
+class RequestSenderIT {
 
-    private final P256VerificationProvider provider = new P256VerificationProvider();
     private final Semaphore closedConnections = new Semaphore(0);
 
     private final TestCertificates authority = new TestCertificates();
     private final FakeTicker ticker = new FakeTicker();
     private final List<String> requests = new CopyOnWriteArrayList<>();
 
+    private String url = "";
+
     @TempDir
     private Path folder = Path.of("");
-
-    @BeforeEach
-    void installProvider() {
-        Security.insertProviderAt(provider, 1);
-    }
-
-    @AfterEach
-    void removeProvider() {
-        Security.removeProvider(provider.getName());
-    }
-
-    @ParameterizedTest
-    @CsvSource({"secp256r1, UsherP256", "secp384r1, SunEC"})
-    void javaVerifiesTheCurvesThatTheProviderRefuses(String curve, String expected) throws GeneralSecurityException {
-        var verifier = Signature.getInstance("SHA256withECDSA");
-        verifier.initVerify(P256VerificationProviderTest.keys(curve).getPublic());
-
-        assertThat(verifier.getProvider().getName()).isEqualTo(expected);
-    }
 
     @Test
     void aChangeIsNotSentOnAConnectionThatTheServerHasClosed() throws IOException {
@@ -86,7 +61,7 @@ class BlockingHttpClientIT {
                 var client = client("localhost", server, authority)) {
             send(client, "GET", "/a");
             send(client, "POST", "/b");
-            ticker.advance(BlockingHttpClient.IDLE_MAX);
+            ticker.advance(RequestSender.IDLE_MAX);
             send(client, "POST", "/last");
             send(client, "POST", "/c");
         }
@@ -117,19 +92,23 @@ class BlockingHttpClientIT {
             assertThatIOException()
                     .isThrownBy(() -> send(client, "PATCH", "/cut?dry_run=true"))
                     .withMessage("the connection ended without a response");
+            send(client, "GET", "/a");
+            assertThatIOException().isThrownBy(() -> send(client, "PATCH", "/cut?dry_run=true"));
         }
+
+        assertThat(requests).endsWith("GET /a on 2", "PATCH /cut?dry_run=true on 2", "PATCH /cut?dry_run=true on 3");
     }
 
     @ParameterizedTest
     @CsvSource({"LocalHost, TLSv1.3, x25519", "localhost, TLSv1.3, secp256r1", "localhost, TLSv1.2, secp256r1"})
-    void otherServersGetTheDefaultHandshakeFromThenOn(String name, String protocol, String group) throws IOException {
+    void otherServersNeedOnlyOneHandshake(String name, String protocol, String group) throws IOException {
         try (var server = serve(name, protocol, group);
                 var client = client("localhost", server, authority)) {
             send(client, "POST", "/last");
             send(client, "POST", "/a");
         }
 
-        assertThat(requests).containsExactly("POST /last on 2", "POST /a on 3");
+        assertThat(requests).containsExactly("POST /last on 1", "POST /a on 2");
     }
 
     @ParameterizedTest
@@ -153,12 +132,12 @@ class BlockingHttpClientIT {
     }
 
     @Test
-    void theDeadlineEndsAResponseThatKeepsArriving() throws IOException {
+    void theDeadlineEndsAResponseWhoseBodyNeverEnds() throws IOException {
         try (var server = serve("localhost", "TLSv1.3", "x25519");
                 var client = client("localhost", server, authority)) {
             assertThatIOException()
                     .isThrownBy(() -> send(client, "GET", "/slow"))
-                    .withMessage("no complete response within 30s");
+                    .withMessage("no complete response within 1s");
             send(client, "GET", "/a");
         }
     }
@@ -199,13 +178,21 @@ class BlockingHttpClientIT {
                 .withMessageContaining("valid now");
     }
 
-    private BlockingHttpClient client(String host, SSLServerSocket server, TestCertificates trusted) {
-        var url = URI.create("https://" + host + ":" + server.getLocalPort());
-        return new BlockingHttpClient(new TcpOrTlsConnector(url, trusted.clientContext()), ticker);
+    private RequestSender client(String host, SSLServerSocket server, TestCertificates trusted) {
+        url = "https://" + host + ":" + server.getLocalPort();
+        return new RequestSender(trusted.clientContext(), ticker);
     }
 
-    private static void send(BlockingHttpClient client, String method, String path) throws IOException {
-        assertThat(client.send(method, URI.create(path), Map.of(), "").body()).isEqualTo("ok");
+    private void send(RequestSender client, String method, String path) throws IOException {
+        var request = HttpRequest.newBuilder(URI.create(url + path))
+                .method(method, HttpRequest.BodyPublishers.noBody())
+                .build();
+        var timeout = path.equals("/slow") ? Duration.ofSeconds(1) : AdminApiClient.TIMEOUT_DEFAULT;
+        try {
+            assertThat(client.send(request, timeout).body()).isEqualTo("ok");
+        } catch (IOException e) {
+            throw new IOException(RequestFailure.describe(request, e), e.getCause());
+        }
     }
 
     private SSLServerSocket serve(String name, String protocol, String group) throws IOException {
@@ -243,17 +230,14 @@ class BlockingHttpClientIT {
                     return;
                 }
                 if (line.contains("/slow")) {
-                    for (byte next : "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok".getBytes(UTF_8)) {
-                        ticker.advance(Duration.ofSeconds(5));
-                        socket.getOutputStream().write(next);
-                    }
-                    return;
+                    socket.getOutputStream().write("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\no".getBytes(UTF_8));
+                    continue;
                 }
                 var close = line.contains("/last") ? "Connection: close\r\n" : "";
                 socket.getOutputStream()
                         .write(("HTTP/1.1 200 OK\r\n" + close + "Content-Length: 2\r\n\r\nok").getBytes(UTF_8));
                 if (line.contains("/reload")) {
-                    return;
+                    socket.shutdownOutput();
                 }
             }
         }

@@ -1,0 +1,35 @@
+package dev.usher.gateway.app.cli;
+
+import java.util.List;
+
+/// Lists the commands of this package for the command `usher`.
+public final class ApiVerbs {
+    private ApiVerbs() {}
+
+    /// The verbs of this package, in the order of the help text.
+    public static List<Object> all() {
+        return List.of(
+                new LoginCommand(),
+                new LoginCommand.Logout(),
+                new ContextCommand(),
+                new GetCommand(),
+                new DescribeCommand(),
+                new ExplainCommand(),
+                new CreateCommand(),
+                new EditCommand(),
+                new DeleteCommand(),
+                new ManifestCommand.Apply(),
+                new ManifestCommand.Diff(),
+                new ExportCommand(),
+                new WaitCommand(),
+                new DownloadConfigCommand(),
+                new DrainCommand(),
+                new DrainCommand.Undrain(),
+                new RebalanceCommand(),
+                new EnableDisableCommand.Enable(),
+                new EnableDisableCommand.Disable(),
+                new RolloutCommand(),
+                new EnrolmentKeyCommand(),
+                new CompletionCommand());
+    }
+}

@@ -1,0 +1,233 @@
+package dev.usher.foundation.pem;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.StringReader;
+import java.security.GeneralSecurityException;
+import java.security.InvalidKeyException;
+import java.security.Key;
+import java.security.KeyFactory;
+import java.security.PrivateKey;
+import java.security.cert.CertPath;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509CRL;
+import java.security.cert.X509Certificate;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.openssl.PEMEncryptedKeyPair;
+import org.bouncycastle.openssl.PEMKeyPair;
+import org.bouncycastle.openssl.PEMParser;
+import org.bouncycastle.pkcs.PKCS8EncryptedPrivateKeyInfo;
+
+/// Reads and writes certificates, private keys and revocation lists. No message has any part of a key. *Stateless.*
+public final class Pem {
+    public static final String PRIVATE_KEY = "PRIVATE KEY";
+    public static final String PUBLIC_KEY = "PUBLIC KEY";
+    public static final String CERTIFICATE = "CERTIFICATE";
+
+    private static final int CERTIFICATES_MAX = 10;
+    private static final String CERTIFICATES_EXPECTED = " (expected: 1.." + CERTIFICATES_MAX + " certificates in PEM)";
+    private static final String KEY_EXPECTED = " (expected: PEM, BEGIN PRIVATE KEY, without a passphrase)";
+    private static final Pattern BLOCK = Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \\1-----");
+
+    private Pem() {}
+
+    /// The certificates of a setting, at least one. A key among them is a mistake, as such settings are not secret.
+    ///
+    /// @throws IllegalArgumentException with what was found and expected
+    public static List<X509Certificate> parseChain(String text) {
+        return parse(text, " (expected: 1.." + CERTIFICATES_MAX + " in PEM)", " (expected: certificates in PEM)");
+    }
+
+    /// Like [#parseChain], but the first block need not begin a line.
+    public static List<X509Certificate> parse(String text) {
+        int start = text.indexOf("-----BEGIN");
+        if (start < 0) {
+            throw new IllegalArgumentException("no certificate" + CERTIFICATES_EXPECTED);
+        }
+        return parse(text.substring(start), CERTIFICATES_EXPECTED, CERTIFICATES_EXPECTED);
+    }
+
+    private static List<X509Certificate> parse(String text, String expectedCount, String expectedForm) {
+        try {
+            var found = certificates(text);
+            if (found.isEmpty() || found.size() > CERTIFICATES_MAX) {
+                throw new IllegalArgumentException(found.size() + " certificates" + expectedCount);
+            }
+            return found;
+        } catch (CertificateException _) {
+            throw new IllegalArgumentException("unreadable" + expectedForm);
+        }
+    }
+
+    /// When each certificate expires. A damaged text has none, so that one stored row does not fail a view of all.
+    public static List<Instant> expiries(String text) {
+        try {
+            return certificates(text).stream()
+                    .map(each -> each.getNotAfter().toInstant())
+                    .toList();
+        } catch (CertificateException _) {
+            return List.of();
+        }
+    }
+
+    public static List<X509Certificate> certificates(String text) throws CertificateException {
+        return certificates(new ByteArrayInputStream(text.getBytes(US_ASCII)));
+    }
+
+    /// Any number of certificates in PEM, DER or PKCS #7, in their order.
+    public static List<X509Certificate> certificates(InputStream in) throws CertificateException {
+        return factory().generateCertificates(in).stream()
+                .map(X509Certificate.class::cast)
+                .toList();
+    }
+
+    public static List<X509Certificate> certificates(List<byte[]> encoded) throws CertificateException {
+        var chain = new ArrayList<X509Certificate>();
+        for (var each : encoded) {
+            chain.add(certificate(each));
+        }
+        return chain;
+    }
+
+    /// One certificate in DER or PEM.
+    public static X509Certificate certificate(byte[] encoded) throws CertificateException {
+        return (X509Certificate) factory().generateCertificate(new ByteArrayInputStream(encoded));
+    }
+
+    /// Any number of lists in PEM or DER.
+    public static List<X509CRL> revocationLists(byte[] encoded) throws GeneralSecurityException {
+        return factory().generateCRLs(new ByteArrayInputStream(encoded)).stream()
+                .map(X509CRL.class::cast)
+                .toList();
+    }
+
+    /// The certificate in the form that PKIX validates.
+    public static CertPath pathOf(X509Certificate certificate) throws CertificateException {
+        return factory().generateCertPath(List.of(certificate));
+    }
+
+    private static CertificateFactory factory() throws CertificateException {
+        return CertificateFactory.getInstance("X.509");
+    }
+
+    /// The first key in PKCS #8, else the first one in an older form.
+    public static PrivateKey privateKey(String text) throws InvalidKeyException {
+        var block = blocks(text)
+                .filter(each -> each.group(1).equals(PRIVATE_KEY) && isBase64(each))
+                .findFirst();
+        try {
+            return privateKey(block.isPresent() ? decode(block.get()) : convertOlderKey(text));
+        } catch (IllegalArgumentException _) {
+            throw new InvalidKeyException("broken Base64 in the key (expected: PEM, BEGIN PRIVATE KEY)");
+        }
+    }
+
+    /// The key in the first block, in the only form that sidecars and gateways of every release read.
+    ///
+    /// @throws IllegalArgumentException with what was found and expected
+    public static PrivateKey parsePkcs8Key(String text) {
+        var block = blocks(text)
+                .filter(each ->
+                        isBase64(each) && Character.isWhitespace(each.group(2).charAt(0)))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("unreadable (expected: a private key in PEM)"));
+        if (!block.group(1).equals(PRIVATE_KEY)) {
+            throw new IllegalArgumentException(
+                    block.group(1) + " (expected: an unencrypted PKCS #8 key, BEGIN PRIVATE KEY)");
+        }
+        try {
+            return privateKey(decode(block));
+        } catch (InvalidKeyException _) {
+            throw new IllegalArgumentException("unknown key algorithm (expected: an EC or RSA key)");
+        }
+    }
+
+    public static PrivateKey privateKey(byte[] pkcs8) throws InvalidKeyException {
+        for (var algorithm : List.of("EC", "RSA")) {
+            try {
+                return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
+            } catch (GeneralSecurityException _) {
+                // Not a key of this algorithm.
+            }
+        }
+        throw new InvalidKeyException("the key has another algorithm (expected: an EC or RSA key)");
+    }
+
+    /// Converts `BEGIN RSA PRIVATE KEY` and `BEGIN EC PRIVATE KEY` to PKCS #8. Only this method loads Bouncy Castle.
+    private static byte[] convertOlderKey(String text) throws InvalidKeyException {
+        try (var parser = new PEMParser(new StringReader(text))) {
+            for (var object = parser.readObject(); object != null; object = parser.readObject()) {
+                switch (object) {
+                    case PEMKeyPair pair -> {
+                        return pair.getPrivateKeyInfo().getEncoded();
+                    }
+                    case PrivateKeyInfo info -> {
+                        return info.getEncoded();
+                    }
+                    case PEMEncryptedKeyPair _, PKCS8EncryptedPrivateKeyInfo _ ->
+                        throw new InvalidKeyException("the key is encrypted" + KEY_EXPECTED);
+                    default -> {
+                        // Certificates and curve parameters may stand before the key.
+                    }
+                }
+            }
+        } catch (IOException | RuntimeException e) {
+            throw new InvalidKeyException("the key cannot be read" + KEY_EXPECTED);
+        }
+        throw new InvalidKeyException("no key in it" + KEY_EXPECTED);
+    }
+
+    /// The contents of all blocks with that label, in order.
+    public static List<byte[]> decodeAll(String label, String text) {
+        return blocks(text)
+                .filter(block -> block.group(1).equals(label))
+                .map(Pem::decode)
+                .toList();
+    }
+
+    private static Stream<MatchResult> blocks(String text) {
+        return BLOCK.matcher(text).results();
+    }
+
+    private static boolean isBase64(MatchResult block) {
+        return block.group(2).matches("[A-Za-z0-9+/=\\s]+");
+    }
+
+    private static byte[] decode(MatchResult block) {
+        return Base64.getMimeDecoder().decode(block.group(2));
+    }
+
+    /// The certificates without the comments that PEM files often have.
+    public static String format(List<X509Certificate> certificates) {
+        var pem = new StringBuilder();
+        for (var certificate : certificates) {
+            try {
+                pem.append(encode(CERTIFICATE, certificate.getEncoded()));
+            } catch (CertificateException e) {
+                throw new IllegalArgumentException("a certificate that was parsed cannot be encoded", e);
+            }
+        }
+        return pem.toString();
+    }
+
+    public static String format(Key key) {
+        return encode(key instanceof PrivateKey ? PRIVATE_KEY : PUBLIC_KEY, key.getEncoded());
+    }
+
+    public static String encode(String label, byte[] content) {
+        var lines = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content);
+        return "-----BEGIN " + label + "-----\n" + lines + "\n-----END " + label + "-----\n";
+    }
+}
