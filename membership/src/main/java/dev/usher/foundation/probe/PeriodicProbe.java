@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// reached; a target that is down is probed at `interval` again. At most one probe runs at a time, so there
 /// are never more virtual threads than targets. *Thread-safe: synchronized; probes and listener run outside
 /// the lock.*
-public final class PeriodicProbe implements AutoCloseable {
+public final class PeriodicProbe implements RepeatedCheck {
 
     private static final Logger LOG = System.getLogger(PeriodicProbe.class.getName());
 
@@ -70,6 +70,7 @@ public final class PeriodicProbe implements AutoCloseable {
 
     /// Probes now instead of at the next interval, as live traffic has shown a failure. If a probe is
     /// running, another one follows, since the running one may have been answered before the failure.
+    @Override
     public void checkNow() {
         synchronized (this) {
             if (closed || probing) {

@@ -12,7 +12,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
-import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -80,10 +79,9 @@ final class SidecarIdentityFile {
             throw new IOException(
                     file.path() + ": no key pair (expected: one private and one public key, as a sidecar writes them)");
         }
-        var factory = KeyFactory.getInstance("EC");
         var keys = new KeyPair(
-                factory.generatePublic(new X509EncodedKeySpec(publicKeys.getFirst())),
-                factory.generatePrivate(new PKCS8EncodedKeySpec(privateKeys.getFirst())));
+                KeyFactory.getInstance("EC").generatePublic(new X509EncodedKeySpec(publicKeys.getFirst())),
+                Pem.privateKey(privateKeys.getFirst()));
         var estate = ESTATE.matcher(text);
         var usedKey = USED_KEY.matcher(text);
         var chain = Pem.certificates(Pem.decodeAll(Pem.CERTIFICATE, text));

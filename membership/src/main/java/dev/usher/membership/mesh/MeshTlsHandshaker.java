@@ -38,8 +38,8 @@ final class MeshTlsHandshaker {
     /// The TLS context with this node's certificate, and the trust in peers.
     private record Credentials(SSLContext context, MeshTrust trust) {
 
-        static Credentials of(MeshCredentials keys, MeshTrust trust) {
-            return new Credentials(JdkTls.context(new OwnKey(keys), trust), trust);
+        Credentials(MeshCredentials keys, MeshTrust trust) {
+            this(JdkTls.context(new OwnKey(keys), trust), trust);
         }
     }
 
@@ -59,13 +59,13 @@ final class MeshTlsHandshaker {
     }
 
     MeshTlsHandshaker(MeshCredentials keys, MeshTrust trust, Timers timers) {
-        this.credentials = Credentials.of(keys, trust);
+        this.credentials = new Credentials(keys, trust);
         this.timers = timers;
     }
 
     /// Applies to handshakes from now on.
     void updateKeys(MeshCredentials keys, MeshTrust trust) {
-        credentials = Credentials.of(keys, trust);
+        credentials = new Credentials(keys, trust);
     }
 
     /// Handshake on an accepted connection.

@@ -1,6 +1,7 @@
 package dev.usher.gateway.app.cli;
 
 import dev.usher.foundation.configreader.DurationAndSizeFormat;
+import dev.usher.gateway.app.client.AdminApiClient;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.time.Duration;
@@ -81,7 +82,7 @@ final class RolloutCommand implements Runnable {
         }
 
         private static boolean isPausedAfterCanaries(JsonObject status) {
-            long done = RolloutFormatter.objects(status, "steps").stream()
+            long done = AdminApiClient.objects(status, "steps").stream()
                     .filter(step -> "done".equals(step.getString("state")))
                     .count();
             return "paused".equals(status.getString("state"))

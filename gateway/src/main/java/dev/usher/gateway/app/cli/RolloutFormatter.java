@@ -1,5 +1,7 @@
 package dev.usher.gateway.app.cli;
 
+import static dev.usher.gateway.app.client.AdminApiClient.objects;
+
 import dev.usher.foundation.address.VersionSyntax;
 import dev.usher.gateway.app.client.ControlCharacterEscaper;
 import io.vertx.core.json.JsonArray;
@@ -78,12 +80,6 @@ record RolloutFormatter(ZoneId zone) {
     static @Nullable String queuedVersion(JsonObject status) {
         var next = status.getJsonObject("next");
         return next != null && next.getBoolean("queued", false) ? next.getString("version") : null;
-    }
-
-    static List<JsonObject> objects(JsonObject parent, String key) {
-        return parent.getJsonArray(key, new JsonArray()).stream()
-                .map(JsonObject.class::cast)
-                .toList();
     }
 
     private static String headline(JsonObject status) {

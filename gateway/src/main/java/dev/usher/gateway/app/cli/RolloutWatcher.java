@@ -1,7 +1,7 @@
 package dev.usher.gateway.app.cli;
 
-import static dev.usher.gateway.app.cli.RolloutFormatter.objects;
 import static dev.usher.gateway.app.cli.RolloutFormatter.queuedVersion;
+import static dev.usher.gateway.app.client.AdminApiClient.objects;
 import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
 
 import dev.usher.gateway.app.client.AdminApiClient;

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.health;
 
 import dev.usher.foundation.probe.ProbeListener;
 import dev.usher.foundation.probe.ProbeResult;
+import dev.usher.foundation.probe.RepeatedCheck;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.status.DirectorEvent.HealthChanged;
 import dev.usher.gateway.data.state.DirectorHealth;
@@ -32,7 +33,7 @@ final class DirectorHealthMonitor implements ProbeListener {
     private final HealthCheckTargetAndSchedule check;
     private final HealthMonitorDependencies dependencies;
     private final ConcurrentHashMap<EndpointHealth, EjectedEndpointRecovery> recoveries;
-    private HealthCheckScheduler.@Nullable RepeatedCheck running;
+    private @Nullable RepeatedCheck running;
     private long lastEarlyCheckNanos;
 
     private DirectorHealthMonitor(
@@ -76,7 +77,7 @@ final class DirectorHealthMonitor implements ProbeListener {
 
     private synchronized void stopChecks() {
         if (running != null) {
-            running.stop();
+            running.close();
             running = null;
         }
     }
@@ -136,31 +137,21 @@ final class DirectorHealthMonitor implements ProbeListener {
 
     @Override
     public void onHealthChanged(dev.usher.foundation.probe.ProbedHealth health, ProbeResult result) {
-        switch (health) {
+        var next = switch (health) {
             case UNKNOWN ->
                 throw new IllegalStateException("health of " + director + ": UNKNOWN (expected: a known one)");
-            case UP -> {
-                if (recordHealth(DirectorHealth.UP, result)) {
-                    report("up", true, reason(result, check));
-                }
-            }
-            case SLOW -> {
-                if (recordHealth(DirectorHealth.SLOW, result)) {
-                    report("slow", false, reason(result, check));
-                }
-            }
-            case SILENT -> {
-                // New check settings do not give a Director that is down another silence timeout.
-                if (director.healthCheckStatus().health() != DirectorHealth.DOWN
-                        && recordHealth(DirectorHealth.SILENT, result)) {
-                    report("silent", false, reason(result, check));
-                }
-            }
-            case DOWN -> {
-                if (recordHealth(DirectorHealth.DOWN, result)) {
-                    report("down", false, reason(result, check));
-                    dependencies.onDown().accept(director, cause(result));
-                }
+            case UP -> DirectorHealth.UP;
+            case SLOW -> DirectorHealth.SLOW;
+            case SILENT -> DirectorHealth.SILENT;
+            case DOWN -> DirectorHealth.DOWN;
+        };
+        // New check settings do not give a Director that is down another silence timeout.
+        boolean staysDown =
+                next == DirectorHealth.SILENT && director.healthCheckStatus().health() == DirectorHealth.DOWN;
+        if (!staysDown && recordHealth(next, result)) {
+            report(health.name().toLowerCase(Locale.ROOT), next == DirectorHealth.UP, reason(result, check));
+            if (next == DirectorHealth.DOWN) {
+                dependencies.onDown().accept(director, cause(result));
             }
         }
     }
@@ -196,7 +187,7 @@ final class DirectorHealthMonitor implements ProbeListener {
 
     private synchronized void checkNow() {
         if (running != null) {
-            running.runNow();
+            running.checkNow();
         }
     }
 

@@ -6,6 +6,7 @@ import dev.usher.foundation.probe.ProbeListener;
 import dev.usher.foundation.probe.ProbeResult;
 import dev.usher.foundation.probe.ProbeResult.Cause;
 import dev.usher.foundation.probe.ProbeTarget;
+import dev.usher.foundation.probe.RepeatedCheck;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.data.state.EndpointHealth;
@@ -24,7 +25,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Checks an ejected UDP port by empty datagrams: it passes when none of them is refused. So no datagram of a Device
 /// is risked to find out. *Thread-safe:* each check runs on a virtual thread, one at a time.
-final class DirectorUdpPortCheck implements HealthCheckScheduler.RepeatedCheck {
+final class DirectorUdpPortCheck implements RepeatedCheck {
     /// Together longer than a second, as Linux refuses only one datagram a second of the same sender.
     private static final int DATAGRAMS = 5;
     private static final int WAIT_MILLIS = 275;
@@ -44,11 +45,11 @@ final class DirectorUdpPortCheck implements HealthCheckScheduler.RepeatedCheck {
         this.address = address;
         this.host = HostLookup.of(address.host());
         this.listener = listener;
-        this.timer = timers.every(INTERVAL, this::runNow);
+        this.timer = timers.every(INTERVAL, this::checkNow);
     }
 
     @Override
-    public void runNow() {
+    public void checkNow() {
         if (stopped.getCount() > 0 && running.compareAndSet(false, true)) {
             Thread.ofVirtual().name("udp-port-check").start(() -> {
                 var result = check();
@@ -62,7 +63,7 @@ final class DirectorUdpPortCheck implements HealthCheckScheduler.RepeatedCheck {
     }
 
     @Override
-    public void stop() {
+    public void close() {
         stopped.countDown();
         timer.cancel();
     }

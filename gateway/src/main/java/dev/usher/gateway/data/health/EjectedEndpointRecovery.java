@@ -3,6 +3,7 @@ package dev.usher.gateway.data.health;
 import dev.usher.foundation.probe.ProbeListener;
 import dev.usher.foundation.probe.ProbeResult;
 import dev.usher.foundation.probe.ProbedHealth;
+import dev.usher.foundation.probe.RepeatedCheck;
 import dev.usher.foundation.time.Timers.ScheduledTask;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.EndpointHealth.Ejection;
@@ -24,7 +25,7 @@ final class EjectedEndpointRecovery implements ProbeListener {
     private final EjectionBackoff backoff = new EjectionBackoff();
     private @Nullable Ejection ejection;
     private @Nullable HealthCheckTargetAndSchedule check;
-    private HealthCheckScheduler.@Nullable RepeatedCheck running;
+    private @Nullable RepeatedCheck running;
     private @Nullable ScheduledTask nextCheck;
     private int successesInARow;
 
@@ -65,7 +66,7 @@ final class EjectedEndpointRecovery implements ProbeListener {
         }
     }
 
-    private HealthCheckScheduler.RepeatedCheck start(HealthCheckTargetAndSchedule newCheck) {
+    private RepeatedCheck start(HealthCheckTargetAndSchedule newCheck) {
         return ejection != null && ejection.udp()
                 ? new DirectorUdpPortCheck(endpoint.address(), dependencies.timers(), this)
                 : dependencies.scheduler().start(newCheck, this);
@@ -73,7 +74,7 @@ final class EjectedEndpointRecovery implements ProbeListener {
 
     synchronized void stop() {
         if (running != null) {
-            running.stop();
+            running.close();
             running = null;
         }
         if (nextCheck != null) {
@@ -119,7 +120,7 @@ final class EjectedEndpointRecovery implements ProbeListener {
 
     private synchronized void checkNow() {
         if (running != null) {
-            running.runNow();
+            running.checkNow();
         }
     }
 

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.health;
 
 import dev.usher.foundation.probe.PeriodicProbe;
 import dev.usher.foundation.probe.ProbeListener;
+import dev.usher.foundation.probe.RepeatedCheck;
 import dev.usher.foundation.time.Timers;
 
 /// Runs health checks repeatedly. Tests replace it and give the results themselves.
@@ -10,29 +11,9 @@ interface HealthCheckScheduler {
     /// Runs `check` repeatedly, the first time at once; `listener` gets each result.
     RepeatedCheck start(HealthCheckTargetAndSchedule check, ProbeListener listener);
 
-    interface RepeatedCheck {
-
-        /// Runs the next check now.
-        void runNow();
-
-        void stop();
-    }
-
     /// Real checks over the network, on virtual threads.
     static HealthCheckScheduler overNetwork(Timers timers) {
-        return (check, listener) -> {
-            var probe = PeriodicProbe.start(check.target(), check.timeouts(), check.schedule(), timers, listener);
-            return new RepeatedCheck() {
-                @Override
-                public void runNow() {
-                    probe.checkNow();
-                }
-
-                @Override
-                public void stop() {
-                    probe.close();
-                }
-            };
-        };
+        return (check, listener) ->
+                PeriodicProbe.start(check.target(), check.timeouts(), check.schedule(), timers, listener);
     }
 }

@@ -45,7 +45,7 @@ class DirectorUdpPortCheckIT {
                     "the other address is in use",
                     limit,
                     () -> both.equals(name.lookup().address()));
-            check.stop();
+            check.close();
         }
     }
 }

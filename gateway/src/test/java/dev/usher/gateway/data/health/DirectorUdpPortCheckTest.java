@@ -44,7 +44,7 @@ class DirectorUdpPortCheckTest {
             try {
                 return result.join();
             } finally {
-                check.stop();
+                check.close();
             }
         }
     }

@@ -4,6 +4,7 @@ import dev.usher.foundation.probe.HealthThresholdCounter;
 import dev.usher.foundation.probe.ProbeListener;
 import dev.usher.foundation.probe.ProbeResult;
 import dev.usher.foundation.probe.ProbeResult.Cause;
+import dev.usher.foundation.probe.RepeatedCheck;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -60,12 +61,12 @@ final class ManualHealthChecks implements HealthCheckScheduler {
         }
 
         @Override
-        public void runNow() {
+        public void checkNow() {
             runNowCount++;
         }
 
         @Override
-        public void stop() {
+        public void close() {
             stopped = true;
         }
     }
