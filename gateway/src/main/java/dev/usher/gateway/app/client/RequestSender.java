@@ -58,25 +58,30 @@ final class RequestSender implements AutoCloseable {
         if (ticker.nanos() - answeredNanos >= IDLE_MAX.toNanos()) {
             close();
         }
+        return send(request, timeout, ticker.nanos());
+    }
+
+    private HttpResponse<String> send(HttpRequest request, Duration timeout, long startNanos) throws IOException {
         // The server may just have closed the connection. The client then repeats a GET, but not a dry run.
         boolean repeats =
                 client != null && !isChange(request) && !request.method().equals("GET");
-        var http = client == null ? clients.build() : client;
-        client = http;
-        var answer = http.sendAsync(request, RequestSender::limitedBody);
-        if (repeats) {
-            answer = answer.exceptionallyCompose(_ -> http.sendAsync(request, RequestSender::limitedBody));
-        }
+        client = client == null ? clients.build() : client;
+        var answer = client.sendAsync(request, RequestSender::limitedBody);
         try {
-            var response = answer.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            var response = answer.get(timeout.toNanos() - (ticker.nanos() - startNanos), TimeUnit.NANOSECONDS);
             answeredNanos = ticker.nanos();
             return response;
         } catch (ExecutionException e) {
             close();
+            if (repeats) {
+                return send(request, timeout, startNanos);
+            }
             throw e.getCause() instanceof IOException failure
                     ? failure
                     : new IOException(Objects.requireNonNull(e.getCause()).getMessage(), e);
         } catch (TimeoutException _) {
+            // Otherwise the client would take the close for the server's, and connect again.
+            answer.cancel(true);
             close();
             throw new HttpTimeoutException("no complete response within " + timeout.toSeconds() + "s");
         } catch (InterruptedException _) {

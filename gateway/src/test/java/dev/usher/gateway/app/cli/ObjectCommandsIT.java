@@ -219,6 +219,6 @@ class ObjectCommandsIT extends CommandFixture {
         Stream.of("get directors", "export", "download-config a")
                 .forEach(line -> assertThat(run(line).failed(1)).matches("[ -~]+\n"));
         body.set("{\"name\": \"a\", \"type\": \"\2332J\"}");
-        assertThat(run("export device a").ok()).contains("type: \"\\u009b2J\"");
+        assertThat(run("export device a").ok()).contains("type: \"\\x9b2J\"");
     }
 }
