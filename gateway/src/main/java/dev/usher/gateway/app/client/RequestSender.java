@@ -21,7 +21,7 @@ import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/// Sends requests to one server with the JDK's client, within a deadline and limits of size. Those that follow each
+/// Sends requests to one server with the JDK's client, within a deadline and limits of size. Reads that follow each
 /// other closely share a connection. It follows no redirect, and never sends a change twice. *Confined to one thread.*
 final class RequestSender implements AutoCloseable {
     /// Far below the idle timeouts of servers, so that a change after an editor or a question gets a new connection.
@@ -55,7 +55,10 @@ final class RequestSender implements AutoCloseable {
 
     /// @param timeout from connecting to the last byte; the client's own timeout would end with the headers
     HttpResponse<String> send(HttpRequest request, Duration timeout) throws IOException {
-        if (ticker.nanos() - answeredNanos >= IDLE_MAX.toNanos()) {
+        // With TLS, the client may reuse a connection that the server has closed, and a change cannot be repeated.
+        boolean needsNewConnection =
+                isChange(request) && request.uri().getScheme().equals("https");
+        if (needsNewConnection || ticker.nanos() - answeredNanos >= IDLE_MAX.toNanos()) {
             close();
         }
         return send(request, timeout, ticker.nanos());

@@ -56,17 +56,17 @@ class RequestSenderIT {
     }
 
     @Test
-    void requestsShareAConnectionUntilAPauseOrUntilTheServerEndsIt() throws IOException {
+    void readsShareAConnectionUntilAPauseOrUntilTheServerEndsIt() throws IOException {
         try (var server = serve("localhost", "TLSv1.3", "x25519");
                 var client = client("localhost", server, authority)) {
             send(client, "GET", "/a");
-            send(client, "POST", "/b");
+            send(client, "GET", "/b");
             ticker.advance(RequestSender.IDLE_MAX);
-            send(client, "POST", "/last");
-            send(client, "POST", "/c");
+            send(client, "GET", "/last");
+            send(client, "GET", "/c");
         }
 
-        assertThat(requests).containsExactly("GET /a on 1", "POST /b on 1", "POST /last on 2", "POST /c on 3");
+        assertThat(requests).containsExactly("GET /a on 1", "GET /b on 1", "GET /last on 2", "GET /c on 3");
     }
 
     @Test
@@ -82,7 +82,7 @@ class RequestSenderIT {
         }
 
         assertThat(requests)
-                .containsExactly("GET /a on 1", "GET /cut on 1", "GET /cut on 2", "GET /a on 3", "POST /cut on 3");
+                .containsExactly("GET /a on 1", "GET /cut on 1", "GET /cut on 2", "GET /a on 3", "POST /cut on 4");
     }
 
     @Test
@@ -237,7 +237,7 @@ class RequestSenderIT {
                 socket.getOutputStream()
                         .write(("HTTP/1.1 200 OK\r\n" + close + "Content-Length: 2\r\n\r\nok").getBytes(UTF_8));
                 if (line.contains("/reload")) {
-                    socket.shutdownOutput();
+                    return;
                 }
             }
         }
