@@ -2,8 +2,8 @@ package dev.usher.gateway.app;
 
 import dev.usher.foundation.address.HostAndPort;
 import dev.usher.gateway.control.api.AdminApiDependencies;
-import dev.usher.gateway.control.api.AdminServer;
-import dev.usher.gateway.control.api.AdminServerBinding;
+import dev.usher.gateway.control.api.server.AdminServer;
+import dev.usher.gateway.control.api.server.AdminServerBinding;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.ListenerTlsSettings;
 import dev.usher.gateway.core.config.ListenerTlsSettings.MinVersion;

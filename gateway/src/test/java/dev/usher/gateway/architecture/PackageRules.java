@@ -144,6 +144,14 @@ record PackageRules(String root) {
                             "membership.mesh",
                             "foundation.configreader",
                             "foundation.time")),
+            Map.entry("gateway.control.api.json", List.of("gateway.core")),
+            Map.entry(
+                    "gateway.control.api.operation",
+                    List.of(
+                            "gateway.core",
+                            "gateway.control.authentication",
+                            "gateway.control.change",
+                            "gateway.control.store")),
             Map.entry("gateway.control.console", List.of()),
             Map.entry("gateway.app", List.of("gateway", "membership", "foundation")),
             Map.entry("foundation.address", List.of("foundation.time")),

@@ -1,6 +1,7 @@
 package dev.usher.gateway.control.api;
 
-import dev.usher.gateway.control.api.ApiResponse.TextResponse;
+import dev.usher.gateway.control.api.operation.ApiResponse;
+import dev.usher.gateway.control.api.operation.ApiResponse.TextResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -8,9 +9,9 @@ import java.util.Map;
 import java.util.Objects;
 
 /// `openapi.yaml`, the description of the management API, loaded once as a response.
-final class OpenApiYaml {
+public final class OpenApiYaml {
 
-    static final ApiResponse RESPONSE = new TextResponse(200, "application/yaml", read(), Map.of());
+    public static final ApiResponse RESPONSE = new TextResponse(200, "application/yaml", read(), Map.of());
 
     private OpenApiYaml() {}
 

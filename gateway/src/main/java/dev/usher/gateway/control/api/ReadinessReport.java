@@ -3,20 +3,20 @@ package dev.usher.gateway.control.api;
 import java.util.List;
 
 /// Evaluates all readiness checks, for `/readyz`, `/livez` and the status of the gateway.
-record ReadinessReport(List<ReadinessCondition> checks) {
+public record ReadinessReport(List<ReadinessCondition> checks) {
 
-    boolean ready() {
+    public boolean ready() {
         return checks.stream().allMatch(check -> check.condition().getAsBoolean());
     }
 
-    boolean alive() {
+    public boolean alive() {
         return checks.stream()
                 .filter(ReadinessCondition::liveness)
                 .allMatch(check -> check.condition().getAsBoolean());
     }
 
     /// One line for each check.
-    String details() {
+    public String details() {
         var text = new StringBuilder();
         for (var check : checks) {
             boolean passes = check.condition().getAsBoolean();

@@ -1,5 +1,5 @@
-/// HTTP server of the management API, the health endpoints and the metrics. Started by app; called by
-/// operators, scripts, the command line and Prometheus.
+/// What the management API needs from the rest of the gateway, and its OpenAPI document. Filled in by app, which
+/// starts the server of control.api.server with it.
 @NullMarked
 package dev.usher.gateway.control.api;
 

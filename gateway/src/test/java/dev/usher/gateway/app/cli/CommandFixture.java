@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.app.Usher;
-import dev.usher.gateway.control.api.AdminServer;
-import dev.usher.gateway.control.api.AdminServerBinding;
 import dev.usher.gateway.control.api.GatewayInfo;
 import dev.usher.gateway.control.api.StoredTestEstate;
 import dev.usher.gateway.control.api.TestApiDependencies;
+import dev.usher.gateway.control.api.server.AdminServer;
+import dev.usher.gateway.control.api.server.AdminServerBinding;
 import dev.usher.gateway.control.authentication.ApiTokenAuthenticator;
 import dev.usher.gateway.control.authentication.AuthenticationDependencies;
 import dev.usher.gateway.control.authentication.InMemoryLoginSessions;

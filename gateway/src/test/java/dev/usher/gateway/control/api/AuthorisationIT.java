@@ -2,6 +2,8 @@ package dev.usher.gateway.control.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.gateway.control.api.operation.OperationAccessRule;
+import dev.usher.gateway.control.api.server.TestAdminServer;
 import dev.usher.gateway.core.model.Permission;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,7 @@ package dev.usher.gateway.control.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.gateway.control.api.server.TestAdminServer;
 import dev.usher.gateway.control.store.ActivityLogEntry;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.testkit.RawClient;

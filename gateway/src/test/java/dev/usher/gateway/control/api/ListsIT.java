@@ -3,6 +3,7 @@ package dev.usher.gateway.control.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.control.api.server.TestAdminServer;
 import dev.usher.gateway.control.cluster.ClusterFixtures;
 import dev.usher.gateway.control.cluster.SidecarStatusReport;
 import dev.usher.gateway.control.store.ActivityLogEntry;

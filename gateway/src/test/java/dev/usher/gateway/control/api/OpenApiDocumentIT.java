@@ -2,6 +2,8 @@ package dev.usher.gateway.control.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.gateway.control.api.operation.ApiOperation;
+import dev.usher.gateway.control.api.server.TestAdminServer;
 import dev.usher.gateway.core.model.Permission;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -3,6 +3,7 @@ package dev.usher.gateway.control.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.address.NameSyntax;
+import dev.usher.gateway.control.api.server.TestAdminServer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;

@@ -11,16 +11,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 
 /// Director status provider with three Directors, whose health and load a test sets. *Thread-safe.*
-final class StubDataPlane implements DataPlaneDirectorStatuses {
+public final class StubDataPlane implements DataPlaneDirectorStatuses {
 
     private final Map<DirectorName, Integer> inFlight = new ConcurrentHashMap<>();
     private final Map<DirectorName, Boolean> unhealthy = new ConcurrentHashMap<>();
 
-    void setInFlight(int director, int exchanges) {
+    public void setInFlight(int director, int exchanges) {
         inFlight.put(ClusterFixtures.director(director), exchanges);
     }
 
-    void setUnhealthy(int director) {
+    public void setUnhealthy(int director) {
         unhealthy.put(ClusterFixtures.director(director), true);
     }
 

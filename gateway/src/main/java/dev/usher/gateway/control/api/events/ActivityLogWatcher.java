@@ -4,7 +4,6 @@ import dev.usher.gateway.control.store.ActivityLogEntry;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.StoreChangeCounters;
-import io.vertx.core.json.JsonObject;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Comparator;
@@ -101,28 +100,21 @@ final class ActivityLogWatcher {
 
     private void addEvents(List<ActivityLogEntry.SavedEntry> newEntries, boolean tokensChanged) {
         if (newEntries.size() == PAGE_SIZE) {
-            replayBuffer.add(ServerSentEvent.RESET, null, new JsonObject());
+            replayBuffer.add(ServerSentEvent.RESET, null, new ServerSentEvent.NoData());
         }
         var clusters = new TreeSet<String>();
         for (var saved : newEntries) {
             var entry = saved.entry();
             var type = ServerSentEvent.ObjectType.valueOf(entry.objectType().toUpperCase(Locale.ROOT));
-            replayBuffer.addChange(type, new JsonObject().put("object", entry.object()));
-            replayBuffer.add(
-                    "activity",
-                    type.requiredPermission(),
-                    new JsonObject()
-                            .put("id", saved.id())
-                            .put("object_type", entry.objectType())
-                            .put("object", entry.object())
-                            .put("action", entry.action()));
+            replayBuffer.addChange(type, entry.object(), null);
+            var activity = new ServerSentEvent.Activity(saved.id(), entry.objectType(), entry.object(), entry.action());
+            replayBuffer.add("activity", type.requiredPermission(), activity);
             if (type == ServerSentEvent.ObjectType.CLUSTER) {
                 clusters.add(entry.object());
             }
         }
         if (tokensChanged) {
-            clusters.forEach(cluster ->
-                    replayBuffer.addChange(ServerSentEvent.ObjectType.TOKEN, new JsonObject().put("cluster", cluster)));
+            clusters.forEach(cluster -> replayBuffer.addChange(ServerSentEvent.ObjectType.TOKEN, null, cluster));
         }
     }
 }

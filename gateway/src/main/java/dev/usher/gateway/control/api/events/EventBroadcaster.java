@@ -8,8 +8,8 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import io.vertx.core.Context;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -152,13 +152,11 @@ public final class EventBroadcaster implements AutoCloseable {
     }
 
     private void clusterChanged(ClusterName name) {
-        replayBuffer.addChange(ServerSentEvent.ObjectType.CLUSTER, new JsonObject().put("object", name.value()));
+        replayBuffer.addChange(ServerSentEvent.ObjectType.CLUSTER, name.value(), null);
     }
 
     private void directorChanged(DirectorName name, @Nullable ClusterName cluster) {
-        var data = new JsonObject().put("object", name.value());
-        replayBuffer.addChange(
-                ServerSentEvent.ObjectType.DIRECTOR, cluster == null ? data : data.put("cluster", cluster.value()));
+        replayBuffer.addChange(ServerSentEvent.ObjectType.DIRECTOR, name.value(), Objects.toString(cluster, null));
     }
 
     void notifyStreams() {

@@ -1,7 +1,6 @@
 package dev.usher.gateway.control.api.events;
 
 import dev.usher.gateway.core.model.Permission;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.LongStream;
@@ -25,18 +24,15 @@ final class EventReplayBuffer {
         this.processId = processId;
     }
 
-    synchronized void add(String name, @Nullable Permission requiredPermission, JsonObject data) {
+    synchronized void add(String name, @Nullable Permission requiredPermission, Record data) {
         newestNumber++;
         events[(int) (newestNumber % EVENTS_MAX)] = new ServerSentEvent(
                 newestNumber, requiredPermission, ServerSentEvent.frame(formatId(newestNumber), name, data));
     }
 
     /// Adds the event that an object changed.
-    ///
-    /// @param data names the object
-    void addChange(ServerSentEvent.ObjectType type, JsonObject data) {
-        var completeData = new JsonObject().put("object_type", type.label()).mergeIn(data);
-        add(type.label() + ".changed", type.requiredPermission(), completeData);
+    void addChange(ServerSentEvent.ObjectType type, @Nullable String object, @Nullable String cluster) {
+        add(type.label() + ".changed", type.requiredPermission(), new ServerSentEvent.Changed(type, object, cluster));
     }
 
     /// The number of the newest event; 0 before the first.

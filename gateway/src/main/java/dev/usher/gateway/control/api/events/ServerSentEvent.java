@@ -1,9 +1,10 @@
 package dev.usher.gateway.control.api.events;
 
+import dev.usher.gateway.control.api.json.RecordEncoder;
+import dev.usher.gateway.control.api.json.RecordEncoder.OmittedIfNull;
 import dev.usher.gateway.control.authentication.ApiUser;
 import dev.usher.gateway.core.model.Permission;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonObject;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,20 @@ record ServerSentEvent(long number, @Nullable Permission requiredPermission, Buf
 
     /// Name of the event that tells a client that it missed some and must load everything again.
     static final String RESET = "reset";
+
+    record NoData() {}
+
+    /// The data of the event that an object changed.
+    ///
+    /// @param object its name; null for the tokens of a cluster
+    /// @param cluster that of a Director or of tokens
+    record Changed(
+            ObjectType objectType,
+            @OmittedIfNull @Nullable String object,
+            @OmittedIfNull @Nullable String cluster) {}
+
+    /// The data of the event that the activity log has a new entry.
+    record Activity(long id, String objectType, String object, String action) {}
 
     /// Type of the changed object.
     enum ObjectType {
@@ -52,7 +67,8 @@ record ServerSentEvent(long number, @Nullable Permission requiredPermission, Buf
     }
 
     /// Encodes an event in the `text/event-stream` format.
-    static Buffer frame(String id, String name, JsonObject data) {
-        return Buffer.buffer("id: " + id + "\nevent: " + name + "\ndata: " + data.encode() + "\n\n");
+    static Buffer frame(String id, String name, Record data) {
+        var json = RecordEncoder.encode(data).encode();
+        return Buffer.buffer("id: " + id + "\nevent: " + name + "\ndata: " + json + "\n\n");
     }
 }

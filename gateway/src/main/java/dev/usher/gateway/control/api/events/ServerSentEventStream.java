@@ -5,7 +5,6 @@ import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
-import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.impl.ConnectionBase;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -186,7 +185,8 @@ final class ServerSentEventStream {
     }
 
     private void writeReset() {
-        write(ServerSentEvent.frame(replayBuffer.formatId(lastNumber), ServerSentEvent.RESET, new JsonObject()));
+        write(ServerSentEvent.frame(
+                replayBuffer.formatId(lastNumber), ServerSentEvent.RESET, new ServerSentEvent.NoData()));
     }
 
     /// Closes the connection (with HTTP/2 only the stream) and drops what is queued: a client that does not

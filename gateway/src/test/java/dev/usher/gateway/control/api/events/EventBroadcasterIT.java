@@ -22,7 +22,6 @@ import dev.usher.gateway.testkit.ConnectionFaults;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
 import io.vertx.junit5.VertxTestContext;
 import java.io.IOException;
@@ -120,8 +119,8 @@ class EventBroadcasterIT {
         user = new ApiUser("limited", "limited@example.com", Set.of(Permission.DEVICE_READ));
         var limited = subscribe("");
 
-        send(ServerSentEvent.ObjectType.CLUSTER, new JsonObject().put("object", "hidden"));
-        send(ServerSentEvent.ObjectType.DEVICE, new JsonObject().put("object", "shown"));
+        send(ServerSentEvent.ObjectType.CLUSTER, "hidden");
+        send(ServerSentEvent.ObjectType.DEVICE, "shown");
 
         admin.awaitText("device.changed");
         limited.awaitText("device.changed");
@@ -132,10 +131,10 @@ class EventBroadcasterIT {
     @Test
     void aReconnectingClientContinuesAfterItsLastEvent() throws Exception {
         var first = subscribe("");
-        send(ServerSentEvent.ObjectType.CLUSTER, new JsonObject().put("object", "one"));
+        send(ServerSentEvent.ObjectType.CLUSTER, "one");
         first.awaitText("\"one\"");
         disconnect(first);
-        send(ServerSentEvent.ObjectType.CLUSTER, new JsonObject().put("object", "two"));
+        send(ServerSentEvent.ObjectType.CLUSTER, "two");
 
         var second = subscribe(first.lastId());
 
@@ -149,7 +148,7 @@ class EventBroadcasterIT {
         var id = first.lastId();
         disconnect(first);
         for (int i = 0; i <= EventReplayBuffer.EVENTS_MAX; i++) {
-            send(ServerSentEvent.ObjectType.CLUSTER, new JsonObject().put("object", "c-" + i));
+            send(ServerSentEvent.ObjectType.CLUSTER, "c-" + i);
         }
 
         subscribe(id).awaitText("event: reset");
@@ -168,7 +167,7 @@ class EventBroadcasterIT {
             });
             assertThat(readToEnd(slow)).contains("event: cluster.changed").doesNotEndWith("\r\n0\r\n\r\n");
         }
-        send(ServerSentEvent.ObjectType.DEVICE, new JsonObject().put("object", "last"));
+        send(ServerSentEvent.ObjectType.DEVICE, "last");
         reader.awaitText("\"last\"");
         assertThat(reader.received()).doesNotContain("reset");
     }
@@ -206,8 +205,8 @@ class EventBroadcasterIT {
         }
     }
 
-    private void send(ServerSentEvent.ObjectType type, JsonObject data) {
-        events.replayBuffer.addChange(type, data);
+    private void send(ServerSentEvent.ObjectType type, String object) {
+        events.replayBuffer.addChange(type, object, null);
         events.notifyStreams();
     }
 
@@ -221,10 +220,10 @@ class EventBroadcasterIT {
     /// Sends `count` events no faster than `reader` receives them, and waits until it has them all.
     private void sendEvents(EventStreamClient reader, int count) {
         for (int sent = 1; sent <= count; sent++) {
-            send(ServerSentEvent.ObjectType.CLUSTER, new JsonObject().put("object", LONG_NAME));
+            send(ServerSentEvent.ObjectType.CLUSTER, LONG_NAME);
             reader.keepUpWith(sent);
         }
-        send(ServerSentEvent.ObjectType.CLUSTER, new JsonObject().put("object", "end of batch"));
+        send(ServerSentEvent.ObjectType.CLUSTER, "end of batch");
         reader.awaitText("\"end of batch\"");
     }
 
@@ -271,13 +270,13 @@ class EventBroadcasterIT {
     void permissionsAreCheckedAgainWhileTheStreamIsOpen() throws Exception {
         var client = subscribe("");
         events.reauthenticateAll();
-        send(ServerSentEvent.ObjectType.CLUSTER, new JsonObject().put("object", "one"));
+        send(ServerSentEvent.ObjectType.CLUSTER, "one");
         client.awaitText("\"one\"");
 
         reauthenticatedUser = Optional.of(new ApiUser("less", "less@example.com", Set.of(Permission.DEVICE_READ)));
         events.reauthenticateAll();
-        send(ServerSentEvent.ObjectType.CLUSTER, new JsonObject().put("object", "two"));
-        send(ServerSentEvent.ObjectType.DEVICE, new JsonObject().put("object", "three"));
+        send(ServerSentEvent.ObjectType.CLUSTER, "two");
+        send(ServerSentEvent.ObjectType.DEVICE, "three");
         client.awaitText("\"three\"");
         assertThat(client.received()).doesNotContain("\"two\"");
 

@@ -2,7 +2,6 @@ package dev.usher.gateway.control.api.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.LongStream;
@@ -36,7 +35,7 @@ class EventReplayBufferTest {
 
     @Test
     void encodesEventsAsServerSentEvents() {
-        buffer.addChange(ServerSentEvent.ObjectType.CLUSTER, new JsonObject().put("object", "line\nbreak"));
+        buffer.addChange(ServerSentEvent.ObjectType.CLUSTER, "line\nbreak", null);
 
         var event = Objects.requireNonNull(buffer.after(0, 1)).getFirst();
         assertThat(event.frame().toString()).isEqualTo("""
@@ -84,7 +83,7 @@ class EventReplayBufferTest {
 
     private void add(int count) {
         for (int i = 0; i < count; i++) {
-            buffer.addChange(ServerSentEvent.ObjectType.DIRECTOR, new JsonObject());
+            buffer.addChange(ServerSentEvent.ObjectType.DIRECTOR, null, null);
         }
     }
 

@@ -1,0 +1,48 @@
+package dev.usher.gateway.control.api.operation;
+
+import dev.usher.gateway.core.model.ManagementMode;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/// Filter of API lists, from the query parameters `search`, `status` and `connection`.
+///
+/// @param search part of the name, in lower case; empty for all
+/// @param enabled null for both
+/// @param connected null for both
+public record ApiListFilter(
+        String search, @Nullable Boolean enabled, @Nullable Boolean connected) {
+
+    public static final String SEARCH = "search";
+    public static final String STATUS = "status";
+    public static final String CONNECTION = "connection";
+    public static final String TYPE = "type";
+    public static final String SORT = "sort";
+    public static final String CLUSTER = "cluster";
+
+    private static final int SEARCH_MAX = 64;
+
+    /// Throws [ProblemException] for an invalid value.
+    public static ApiListFilter of(ApiRequest request) {
+        return new ApiListFilter(
+                request.searchText(SEARCH, SEARCH_MAX).toLowerCase(Locale.ROOT),
+                request.choice(STATUS, "enabled", "disabled"),
+                request.choice(CONNECTION, "connected", "not_connected"));
+    }
+
+    /// For a list that takes only `search`.
+    public boolean matches(String name) {
+        return name.toLowerCase(Locale.ROOT).contains(search);
+    }
+
+    public boolean matches(String name, boolean isEnabled, boolean isConnected) {
+        return matches(name)
+                && (enabled == null || enabled == isEnabled)
+                && (connected == null || connected == isConnected);
+    }
+
+    /// The parameter `type`; null for both.
+    public static @Nullable ManagementMode type(ApiRequest request) {
+        var managed = request.choice(TYPE, "managed", "self_managed");
+        return managed == null ? null : managed ? ManagementMode.MANAGED : ManagementMode.SELF_MANAGED;
+    }
+}

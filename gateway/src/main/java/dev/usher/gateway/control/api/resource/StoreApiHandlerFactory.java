@@ -1,0 +1,60 @@
+package dev.usher.gateway.control.api.resource;
+
+import dev.usher.gateway.control.api.StoreApiDependencies;
+import dev.usher.gateway.control.api.operation.ApiOperation;
+import dev.usher.gateway.control.api.operation.ApiRequest;
+import dev.usher.gateway.control.api.operation.ApiResponse;
+import dev.usher.gateway.control.api.operation.ApiResponse.JsonResponse;
+import dev.usher.gateway.control.api.operation.ChangeResponseMapper;
+import dev.usher.gateway.control.api.operation.ProblemException;
+import dev.usher.gateway.control.change.ChangeResult;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Builds the request handlers that change or query the store. *Thread-safe.*
+///
+/// @param storeDependencies null without a store; then every request is rejected
+public record StoreApiHandlerFactory(Vertx vertx, @Nullable StoreApiDependencies storeDependencies) {
+
+    @FunctionalInterface
+    public interface Change<T> {
+        CompletionStage<ChangeResult<T>> begin(StoreApiDependencies storeDependencies, ApiRequest request);
+    }
+
+    @FunctionalInterface
+    public interface Query {
+        CompletionStage<ApiResponse> begin(StoreApiDependencies storeDependencies, ApiRequest request);
+    }
+
+    /// Builds a handler that changes the store. A request with a body must have the content type JSON.
+    ///
+    /// @param notFound thrown when the changed object does not exist
+    /// @param success builds the response to a successful change; may block
+    public <T> ApiOperation.RequestHandler changeHandler(
+            Change<T> change, Function<ApiRequest, ProblemException> notFound, Function<T, JsonResponse> success) {
+        return request -> {
+            if (request.body().length() > 0) {
+                ApiRequest.requireJson(request.contentType());
+            }
+            return Future.fromCompletionStage(change.begin(store(), request), vertx.getOrCreateContext())
+                    .compose(result -> vertx.executeBlocking(
+                            () -> ChangeResponseMapper.toResponse(request, result, notFound, success), false));
+        };
+    }
+
+    /// Builds a handler that reads the store for each request, not its copy.
+    public ApiOperation.RequestHandler queryHandler(Query query) {
+        return request -> Future.fromCompletionStage(query.begin(store(), request), vertx.getOrCreateContext());
+    }
+
+    private StoreApiDependencies store() {
+        if (storeDependencies == null) {
+            throw new ProblemException(
+                    409, "no_store", "This gateway has no store (expected: store in its configuration).");
+        }
+        return storeDependencies;
+    }
+}

@@ -1,0 +1,44 @@
+package dev.usher.gateway.control.api.resource.cluster;
+
+import dev.usher.gateway.control.api.operation.ApiListFilter;
+import dev.usher.gateway.control.api.operation.ApiRequest;
+import dev.usher.gateway.control.api.operation.ApiResponse.JsonResponse;
+import dev.usher.gateway.control.api.operation.CursorPagination;
+import dev.usher.gateway.control.condition.Condition;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Filters, sorts and counts clusters or Directors by their conditions. *Immutable.*
+record ConditionListQuery<T>(
+        Function<T, String> name, Function<T, Condition> condition, Function<T, Record> toResponse) {
+    static final String STATE = "state";
+    static final String ATTENTION = "attention";
+    private static final List<String> STATES =
+            Stream.of(Condition.State.values()).map(Condition.State::label).toList();
+
+    private record Counts(long attention, int totalUnfiltered) {}
+
+    /// @param filter the request's other filters
+    JsonResponse page(ApiRequest request, List<T> all, Predicate<T> filter) {
+        var wanted = conditionFilter(request);
+        var items = all.stream()
+                .filter(filter)
+                .filter(item -> wanted.test(condition.apply(item)))
+                .toList();
+        boolean bySeverity = request.isChosen(ApiListFilter.SORT, ATTENTION, "name");
+        Function<T, String> key =
+                bySeverity ? item -> condition.apply(item).severity().ordinal() + " " + name.apply(item) : name;
+        long attention =
+                items.stream().map(condition).filter(Condition::needsAttention).count();
+        return CursorPagination.of(request).sortedPage(items, key, toResponse).with(new Counts(attention, all.size()));
+    }
+
+    private static Predicate<Condition> conditionFilter(ApiRequest request) {
+        var state = request.oneOf(STATE, STATES);
+        boolean onlyAttention = request.isChosen(ATTENTION, "true", "false");
+        return each ->
+                (state == null || each.state().label().equals(state)) && (!onlyAttention || each.needsAttention());
+    }
+}

@@ -1,0 +1,147 @@
+package dev.usher.gateway.control.api.resource.cluster;
+
+import dev.usher.foundation.address.HostAndPort;
+import dev.usher.foundation.address.HostSyntax;
+import dev.usher.foundation.configreader.TypedText;
+import dev.usher.gateway.control.api.AdminApiDependencies;
+import dev.usher.gateway.control.api.json.RecordEncoder.Flattened;
+import dev.usher.gateway.control.store.ReadTransaction;
+import dev.usher.gateway.core.config.PemCertificates;
+import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.membership.mesh.PemBlocks;
+import io.vertx.core.json.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// What a sidecar needs to enrol, and the shell commands that start it: `setup` beside an enrolment key.
+///
+/// The commands are the same for both types of Director. They keep an existing `sidecar.yaml`, which may have the
+/// operator's own settings or a self-managed cluster. *Immutable.*
+///
+/// @param gateways as in `gateway-1:8482`
+/// @param ca in PEM, what sidecars verify the gateways with
+/// @param problem why no sidecar could connect; null if it can
+record SidecarSetup(
+        List<String> gateways,
+        @Nullable String ca,
+        @Nullable String problem) {
+    /// As many as a sidecar's file may have.
+    private static final int GATEWAYS_MAX = 15;
+
+    private static final int STORE_SECONDS = 2;
+
+    /// Blocks. Does not throw, as the response has a key that is shown only once.
+    static SidecarSetup read(AdminApiDependencies dependencies) {
+        var channel = dependencies.controlChannel().get();
+        var store = dependencies.storeDependencies();
+        if (channel == null || store == null || store.advertisedAddress().isEmpty()) {
+            return failed("This gateway has no control channel (expected: control in its configuration).");
+        }
+        try {
+            var known = store.store()
+                    .read(ReadTransaction::gatewayAddresses)
+                    .copy()
+                    .orTimeout(STORE_SECONDS, TimeUnit.SECONDS)
+                    .join();
+            return of(store.advertisedAddress(), known, channel.certificateFile());
+        } catch (CompletionException _) {
+            return failed("The store did not list the gateways. Create a new enrolment key when it is back.");
+        }
+    }
+
+    /// @param own where sidecars reach this gateway
+    /// @param known the same of all gateways that the store knows
+    static SidecarSetup of(String own, List<String> known, Path certificateFile) {
+        var gateways = Stream.concat(Stream.of(own), known.stream())
+                .map(TypedText::withoutOctalOctets)
+                .distinct()
+                .limit(GATEWAYS_MAX)
+                .toList();
+        try {
+            // The file may also have the private key.
+            var chain = PemCertificates.parse(
+                    PemBlocks.decodeAll(PemBlocks.CERTIFICATE, Files.readString(certificateFile)).stream()
+                            .map(block -> PemBlocks.encode(PemBlocks.CERTIFICATE, block))
+                            .collect(Collectors.joining()));
+            var last = chain.getLast();
+            if (last.getBasicConstraints() < 0
+                    && !last.getIssuerX500Principal().equals(last.getSubjectX500Principal())) {
+                // Sidecars that trust only this certificate would be cut off when it is renewed.
+                return new SidecarSetup(
+                        gateways,
+                        null,
+                        "control.tls.cert_file: no authority (expected: its certificate at the end of the file)");
+            }
+            var host = HostAndPort.parse(own).host();
+            var problem = isFor(chain.getFirst(), host)
+                    ? null
+                    : "control.advertise: " + host + " (expected: a host that control.tls.cert_file is for)";
+            return new SidecarSetup(gateways, PemCertificates.format(List.of(last)), problem);
+        } catch (IOException | CertificateException | IllegalArgumentException _) {
+            return new SidecarSetup(
+                    gateways, null, "control.tls.cert_file: unreadable (expected: certificates in PEM)");
+        }
+    }
+
+    /// @param commands null if no sidecar could connect
+    record WithCommands(
+            @Nullable String commands, @Flattened SidecarSetup setup) {}
+
+    WithCommands withCommands(DirectorName director, String enrolmentKey) {
+        return new WithCommands(problem == null ? commands(director, enrolmentKey) : null, this);
+    }
+
+    /// The shell interprets only the name, which has no special characters. All else is in quoted here-documents,
+    /// so the key is in no process's arguments. The subshell keeps `set -e` and `cd` from the operator's shell.
+    private String commands(DirectorName director, String enrolmentKey) {
+        var entries = gateways.stream()
+                .map(address -> "  - {address: " + Json.encode(address) + ", ca_file: gateway-ca.crt}\n")
+                .collect(Collectors.joining());
+        return """
+                (set -e; mkdir -p sidecars/%1$s; cd ./sidecars/%1$s; chmod 700 .
+                cat > gateway-ca.crt <<'EOF'
+                %2$sEOF
+                cat > enrolment.key <<'EOF'
+                %3$s
+                EOF
+                test ! -e sidecar.yaml || cat >&2 <<'EOF'
+                sidecar.yaml is kept. Check that it has the current gateways: %5$s
+                EOF
+                test -e sidecar.yaml || cat > sidecar.yaml <<'EOF'
+                version: 1
+                director: "%1$s"
+                data_dir: data
+                enrolment_key: ${file:enrolment.key}
+                gateways:
+                %4$sEOF
+                usher sidecar sidecar.yaml --director %1$s --detach)
+                """.formatted(director.value(), ca, enrolmentKey, entries, Json.encode(gateways));
+    }
+
+    private static SidecarSetup failed(String problem) {
+        return new SidecarSetup(List.of(), null, problem);
+    }
+
+    private static boolean isFor(X509Certificate certificate, String host) throws CertificateException {
+        var names = certificate.getSubjectAlternativeNames();
+        var address = HostSyntax.parseLiteral(host);
+        if (names == null) {
+            return address == null; // Sidecars then compare a host name with the subject.
+        }
+        var wildcard = host.replaceFirst("^[^.]+", "*");
+        return names.stream()
+                .map(name -> String.valueOf(name.get(1)))
+                .anyMatch(name -> address == null
+                        ? name.equalsIgnoreCase(host) || name.equalsIgnoreCase(wildcard)
+                        : name.equals(address.getHostAddress()));
+    }
+}

@@ -1,0 +1,215 @@
+package dev.usher.gateway.control.api.resource.cluster;
+
+import static dev.usher.gateway.control.api.operation.ApiOperation.delete;
+import static dev.usher.gateway.control.api.operation.ApiOperation.get;
+import static dev.usher.gateway.control.api.operation.ApiOperation.post;
+import static dev.usher.gateway.core.model.Permission.CLUSTER_READ;
+import static dev.usher.gateway.core.model.Permission.CLUSTER_UPDATE;
+
+import dev.usher.gateway.control.api.StoreApiDependencies;
+import dev.usher.gateway.control.api.json.RecordEncoder.OmittedIfNull;
+import dev.usher.gateway.control.api.operation.ApiListFilter;
+import dev.usher.gateway.control.api.operation.ApiOperation;
+import dev.usher.gateway.control.api.operation.ApiRequest;
+import dev.usher.gateway.control.api.operation.ApiResponse.JsonResponse;
+import dev.usher.gateway.control.api.operation.CursorPagination;
+import dev.usher.gateway.control.api.operation.OperationAccessRule;
+import dev.usher.gateway.control.api.operation.ProblemException;
+import dev.usher.gateway.control.api.resource.InventoryReader;
+import dev.usher.gateway.control.api.resource.InventoryReader.InventoryView;
+import dev.usher.gateway.control.api.resource.StoreApiHandlerFactory;
+import dev.usher.gateway.control.cluster.DirectorInventory.InventoryCluster;
+import dev.usher.gateway.control.store.TokenRow;
+import dev.usher.gateway.control.token.AccessTokenLifecycle;
+import dev.usher.gateway.control.token.TokenListItem;
+import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.gateway.core.model.TokenName;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// API handlers that list, show, create and revoke the access tokens of a cluster. *Thread-safe.*
+///
+/// Reads ask the store each time while it is reachable, as changes of the last use are not notified.
+public record TokenApiHandlers(
+        InventoryReader reader,
+        StoreApiHandlerFactory storeHandlers,
+        @Nullable StoreApiDependencies storeDependencies) {
+
+    private static final String TOKENS = "/clusters/{name}/tokens";
+    private static final String TOKEN = TOKENS + "/{id}";
+    private static final String SHOWN_ONCE = "The value is shown this once.";
+    private static final long COUNT_TIMEOUT_SECONDS = 1;
+
+    private record TokenResponse(
+            String id,
+            TokenName name,
+            String source,
+            @Nullable Long createdEpochMillis,
+            @Nullable Long expiresEpochMillis,
+            @Nullable Long revokedEpochMillis,
+            @Nullable Long lastUsedEpochMillis,
+            @Nullable Integer connections,
+            Set<ListenerName> listeners,
+            List<String> sources) {}
+
+    /// A dry run has no id, value or note.
+    private record NewToken(
+            @OmittedIfNull @Nullable String id,
+            TokenName name,
+            @OmittedIfNull @Nullable String value,
+            long createdEpochMillis,
+            @Nullable Long expiresEpochMillis,
+            Set<ListenerName> listeners,
+            List<String> sources,
+            @OmittedIfNull @Nullable String note) {}
+
+    private record TokenToRevoke(String id, TokenName name) {}
+
+    private record Revocation(int connectionsClosed, List<String> gatewaysUnreachable) {}
+
+    public List<ApiOperation> operations() {
+        var read = OperationAccessRule.of(CLUSTER_READ);
+        var update = OperationAccessRule.of(CLUSTER_UPDATE);
+        return List.of(
+                get(TOKENS, read, reader.readHandler(this::list)).withPages(ApiListFilter.SEARCH),
+                post(TOKENS, update, create()).withDryRun(),
+                get(TOKEN, read, reader.readHandler(this::show)),
+                delete(TOKEN, update, revoke()).withDryRun());
+    }
+
+    private JsonResponse list(ApiRequest request, InventoryView view) {
+        var cluster = view.cluster(request);
+        var filter = ApiListFilter.of(request);
+        var tokens = tokens(cluster, view).stream()
+                .filter(token -> filter.matches(token.row().name().value()))
+                .toList();
+        var connections = openConnections();
+        return CursorPagination.of(request)
+                .page(tokens, TokenListItem::sortKey, token -> toResponse(token, connections));
+    }
+
+    private JsonResponse show(ApiRequest request, InventoryView view) {
+        var cluster = view.cluster(request);
+        return tokens(cluster, view).stream()
+                .filter(token -> token.row().id().equals(request.pathParameter("id")))
+                .findFirst()
+                .map(token -> JsonResponse.ok(toResponse(token, openConnections())))
+                .orElseThrow(() -> tokenNotFound(request));
+    }
+
+    /// Blocks while the store is read. While it is unreachable, they are those of the store copy.
+    private List<TokenListItem> tokens(InventoryCluster cluster, InventoryView view) {
+        var declared = cluster.declared() ? cluster.row().settings() : null;
+        if (declared != null) {
+            return TokenListItem.declared(
+                    declared,
+                    view.copy().tokens().stream()
+                            .filter(TokenRow::revokesDeclaredToken)
+                            .toList());
+        }
+        var name = cluster.view().settings().name();
+        return TokenListItem.stored(
+                storeDependencies == null || view.age() != null
+                        ? view.copy().tokens(name)
+                        : InventoryReader.awaitStore(
+                                storeDependencies.store().read(transaction -> transaction.tokens(name))));
+    }
+
+    private ApiOperation.RequestHandler create() {
+        return storeHandlers.changeHandler(
+                (store, request) -> store.tokens()
+                        .create(request.author(), request.clusterName(), request.bodyText(), request.dryRun()),
+                ApiRequest::clusterNotFound,
+                TokenApiHandlers::created);
+    }
+
+    private static JsonResponse created(AccessTokenLifecycle.CreatedToken created) {
+        var token = created.token();
+        var value = created.value();
+        var body = new NewToken(
+                value == null ? null : token.id(),
+                token.name(),
+                value == null ? null : value.reveal(),
+                token.createdEpochMillis(),
+                token.expiresEpochMillis(),
+                new TreeSet<>(token.listeners()),
+                token.sources(),
+                value == null ? null : SHOWN_ONCE);
+        return JsonResponse.ok(body).createdAt("/clusters/" + token.cluster() + "/tokens/" + token.id());
+    }
+
+    /// Responds when all gateways have reported the connections that they closed, or did not in time.
+    private ApiOperation.RequestHandler revoke() {
+        ApiOperation.RequestHandler revocation = storeHandlers.changeHandler(
+                (store, request) -> store.tokens()
+                        .revoke(request.author(), request.clusterName(), request.pathParameter("id"), request.dryRun()),
+                this::notFound,
+                row -> JsonResponse.ok(new TokenToRevoke(row.id(), row.name())));
+        var closedConnections = storeHandlers.queryHandler((store, request) -> store.revocationAwaiter()
+                .await(request.pathParameter("id"))
+                .thenApply(
+                        closed -> JsonResponse.ok(new Revocation(closed.connections(), closed.unreachableGateways()))));
+        return request -> revocation
+                .handle(request)
+                .compose(response -> response instanceof JsonResponse && !request.dryRun()
+                        ? closedConnections.handle(request)
+                        : Future.succeededFuture(response));
+    }
+
+    /// Blocks while the store is read.
+    private ProblemException notFound(ApiRequest request) {
+        return reader.read().inventory().cluster(request.pathName()) == null
+                ? request.clusterNotFound()
+                : tokenNotFound(request);
+    }
+
+    private static ProblemException tokenNotFound(ApiRequest request) {
+        return new ProblemException(
+                404,
+                "token_not_found",
+                request.pathParameter("id") + " (expected: the id of a token of " + request.pathName() + ")");
+    }
+
+    /// Open connections of each token; null when unknown, as when other gateways may have some and the
+    /// store is unreachable. Waits for the event loops and the store.
+    private @Nullable Map<TokenDigest, Integer> openConnections() {
+        if (storeDependencies == null) {
+            return null;
+        }
+        return storeDependencies
+                .tokenConnections()
+                .connections()
+                .<@Nullable Map<TokenDigest, Integer>>handle((counts, _) -> counts)
+                .completeOnTimeout(null, COUNT_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .join();
+    }
+
+    /// The last use; what this gateway has not saved yet may be newer than the store.
+    private @Nullable Long lastUsed(TokenRow row) {
+        var stored = row.lastUsedEpochMillis();
+        var recent =
+                storeDependencies == null ? null : storeDependencies.tokenUses().lastUsedEpochMillis(row.digest());
+        return stored == null || recent != null && recent > stored ? recent : stored;
+    }
+
+    private TokenResponse toResponse(TokenListItem token, @Nullable Map<TokenDigest, Integer> connections) {
+        var row = token.row();
+        return new TokenResponse(
+                row.id(),
+                row.name(),
+                token.declared() ? "yaml" : "api",
+                token.declared() ? null : row.createdEpochMillis(),
+                row.expiresEpochMillis(),
+                row.revokedEpochMillis(),
+                lastUsed(row),
+                connections == null ? null : connections.getOrDefault(row.digest(), 0),
+                new TreeSet<>(row.listeners()),
+                row.sources());
+    }
+}

@@ -1,0 +1,70 @@
+package dev.usher.gateway.control.api.resource.device;
+
+import dev.usher.gateway.control.api.AdminApiDependencies;
+import dev.usher.gateway.control.api.operation.ApiListFilter;
+import dev.usher.gateway.control.api.operation.ApiOperation;
+import dev.usher.gateway.control.api.operation.ApiRequest;
+import dev.usher.gateway.control.api.operation.ApiResponse.JsonResponse;
+import dev.usher.gateway.control.api.operation.CursorPagination;
+import dev.usher.gateway.control.api.operation.OperationAccessRule;
+import dev.usher.gateway.control.api.operation.ProblemException;
+import dev.usher.gateway.control.api.resource.InventoryReader;
+import dev.usher.gateway.core.model.Permission;
+import dev.usher.gateway.core.status.ListenerDevices;
+import java.util.List;
+import java.util.function.Predicate;
+
+/// Lists what each source address has sent to this gateway, together with the registered Devices. *Thread-safe.*
+public record DeviceAccountApiHandler(InventoryReader reader, AdminApiDependencies dependencies) {
+
+    private static final String STATE = "state";
+    private static final String DEVICE = "device";
+    private static final String LISTENER = "listener";
+    private static final String DIRECTOR = "director";
+    private static final List<String> STATES =
+            List.of(DeviceListItem.ACTIVE, DeviceListItem.SILENT, DeviceListItem.NOT_SEEN);
+
+    private record Counts(String gateway, long silent, long notTracked, long replaced) {}
+
+    public ApiOperation operation() {
+        var mayRead = OperationAccessRule.of(Permission.DEVICE_READ);
+        return ApiOperation.get("/device-accounts", mayRead, reader.readHandler(this::list))
+                .withPages(ApiListFilter.SEARCH, STATE, DEVICE, LISTENER, ApiListFilter.CLUSTER, DIRECTOR);
+    }
+
+    private JsonResponse list(ApiRequest request, InventoryReader.InventoryView view) {
+        var filter = filter(request);
+        var listeners = dependencies.devices().get();
+        var items = DeviceListItem.join(view.copy().devices(), listeners).stream()
+                .filter(filter)
+                .toList();
+        var counts = new Counts(
+                dependencies.gatewayInfo().name(),
+                items.stream()
+                        .filter(item -> item.state().equals(DeviceListItem.SILENT))
+                        .count(),
+                listeners.stream().mapToLong(ListenerDevices::notTracked).sum(),
+                listeners.stream().mapToLong(ListenerDevices::replaced).sum());
+        return CursorPagination.of(request)
+                .sortedPage(items, DeviceListItem::sortKey, DeviceListItem::toResponse)
+                .with(counts);
+    }
+
+    private static Predicate<DeviceListItem> filter(ApiRequest request) {
+        var search = ApiListFilter.of(request);
+        var state = request.query(STATE);
+        if (state != null && !STATES.contains(state)) {
+            throw ProblemException.badQuery(STATE, state, "active, silent or not_seen");
+        }
+        var device = request.query(DEVICE);
+        var listener = request.query(LISTENER);
+        var cluster = request.query(ApiListFilter.CLUSTER);
+        var director = request.query(DIRECTOR);
+        return item -> (state == null || item.state().equals(state))
+                && (device == null || item.name().equals(device))
+                && (listener == null || item.listener().equals(listener))
+                && (cluster == null || item.hasCluster(cluster))
+                && (director == null || item.hasDirector(director))
+                && (search.matches(item.name()) || search.matches(item.address()));
+    }
+}

@@ -1,0 +1,135 @@
+package dev.usher.gateway.control.api.resource.device;
+
+import dev.usher.gateway.control.api.json.RecordEncoder.Flattened;
+import dev.usher.gateway.control.store.DeviceRow;
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.status.DeviceStatus;
+import dev.usher.gateway.core.status.ListenerDevices;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// One row of the list of Device accounts: an account, a registered Device, or both if they have the same address.
+/// *Immutable.*
+///
+/// @param device null for a source address that no Device has
+/// @param account null for a Device that has sent nothing to this gateway
+record DeviceListItem(@Nullable DeviceRow device, @Nullable DeviceStatus account) {
+
+    static final String ACTIVE = "active";
+    static final String SILENT = "silent";
+    static final String NOT_SEEN = "not_seen";
+
+    private record Item(
+            @Flattened Record device,
+            String id,
+            String state,
+            @Nullable Account account) {}
+
+    private record Unregistered(
+            @Nullable String name,
+            @Nullable String type,
+            String address,
+            @Nullable DirectorName director,
+            @Nullable ClusterName cluster) {}
+
+    private record Account(
+            ListenerName listener,
+            @Nullable ClusterName cluster,
+            @Nullable DirectorName director,
+            long bytes,
+            long messages,
+            int connections,
+            long lastSeenEpochMillis,
+            @Nullable Long usualGapMillis) {}
+
+    /// An item for each account, and one for each Device without any.
+    static List<DeviceListItem> join(List<DeviceRow> devices, List<ListenerDevices> listeners) {
+        var byAddress = new HashMap<String, DeviceRow>();
+        devices.stream().filter(row -> row.address() != null).forEach(row -> byAddress.put(row.address(), row));
+        var items = new ArrayList<DeviceListItem>();
+        var seen = new HashSet<String>();
+        for (var listener : listeners) {
+            for (var account : listener.devices()) {
+                var address = account.source().toString();
+                seen.add(address);
+                items.add(new DeviceListItem(byAddress.get(address), account));
+            }
+        }
+        devices.stream()
+                .filter(row -> !seen.contains(row.address()))
+                .forEach(row -> items.add(new DeviceListItem(row, null)));
+        return items;
+    }
+
+    String state() {
+        return account == null ? NOT_SEEN : account.silent() ? SILENT : ACTIVE;
+    }
+
+    /// Empty without a registered Device.
+    String name() {
+        return device == null ? "" : device.name();
+    }
+
+    /// Empty if it is not known.
+    String address() {
+        return account != null
+                ? account.source().toString()
+                : device == null ? "" : Objects.toString(device.address(), "");
+    }
+
+    /// Empty without an account.
+    String listener() {
+        return account == null ? "" : account.listener().value();
+    }
+
+    /// Whether it is assigned to this cluster, or sends to it.
+    boolean hasCluster(String name) {
+        return (device != null && isNamed(device.cluster(), name))
+                || (account != null && isNamed(account.cluster(), name));
+    }
+
+    /// Whether it is assigned to this Director, or sends to it.
+    boolean hasDirector(String name) {
+        return (device != null && isNamed(device.director(), name))
+                || (account != null && isNamed(account.director(), name));
+    }
+
+    /// Orders silent ones first; then Devices by name; then other sources by the number of their address.
+    String sortKey() {
+        var identity = device == null && account != null
+                ? "1" + HexFormat.of().toHexDigits(account.source().high())
+                        + HexFormat.of().toHexDigits(account.source().low())
+                : "0" + name();
+        return (state().equals(SILENT) ? "0" : "1") + identity + " " + listener();
+    }
+
+    Record toResponse() {
+        var id = (device == null ? address() : name()) + (account == null ? "" : "/" + listener());
+        var identity = device != null ? device : new Unregistered(null, null, address(), null, null);
+        return new Item(identity, id, state(), account == null ? null : toResponse(account));
+    }
+
+    static boolean isNamed(@Nullable Object clusterOrDirector, String name) {
+        return clusterOrDirector != null && clusterOrDirector.toString().equals(name);
+    }
+
+    private static Account toResponse(DeviceStatus account) {
+        var usualGap = account.usualGap();
+        return new Account(
+                account.listener(),
+                account.cluster(),
+                account.director(),
+                account.bytes(),
+                account.messages(),
+                account.connections(),
+                account.lastSeenEpochMillis(),
+                usualGap == null ? null : usualGap.toMillis());
+    }
+}

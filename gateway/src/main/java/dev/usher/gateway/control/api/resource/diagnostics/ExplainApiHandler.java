@@ -1,0 +1,188 @@
+package dev.usher.gateway.control.api.resource.diagnostics;
+
+import dev.usher.foundation.address.NameSyntax;
+import dev.usher.gateway.control.api.AdminApiDependencies;
+import dev.usher.gateway.control.api.json.RecordEncoder.OmittedIfNull;
+import dev.usher.gateway.control.api.operation.ApiOperation;
+import dev.usher.gateway.control.api.operation.ApiRequest;
+import dev.usher.gateway.control.api.operation.ApiResponse;
+import dev.usher.gateway.control.api.operation.ApiResponse.JsonResponse;
+import dev.usher.gateway.control.api.operation.ApiResponse.Problem;
+import dev.usher.gateway.control.api.operation.CursorPagination;
+import dev.usher.gateway.control.api.operation.OperationAccessRule;
+import dev.usher.gateway.control.api.operation.ProblemException;
+import dev.usher.gateway.control.api.resource.InventoryReader;
+import dev.usher.gateway.control.authentication.ApiUser;
+import dev.usher.gateway.control.token.AccessTokenLifecycle;
+import dev.usher.gateway.core.explain.ExplainQuery;
+import dev.usher.gateway.core.explain.Explanation;
+import dev.usher.gateway.core.explain.HypotheticalExchange;
+import dev.usher.gateway.core.explain.HypotheticalExchange.SentToken;
+import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.model.Permission;
+import dev.usher.gateway.core.model.TokenName;
+import dev.usher.gateway.core.model.TokenValue;
+import dev.usher.gateway.core.net.IpAddress;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Explains exchanges at this gateway: a hypothetical one, or those that are live or have ended lately. *Thread-safe.*
+public record ExplainApiHandler(Vertx vertx, InventoryReader reader, AdminApiDependencies dependencies) {
+    private static final String SCOPE = "scope";
+    private static final String REQUEST_ID = "request_id";
+    private static final String LISTENER = "listener";
+    private static final String SOURCE = "source";
+    private static final String HOST = "host";
+    private static final String PATH = "path";
+    private static final String HEADERS = "headers";
+    private static final String TOKEN = "token";
+    private static final Duration EVENT_LOOP_TIMEOUT = Duration.ofSeconds(5);
+
+    /// @param ageSeconds of the store copy, while the store is unreachable
+    private record Explanations(
+            String gateway, @OmittedIfNull @Nullable Long ageSeconds, List<ExplanationResponse> items) {}
+
+    public ApiOperation operation() {
+        return ApiOperation.get("/explain", OperationAccessRule.of(Permission.DEVICE_READ), this::handle)
+                .withQuery(SCOPE, REQUEST_ID, LISTENER, SOURCE, HOST, PATH, HEADERS, TOKEN, CursorPagination.LIMIT);
+    }
+
+    private Future<ApiResponse> handle(ApiRequest request) {
+        return vertx.executeBlocking(() -> ask(request), false)
+                .compose(answer -> Future.fromCompletionStage(
+                        Objects.requireNonNull(answer).orTimeout(EVENT_LOOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS),
+                        vertx.getOrCreateContext()))
+                .compose(explanations -> vertx.executeBlocking(() -> response(request.user(), explanations), false))
+                .<ApiResponse>map(Objects::requireNonNull)
+                .recover(ExplainApiHandler::toProblem);
+    }
+
+    private static Future<ApiResponse> toProblem(Throwable failure) {
+        return switch (failure instanceof CompletionException ? failure.getCause() : failure) {
+            case IllegalArgumentException invalid ->
+                Future.succeededFuture(new Problem(400, "bad_query", String.valueOf(invalid.getMessage())));
+            case TimeoutException _ ->
+                Future.succeededFuture(new Problem(503, "overloaded", "An event loop did not answer in time."));
+            case null, default -> Future.failedFuture(failure);
+        };
+    }
+
+    private CompletableFuture<List<Explanation>> ask(ApiRequest request) {
+        boolean describesOne = request.query(REQUEST_ID) == null && request.query(SOURCE) != null;
+        var scope = request.query(SCOPE, describesOne ? "hypothetical" : "recent");
+        return switch (scope) {
+            case "hypothetical" ->
+                dependencies.explainer().explain(hypothetical(request)).thenApply(List::of);
+            case "live" -> find(request, true, false, false);
+            case "refused" -> find(request, false, true, false);
+            case "recent" -> find(request, true, true, true);
+            default -> throw ProblemException.badQuery(SCOPE, scope, "hypothetical, live, recent or refused");
+        };
+    }
+
+    private CompletableFuture<List<Explanation>> find(
+            ApiRequest request, boolean live, boolean refused, boolean served) {
+        for (var key : List.of(HOST, PATH, HEADERS)) {
+            if (request.query(key) != null) {
+                throw ProblemException.badQuery(key, "only for a hypothetical exchange", "with source");
+            }
+        }
+        var token = token(request);
+        var filter = new ExplainQuery(
+                live,
+                refused,
+                served,
+                request.query(REQUEST_ID),
+                request.query(LISTENER) == null ? null : new ListenerName(name(request, LISTENER)),
+                source(request),
+                token == null ? null : token.name().value());
+        return dependencies
+                .explainer()
+                .find(filter, CursorPagination.of(request).limit());
+    }
+
+    private HypotheticalExchange hypothetical(ApiRequest request) {
+        var source = source(request);
+        if (source == null || request.query(REQUEST_ID) != null) {
+            throw ProblemException.badQuery(SCOPE, "hypothetical", "with source, and without request_id");
+        }
+        return new HypotheticalExchange(
+                listener(request),
+                source,
+                request.query(HOST, ""),
+                request.query(PATH, "/"),
+                request.query(HEADERS, "").lines().toList(),
+                token(request));
+    }
+
+    private ListenerName listener(ApiRequest request) {
+        var names = dependencies.snapshots().current().listeners().keySet().stream()
+                .map(ListenerName::value)
+                .sorted()
+                .toList();
+        var name = request.query(LISTENER) == null && names.size() == 1 ? names.getFirst() : request.query(LISTENER);
+        if (name == null || !names.contains(name)) {
+            throw ProblemException.badQuery(LISTENER, Objects.toString(name, "missing"), String.join(", ", names));
+        }
+        return new ListenerName(name);
+    }
+
+    private static @Nullable IpAddress source(ApiRequest request) {
+        var text = request.query(SOURCE);
+        try {
+            return text == null ? null : IpAddress.of(InetAddress.ofLiteral(text));
+        } catch (IllegalArgumentException _) {
+            throw ProblemException.badQuery(SOURCE, text, "an IP address");
+        }
+    }
+
+    /// Finds the token by its id; anything else is taken for a name. Blocks while the store is read.
+    private @Nullable SentToken token(ApiRequest request) {
+        var text = request.query(TOKEN);
+        if (text == null) {
+            return null;
+        }
+        if (TokenValue.wellFormed(text)) {
+            throw ProblemException.badQuery(TOKEN, "(not shown)", "the id or name of a token, never its value");
+        }
+        var name = new TokenName(name(request, TOKEN));
+        var view = reader.readAvailable();
+        var declared = view.context().declared().clusters().stream()
+                .flatMap(cluster -> cluster.access().tokens().list().stream())
+                .filter(token -> AccessTokenLifecycle.id(token).equals(text))
+                .map(token -> new SentToken(token.name(), token.digest()));
+        var stored = view.copy().tokens().stream()
+                .filter(row -> row.id().equals(text))
+                .map(row -> new SentToken(row.name(), row.digest()));
+        return Stream.concat(declared, stored).findFirst().orElse(new SentToken(name, null));
+    }
+
+    private static String name(ApiRequest request, String key) {
+        var text = Objects.requireNonNull(request.query(key));
+        if (!NameSyntax.isValid(text)) {
+            throw ProblemException.badQuery(key, text, NameSyntax.EXPECTED);
+        }
+        return text;
+    }
+
+    private ApiResponse response(ApiUser user, List<Explanation> explanations) {
+        var store = dependencies.storeDependencies();
+        var status = store == null ? null : store.copyCache().storeStatus();
+        var ageMillis = status == null || status.reachable() ? null : status.copyAgeMillis();
+        Long ageSeconds = ageMillis == null ? null : TimeUnit.MILLISECONDS.toSeconds(ageMillis);
+        var items = explanations.stream()
+                .map(each -> ExplanationResponse.of(each, user.hasPermission(Permission.DIRECTOR_READ)))
+                .toList();
+        return JsonResponse.ok(new Explanations(dependencies.gatewayInfo().name(), ageSeconds, items));
+    }
+}

@@ -1,0 +1,179 @@
+package dev.usher.gateway.control.api.resource.diagnostics;
+
+import dev.usher.gateway.control.api.AdminApiDependencies;
+import dev.usher.gateway.control.api.ConfigurationLoadStatus;
+import dev.usher.gateway.control.api.operation.ApiOperation;
+import dev.usher.gateway.control.api.operation.ApiResponse.JsonResponse;
+import dev.usher.gateway.control.api.operation.ApiResponse.Problem;
+import dev.usher.gateway.control.api.operation.OperationAccessRule;
+import dev.usher.gateway.control.api.resource.InventoryReader;
+import dev.usher.gateway.control.authentication.ApiUser;
+import dev.usher.gateway.control.condition.Condition;
+import dev.usher.gateway.control.store.RowFormat;
+import dev.usher.gateway.control.store.RowProblem;
+import dev.usher.gateway.control.store.StoreUnavailableException.Reason;
+import dev.usher.gateway.core.config.ListenerProtocol;
+import dev.usher.gateway.core.config.ListenerSettings;
+import dev.usher.gateway.core.config.RoutingRule;
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.model.Permission;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// Shows the status of this gateway, without the parts that the user may not read. *Thread-safe.*
+public record StatusApiHandler(Vertx vertx, InventoryReader reader, AdminApiDependencies dependencies) {
+
+    private static final int LISTED_ROW_PROBLEMS_MAX = 20;
+
+    private record Status(
+            String name,
+            String version,
+            long startedEpochMillis,
+            long uptimeSeconds,
+            boolean ready,
+            Map<String, Boolean> checks,
+            ConfigurationLoadStatus configuration,
+            @Nullable StoreState store,
+            long snapshotVersion,
+            List<Listener> listeners,
+            List<CertificateFile> certificates,
+            Attention attention,
+            int clusters,
+            List<UnknownRoute> routesToUnknownClusters,
+            long directorsUp,
+            long directorsDown) {}
+
+    private record StoreState(
+            int rowsNotUnderstood,
+            List<String> notUnderstood,
+            boolean reachable,
+            long sinceEpochMillis,
+            String problem,
+            @Nullable Long copyAgeSeconds,
+            @Nullable Long restoredEpochMillis) {}
+
+    private record Listener(
+            ListenerName name,
+            ListenerProtocol.Name protocol,
+            String host,
+            int port,
+            boolean tls,
+            List<ClusterName> clusters) {}
+
+    private record CertificateFile(String file, Instant notAfter, boolean expired) {}
+
+    private record Attention(
+            @Nullable Long clusters, @Nullable Long directors) {}
+
+    private record UnknownRoute(ListenerName listener, ClusterName cluster) {}
+
+    public ApiOperation operation() {
+        return ApiOperation.get(
+                "/status",
+                OperationAccessRule.ANY_USER,
+                request -> vertx.executeBlocking(() -> JsonResponse.ok(status(request.user())), false));
+    }
+
+    private Status status(ApiUser user) {
+        var gatewayInfo = dependencies.gatewayInfo();
+        var snapshot = dependencies.snapshots().current();
+        var view = reader.readAvailable();
+        var directors = dependencies.clusterStates().clusters().stream()
+                .flatMap(cluster -> cluster.directors().stream())
+                .toList();
+        long up = directors.stream().filter(view.statuses()::isUp).count();
+        long uptimeMillis = dependencies.ticker().epochMillis() - gatewayInfo.startedEpochMillis();
+        var checks = new LinkedHashMap<String, Boolean>();
+        for (var check : dependencies.readinessChecks()) {
+            checks.put(check.name(), check.condition().getAsBoolean());
+        }
+        var listeners = dependencies.declarations().get().listenerSettings();
+        var conditions = view.conditions();
+        var attention = new Attention(
+                user.hasPermission(Permission.CLUSTER_READ) ? needingAttention(conditions.clusters()) : null,
+                user.hasPermission(Permission.DIRECTOR_READ) ? needingAttention(conditions.directors()) : null);
+        var unknownRoutes = snapshot.unknownClusters().entrySet().stream()
+                .flatMap(each -> each.getValue().stream().map(cluster -> new UnknownRoute(each.getKey(), cluster)))
+                .toList();
+        return new Status(
+                gatewayInfo.name(),
+                gatewayInfo.version(),
+                gatewayInfo.startedEpochMillis(),
+                Duration.ofMillis(uptimeMillis).toSeconds(),
+                !checks.containsValue(false),
+                checks,
+                gatewayInfo.configuration().get(),
+                store(user),
+                snapshot.version(),
+                listeners.stream().map(listener -> listener(listener, user)).toList(),
+                certificates(gatewayInfo.certificates().get()),
+                attention,
+                snapshot.clusters().size(),
+                unknownRoutes,
+                up,
+                directors.size() - up);
+    }
+
+    /// The one that expires first comes first.
+    private List<CertificateFile> certificates(Map<String, Instant> notAfter) {
+        var now = Instant.ofEpochMilli(dependencies.ticker().epochMillis());
+        return notAfter.entrySet().stream()
+                .map(each -> new CertificateFile(each.getKey(), each.getValue(), !now.isBefore(each.getValue())))
+                .sorted(Comparator.comparing(CertificateFile::notAfter).thenComparing(CertificateFile::file))
+                .toList();
+    }
+
+    private static long needingAttention(Map<?, Condition> conditions) {
+        return conditions.values().stream().filter(Condition::needsAttention).count();
+    }
+
+    private static Listener listener(ListenerSettings listener, ApiUser user) {
+        var routes = user.hasPermission(Permission.CLUSTER_READ) ? listener.routes() : List.<RoutingRule>of();
+        return new Listener(
+                listener.name(),
+                listener.protocol().name(),
+                listener.address().host(),
+                listener.address().port(),
+                listener.tls() != null,
+                routes.stream().map(RoutingRule::cluster).distinct().toList());
+    }
+
+    /// Null without a store.
+    private @Nullable StoreState store(ApiUser user) {
+        var store = dependencies.storeDependencies();
+        if (store == null) {
+            return null;
+        }
+        var status = store.copyCache().storeStatus();
+        var age = status.copyAgeMillis();
+        var problems = store.copyCache().rowProblems();
+        var unreachable = Problem.storeUnavailable(Reason.STORE_UNREACHABLE);
+        return new StoreState(
+                problems.size(),
+                problems.stream()
+                        .filter(row -> user.hasPermission(permissionToRead(row)))
+                        .limit(LISTED_ROW_PROBLEMS_MAX)
+                        .map(RowProblem::toString)
+                        .toList(),
+                status.reachable(),
+                status.sinceEpochMillis(),
+                status.reachable() ? "" : unreachable.detail(),
+                age == null ? null : TimeUnit.MILLISECONDS.toSeconds(age),
+                status.restoredEpochMillis());
+    }
+
+    private static Permission permissionToRead(RowProblem row) {
+        if (row.isIn(RowFormat.DEVICE)) {
+            return Permission.DEVICE_READ;
+        }
+        return row.isIn(RowFormat.DIRECTOR) ? Permission.DIRECTOR_READ : Permission.CLUSTER_READ;
+    }
+}

@@ -1,0 +1,81 @@
+package dev.usher.gateway.control.api.resource.session;
+
+import dev.usher.gateway.control.api.events.EventBroadcaster;
+import dev.usher.gateway.control.api.operation.ApiCaller;
+import dev.usher.gateway.control.api.operation.ApiOperation;
+import dev.usher.gateway.control.api.operation.ApiRequest;
+import dev.usher.gateway.control.api.operation.ApiResponse;
+import dev.usher.gateway.control.api.operation.ApiResponse.Problem;
+import dev.usher.gateway.control.api.operation.OperationAccessRule;
+import dev.usher.gateway.control.api.operation.ProblemException;
+import dev.usher.gateway.control.authentication.ApiUser;
+import dev.usher.gateway.control.authentication.AuthenticationDependencies;
+import dev.usher.gateway.control.authentication.LoginSession;
+import io.netty.handler.codec.http.cookie.Cookie;
+import io.netty.handler.codec.http.cookie.ServerCookieDecoder;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/// API handler that opens a stream of server-sent events. *Thread-safe.*
+public record EventStreamApiHandler(Vertx vertx, EventBroadcaster events, AuthenticationDependencies authentication) {
+
+    private static final String TICKS = "ticks";
+
+    public ApiOperation operation() {
+        return ApiOperation.get("/events", OperationAccessRule.ANY_USER, ApiOperation.immediate(this::subscribe))
+                .withQuery(TICKS);
+    }
+
+    private ApiResponse subscribe(ApiRequest request) {
+        boolean ticks = request.isChosen(TICKS, "true", "false");
+        var lastId = request.headers().get("Last-Event-ID");
+        var subscriber = new EventBroadcaster.Subscriber(
+                request.user(), lastId == null ? "" : lastId, ticks, reauthentication(request));
+        return new ApiResponse.StreamResponse(httpRequest -> open(httpRequest, subscriber));
+    }
+
+    private void open(HttpServerRequest httpRequest, EventBroadcaster.Subscriber subscriber) {
+        var problem = switch (events.subscribe(vertx.getOrCreateContext(), httpRequest, subscriber)) {
+            case OPEN -> null;
+            case FULL ->
+                new Problem(
+                        503,
+                        "too_many_streams",
+                        "Too many event streams are open (expected: at most " + EventBroadcaster.STREAMS_MAX + ", and "
+                                + EventBroadcaster.USER_STREAMS_MAX + " of one user).");
+            case CLOSED -> new Problem(503, "shutting_down", "The gateway is shutting down.");
+        };
+        if (problem != null) {
+            throw new ProblemException(problem.withHeader("Retry-After", "5"));
+        }
+    }
+
+    /// Authenticates the subscriber again while the stream is open. This does not renew its login session,
+    /// which would otherwise never end.
+    private Supplier<CompletableFuture<Optional<ApiUser>>> reauthentication(ApiRequest request) {
+        if (request.caller().session() != null) {
+            var cookie = cookie(request);
+            return () -> authentication
+                    .logins()
+                    .findWithoutRenewal(cookie)
+                    .thenApply(found -> found.map(LoginSession::user));
+        }
+        var token =
+                ApiCaller.bearerToken(Objects.requireNonNull(request.headers().get("Authorization")));
+        return () ->
+                CompletableFuture.completedFuture(authentication.apiTokens().find(token));
+    }
+
+    private static String cookie(ApiRequest request) {
+        var name = ApiCaller.cookieName(request.caller().encrypted());
+        return ServerCookieDecoder.STRICT.decode(request.headers().get("Cookie")).stream()
+                .filter(cookie -> cookie.name().equals(name))
+                .map(Cookie::value)
+                .findFirst()
+                .orElse("");
+    }
+}

@@ -1,0 +1,193 @@
+package dev.usher.gateway.control.api.server;
+
+import dev.usher.gateway.control.api.AdminApiDependencies;
+import dev.usher.gateway.control.api.ReadinessReport;
+import dev.usher.gateway.control.api.operation.ApiOperation;
+import dev.usher.gateway.control.api.operation.ApiResponse.Problem;
+import dev.usher.gateway.control.api.operation.ProblemException;
+import dev.usher.gateway.control.console.ConsoleFileHandler;
+import dev.usher.gateway.control.store.StoreUnavailableException;
+import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.lang.System.Logger.Level;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
+import java.util.regex.Pattern;
+
+/// Maps the paths of the management API, console, health endpoints and metrics to their handlers.
+final class AdminRouter {
+
+    /// Metrics pages of one connection that are being rendered or wait to be read. They are large and need no
+    /// authentication, so not every stream of an HTTP/2 connection may hold one.
+    static final int UNSENT_METRICS_MAX = 2;
+
+    private static final String METRICS_TYPE = "text/plain; version=0.0.4; charset=utf-8";
+    private static final System.Logger LOG = System.getLogger(AdminRouter.class.getName());
+
+    private static final Pattern ENCODED_DOT = Pattern.compile("%2e", Pattern.CASE_INSENSITIVE);
+
+    private final Vertx vertx;
+    private final AdminApiDependencies dependencies;
+    private final Router router;
+    private final Map<HttpConnection, Integer> unsentMetrics = new HashMap<>();
+
+    private AdminRouter(Vertx vertx, AdminApiDependencies dependencies) {
+        this.vertx = vertx;
+        this.dependencies = dependencies;
+        this.router = Router.router(vertx);
+    }
+
+    /// Routes of the admin server: management API, console, health endpoints and metrics.
+    static Router adminRouter(Vertx vertx, AdminApiDependencies dependencies, AdminConnectionLimiter connections) {
+        var routes = new AdminRouter(vertx, dependencies);
+        routes.router.route().handler(AdminRouter::rejectDotSegments);
+        routes.addHealthAndMetrics();
+        routes.addApi(
+                ApiOperationTable.all(vertx, dependencies),
+                new ApiCallerAuthenticator(dependencies.authentication(), connections));
+        routes.router.routeWithRegex(ConsoleFileHandler.PATHS).handler(onlyGet(new ConsoleFileHandler()));
+        return routes.withFallbacks();
+    }
+
+    /// Routes of the listener that serves only the metrics.
+    static Router metrics(Vertx vertx, AdminApiDependencies dependencies) {
+        var routes = new AdminRouter(vertx, dependencies);
+        routes.get("/metrics", routes::metrics);
+        return routes.withFallbacks();
+    }
+
+    /// Vert.x resolves `.` and `..`, so that a request for a token of this name would reach its cluster.
+    private static void rejectDotSegments(RoutingContext context) {
+        var path = context.request().path();
+        boolean hasDotSegment = path != null
+                && Arrays.stream(path.split("/", -1))
+                        .map(segment -> ENCODED_DOT.matcher(segment).replaceAll("."))
+                        .anyMatch(segment -> segment.equals(".") || segment.equals(".."));
+        if (hasDotSegment) {
+            throw new ProblemException(400, "bad_path", "path: " + path + " (expected: no segment . or ..)");
+        }
+        context.next();
+    }
+
+    private void addHealthAndMetrics() {
+        get("/livez", this::livez);
+        get("/readyz", this::readyz);
+        get("/metrics", this::metrics);
+    }
+
+    /// Sorted by path, so that `/things/some` is matched before `/things/{name}`.
+    private void addApi(List<ApiOperation> operations, ApiCallerAuthenticator authenticator) {
+        var handlers = new TreeMap<String, ApiPathHandler>();
+        for (var operation : operations) {
+            handlers.computeIfAbsent(operation.path(), _ -> new ApiPathHandler(vertx, authenticator))
+                    .add(operation);
+        }
+        handlers.forEach(
+                (path, handler) -> router.route(ApiOperation.PATH_PREFIX + path.replaceAll("\\{(\\w+)}", ":$1"))
+                        .handler(handler));
+        router.route("/api/*").handler(context -> {
+            context.request().pause();
+            authenticator.authenticate(context).onComplete(_ -> notFound(context), context::fail);
+        });
+    }
+
+    private Router withFallbacks() {
+        router.route().handler(AdminRouter::notFound);
+        router.route().failureHandler(AdminRouter::onFailure);
+        return router;
+    }
+
+    private void get(String path, Handler<RoutingContext> handler) {
+        router.route(path).handler(onlyGet(handler));
+    }
+
+    private static Handler<RoutingContext> onlyGet(Handler<RoutingContext> handler) {
+        return context -> {
+            var method = context.request().method();
+            if (method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD)) {
+                ApiResponseWriter.addSecurityHeaders(context.response());
+                handler.handle(context);
+            } else {
+                throw ApiPathHandler.methodNotAllowed(context, "GET, HEAD");
+            }
+        };
+    }
+
+    private void livez(RoutingContext context) {
+        boolean alive = new ReadinessReport(dependencies.readinessChecks()).alive();
+        ApiResponseWriter.sendText(context.request(), alive ? 200 : 503, alive ? "ok\n" : "not alive\n");
+    }
+
+    private void readyz(RoutingContext context) {
+        var readiness = new ReadinessReport(dependencies.readinessChecks());
+        boolean ready = readiness.ready();
+        var verbose = context.request().params().contains("verbose") ? readiness.details() : "";
+        ApiResponseWriter.sendText(context.request(), ready ? 200 : 503, verbose + (ready ? "ready\n" : "not ready\n"));
+    }
+
+    /// Rendered on a worker thread, as it takes milliseconds.
+    private void metrics(RoutingContext context) {
+        var connection = context.request().connection();
+        if (unsentMetrics.getOrDefault(connection, 0) >= UNSENT_METRICS_MAX) {
+            var detail = "Too many scrapes on this connection (expected: at most " + UNSENT_METRICS_MAX + " at once).";
+            throw new ProblemException(new Problem(429, "too_many_scrapes", detail).withHeader("Retry-After", "1"));
+        }
+        unsentMetrics.merge(connection, 1, Integer::sum);
+        vertx.executeBlocking(() -> Buffer.buffer(dependencies.metrics().get()), false)
+                .onFailure(context::fail)
+                .compose(page -> ApiResponseWriter.sendBody(context.request(), METRICS_TYPE, page))
+                .onComplete(_ -> onMetricsSent(connection));
+    }
+
+    private void onMetricsSent(HttpConnection connection) {
+        unsentMetrics.merge(connection, -1, Integer::sum);
+        unsentMetrics.remove(connection, 0);
+    }
+
+    private static void notFound(RoutingContext context) {
+        context.fail(new ProblemException(404, "not_found", "No such path."));
+    }
+
+    /// Sends the problem of every request that was refused or failed, and discards the rest of its body.
+    private static void onFailure(RoutingContext context) {
+        if (!context.request().isEnded()) {
+            context.request().resume();
+        }
+        if (isClientGone(context)) {
+            LOG.log(Level.DEBUG, "the client disconnected before the response", context.failure());
+        } else {
+            ApiResponseWriter.send(context.request(), toProblem(context));
+        }
+    }
+
+    private static Problem toProblem(RoutingContext context) {
+        var failure = context.failure() instanceof CompletionException wrapped ? wrapped.getCause() : context.failure();
+        if (failure instanceof ProblemException refused) {
+            return refused.problem();
+        }
+        if (failure instanceof StoreUnavailableException unavailable) {
+            var path = context.request().path();
+            LOG.log(Level.WARNING, "{0}: answered with 503: {1}", path, unavailable.getMessage());
+            return Problem.storeUnavailable(unavailable.reason());
+        }
+        if (context.statusCode() >= 400 && context.statusCode() < 500) {
+            return new Problem(context.statusCode(), "bad_request", "The request is malformed.");
+        }
+        LOG.log(Level.ERROR, "a management API request failed", context.failure());
+        return new Problem(500, "internal", "Internal error of the gateway; its log has the details.");
+    }
+
+    /// With HTTP/2, reading a body fails before the response counts as closed.
+    private static boolean isClientGone(RoutingContext context) {
+        return context.response().closed() || context.failure() instanceof SizeLimitedBodyReader.BodyIncomplete;
+    }
+}

@@ -1,0 +1,121 @@
+package dev.usher.gateway.control.api.server;
+
+import static dev.usher.gateway.control.api.operation.ApiCaller.BEARER;
+
+import dev.usher.gateway.control.api.operation.ApiCaller;
+import dev.usher.gateway.control.api.operation.ApiResponse.Problem;
+import dev.usher.gateway.control.api.operation.ProblemException;
+import dev.usher.gateway.control.authentication.ApiUser;
+import dev.usher.gateway.control.authentication.AuthenticationDependencies;
+import dev.usher.gateway.control.authentication.LoginSession;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.RoutingContext;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import org.jspecify.annotations.Nullable;
+
+/// Authenticates API callers by API token or session cookie, and rejects changes that a page of another
+/// site may have caused.
+final class ApiCallerAuthenticator {
+
+    private static final String CHALLENGE = "Bearer realm=\"usher\"";
+
+    private final AuthenticationDependencies authentication;
+    private final AdminConnectionLimiter connections;
+    private final RequestOriginResolver origins;
+
+    ApiCallerAuthenticator(AuthenticationDependencies authentication, AdminConnectionLimiter connections) {
+        this.authentication = authentication;
+        this.connections = connections;
+        this.origins = new RequestOriginResolver(authentication.trustedProxies());
+    }
+
+    /// Finds the caller; throws or fails with a [ProblemException] for one that is not authenticated.
+    Future<ApiCaller> authenticate(RoutingContext context) {
+        return identify(context).map(caller -> {
+            connections.onAuthenticated(context.request());
+            if (caller.session() != null && mayBeForged(context.request(), caller.session())) {
+                throw csrfProblem();
+            }
+            return caller;
+        });
+    }
+
+    /// Needs no authentication, but throws a [ProblemException] for requests from pages of other sites.
+    ApiCaller anonymous(HttpServerRequest request) {
+        if (origins.hasForeignHost(request)) {
+            throw foreignHostProblem(request);
+        }
+        if (mayBeForged(request, null)) {
+            throw csrfProblem();
+        }
+        return caller(request, ApiUser.ANONYMOUS, null);
+    }
+
+    private ApiCaller caller(HttpServerRequest request, ApiUser user, @Nullable LoginSession session) {
+        return new ApiCaller(user, origins.sourceAddress(request), RequestOriginResolver.isEncrypted(request), session);
+    }
+
+    private Future<ApiCaller> identify(RoutingContext context) {
+        var request = context.request();
+        var authorization = request.getHeader("Authorization");
+        var cookie = request.getCookie(ApiCaller.cookieName(RequestOriginResolver.isEncrypted(request)));
+        if (authorization == null && cookie != null) {
+            var lookup = "true".equals(request.getHeader("X-Usher-Idle"))
+                    ? authentication.logins().findWithoutRenewal(cookie.getValue())
+                    : authentication.logins().findAndRenew(cookie.getValue());
+            return Future.fromCompletionStage(lookup, context.vertx().getOrCreateContext())
+                    .map(found -> found.map(session -> caller(request, session.user(), session))
+                            .orElseThrow(() -> unauthorized("session_unknown", "The session has ended.", CHALLENGE)));
+        }
+        if (authorization == null || !authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
+            throw unauthorized("token_missing", "Send an API token as \"Authorization: Bearer <token>\".", CHALLENGE);
+        }
+        var user = authentication.apiTokens().find(ApiCaller.bearerToken(authorization));
+        if (user.isEmpty()) {
+            throw unauthorized(
+                    "token_unknown", "No such API token is configured.", CHALLENGE + ", error=\"invalid_token\"");
+        }
+        return Future.succeededFuture(caller(request, user.get(), null));
+    }
+
+    /// Whether a page of another site may have made a browser send this.
+    ///
+    /// @param session whose CSRF token the request must have; null where there is no session yet
+    private boolean mayBeForged(HttpServerRequest request, @Nullable LoginSession session) {
+        var method = request.method();
+        if (method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD)) {
+            return false;
+        }
+        if (session == null) {
+            return !origins.isSameOrigin(request);
+        }
+        var csrfToken = request.getHeader("X-CSRF-Token");
+        return csrfToken == null
+                || !MessageDigest.isEqual(
+                        csrfToken.getBytes(StandardCharsets.UTF_8),
+                        session.csrf().getBytes(StandardCharsets.UTF_8))
+                || !origins.isSameOrigin(request);
+    }
+
+    private static ProblemException foreignHostProblem(HttpServerRequest request) {
+        return new ProblemException(
+                403,
+                "foreign_host",
+                "Host: " + request.authority() + " (expected: localhost or an IP address). To log in by this name,"
+                        + " set admin.tls, or add your proxy's address to admin.trusted_proxies.");
+    }
+
+    private static ProblemException csrfProblem() {
+        return new ProblemException(
+                403,
+                "csrf",
+                "The request may come from another site (expected: X-CSRF-Token: csrf of the session, own Origin).");
+    }
+
+    private static ProblemException unauthorized(String code, String detail, String challenge) {
+        return new ProblemException(new Problem(401, code, detail).withHeader("WWW-Authenticate", challenge));
+    }
+}

@@ -1,0 +1,57 @@
+package dev.usher.gateway.control.api.server;
+
+import static dev.usher.gateway.control.api.operation.ApiOperation.get;
+import static dev.usher.gateway.control.api.operation.ApiOperation.immediate;
+
+import dev.usher.gateway.control.api.AdminApiDependencies;
+import dev.usher.gateway.control.api.OpenApiYaml;
+import dev.usher.gateway.control.api.operation.ApiOperation;
+import dev.usher.gateway.control.api.operation.OperationAccessRule;
+import dev.usher.gateway.control.api.resource.InventoryReader;
+import dev.usher.gateway.control.api.resource.StoreApiHandlerFactory;
+import dev.usher.gateway.control.api.resource.cluster.ClusterApiHandlers;
+import dev.usher.gateway.control.api.resource.cluster.DirectorApiHandlers;
+import dev.usher.gateway.control.api.resource.cluster.TokenApiHandlers;
+import dev.usher.gateway.control.api.resource.device.DeviceAccountApiHandler;
+import dev.usher.gateway.control.api.resource.device.DeviceApiHandlers;
+import dev.usher.gateway.control.api.resource.diagnostics.ActivityLogApiHandlers;
+import dev.usher.gateway.control.api.resource.diagnostics.ExplainApiHandler;
+import dev.usher.gateway.control.api.resource.diagnostics.StatusApiHandler;
+import dev.usher.gateway.control.api.resource.diagnostics.TrafficApiHandlers;
+import dev.usher.gateway.control.api.resource.maintenance.DrainApiHandlers;
+import dev.usher.gateway.control.api.resource.maintenance.RebalanceApiHandler;
+import dev.usher.gateway.control.api.resource.maintenance.RolloutApiHandlers;
+import dev.usher.gateway.control.api.resource.session.EventStreamApiHandler;
+import dev.usher.gateway.control.api.resource.session.LoginApiHandlers;
+import io.vertx.core.Vertx;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Lists all operations of the management API. The router and the tests of permissions and documentation
+/// use it.
+final class ApiOperationTable {
+
+    private ApiOperationTable() {}
+
+    static List<ApiOperation> all(Vertx vertx, AdminApiDependencies dependencies) {
+        var reader = new InventoryReader(vertx, dependencies);
+        var store = new StoreApiHandlerFactory(vertx, dependencies.storeDependencies());
+        var authentication = dependencies.authentication();
+        var operations = new ArrayList<>(new LoginApiHandlers(vertx, authentication.logins()).operations());
+        operations.add(new StatusApiHandler(vertx, reader, dependencies).operation());
+        operations.add(get("/openapi.yaml", OperationAccessRule.ANY_USER, immediate(_ -> OpenApiYaml.RESPONSE)));
+        operations.add(new EventStreamApiHandler(vertx, dependencies.events(), authentication).operation());
+        operations.add(new RebalanceApiHandler(vertx, dependencies).operation());
+        operations.addAll(new DrainApiHandlers(vertx, dependencies).operations());
+        operations.addAll(new ClusterApiHandlers(reader, store).operations());
+        operations.addAll(new DirectorApiHandlers(reader, store, dependencies).operations());
+        operations.addAll(new TokenApiHandlers(reader, store, dependencies.storeDependencies()).operations());
+        operations.addAll(new TrafficApiHandlers(reader, dependencies).operations());
+        operations.addAll(new RolloutApiHandlers(store).operations());
+        operations.addAll(new DeviceApiHandlers(reader, store).operations());
+        operations.add(new DeviceAccountApiHandler(reader, dependencies).operation());
+        operations.add(new ExplainApiHandler(vertx, reader, dependencies).operation());
+        operations.add(new ActivityLogApiHandlers(store).operation());
+        return List.copyOf(operations);
+    }
+}

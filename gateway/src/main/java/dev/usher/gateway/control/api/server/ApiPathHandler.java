@@ -1,0 +1,141 @@
+package dev.usher.gateway.control.api.server;
+
+import dev.usher.gateway.control.api.operation.ApiCaller;
+import dev.usher.gateway.control.api.operation.ApiOperation;
+import dev.usher.gateway.control.api.operation.ApiRequest;
+import dev.usher.gateway.control.api.operation.ApiResponse;
+import dev.usher.gateway.control.api.operation.ApiResponse.Problem;
+import dev.usher.gateway.control.api.operation.ApiResponse.StreamResponse;
+import dev.usher.gateway.control.api.operation.IfMatchRevision;
+import dev.usher.gateway.control.api.operation.ProblemException;
+import dev.usher.gateway.control.console.GzipEncoding;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.MultiMap;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.RoutingContext;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/// Handles the requests of one path. Checks in this order: who calls, whether the method exists, whether
+/// the caller may use it, whether query and headers are valid. Bodies of unauthenticated callers are not
+/// read.
+final class ApiPathHandler implements Handler<RoutingContext> {
+
+    private final Vertx vertx;
+    private final ApiCallerAuthenticator authenticator;
+    private final Map<HttpMethod, ApiOperation> operations = new TreeMap<>(Comparator.comparing(HttpMethod::name));
+
+    ApiPathHandler(Vertx vertx, ApiCallerAuthenticator authenticator) {
+        this.vertx = vertx;
+        this.authenticator = authenticator;
+    }
+
+    void add(ApiOperation operation) {
+        if (operations.put(operation.method(), operation) != null) {
+            throw new IllegalArgumentException(
+                    operation.method() + " " + operation.path() + " is defined twice (expected: once)");
+        }
+    }
+
+    @Override
+    public void handle(RoutingContext context) {
+        var request = context.request().pause();
+        var operation = operation(request.method());
+        var identified = operation != null && operation.requiredPermissions().anonymousAllowed()
+                ? Future.succeededFuture(authenticator.anonymous(request))
+                : authenticator.authenticate(context);
+        identified.compose(caller -> serve(context, operation, caller)).onFailure(context::fail);
+    }
+
+    static ProblemException methodNotAllowed(RoutingContext context, String allowed) {
+        var detail = context.request().method() + " (expected: " + allowed + ")";
+        return new ProblemException(new Problem(405, "method_not_allowed", detail).withHeader("Allow", allowed));
+    }
+
+    private Future<Void> serve(RoutingContext context, @Nullable ApiOperation operation, ApiCaller caller) {
+        if (operation == null) {
+            throw methodNotAllowed(context, allowedMethods());
+        }
+        var request = context.request();
+        var limits = operation.limits();
+        operation.requiredPermissions().check(caller.user());
+        checkQuery(context.queryParams(), limits.queryParameters());
+        checkIfMatch(request.getHeader("If-Match"), limits.ifMatchRequired());
+        return SizeLimitedBodyReader.read(request, limits.bodyBytesMax())
+                .map(body ->
+                        new ApiRequest(caller, context.pathParams(), context.queryParams(), request.headers(), body))
+                .compose(operation.handler()::handle)
+                .compose(response -> respond(request, operation, response));
+    }
+
+    private Future<Void> respond(HttpServerRequest request, ApiOperation operation, ApiResponse response) {
+        if (response instanceof StreamResponse(var opener)) {
+            ApiResponseWriter.startStream(request, opener);
+            return Future.succeededFuture();
+        }
+        boolean gzip = operation.isCompressible() && GzipEncoding.isAcceptedBy(request);
+        var encoded = response instanceof Problem
+                ? Future.succeededFuture(ApiResponseWriter.encode(response))
+                : vertx.executeBlocking(
+                        () -> gzip ? ApiResponseWriter.encodeWithGzip(response) : ApiResponseWriter.encode(response),
+                        false);
+        return encoded.map(sendable -> {
+            ApiResponseWriter.send(request, sendable);
+            return null;
+        });
+    }
+
+    /// Unknown parameters are rejected: a misspelt `dry_run` would otherwise change something.
+    private static void checkQuery(MultiMap query, Set<String> accepted) {
+        for (var parameter : query.names()) {
+            if (!accepted.contains(parameter)) {
+                var expected = accepted.isEmpty() ? "no parameter" : String.join(", ", new TreeSet<>(accepted));
+                throw ProblemException.badQuery(parameter, "unknown", expected);
+            }
+            var values = query.getAll(parameter);
+            if (values.size() > 1) {
+                throw ProblemException.badQuery(parameter, "given " + values.size() + " times", "once");
+            }
+            var value = values.getFirst();
+            if (parameter.equals(ApiOperation.DRY_RUN) && !value.equals("true") && !value.equals("false")) {
+                throw ProblemException.badQuery(parameter, value, "true or false");
+            }
+        }
+    }
+
+    private static void checkIfMatch(@Nullable String header, boolean required) {
+        var expected = " (expected: " + IfMatchRevision.EXPECTED_FORMAT + ").";
+        if (header != null) {
+            try {
+                IfMatchRevision.parse(header);
+            } catch (IllegalArgumentException _) {
+                throw new ProblemException(400, "bad_if_match", "If-Match: " + header + expected);
+            }
+        } else if (required) {
+            throw new ProblemException(428, "if_match_missing", "If-Match: missing" + expected);
+        }
+    }
+
+    private @Nullable ApiOperation operation(HttpMethod method) {
+        return operations.get(method.equals(HttpMethod.HEAD) ? HttpMethod.GET : method);
+    }
+
+    private String allowedMethods() {
+        var methods = new ArrayList<String>();
+        for (var method : operations.keySet()) {
+            methods.add(method.name());
+            if (method.equals(HttpMethod.GET)) {
+                methods.add("HEAD");
+            }
+        }
+        return String.join(", ", methods);
+    }
+}

@@ -1,0 +1,115 @@
+package dev.usher.gateway.control.api.resource.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.gateway.app.certificate.CertificateGenerator;
+import dev.usher.gateway.app.certificate.CertificateGenerator.KeyAndChain;
+import dev.usher.gateway.control.api.json.RecordEncoder;
+import dev.usher.gateway.core.config.PemCertificates;
+import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.membership.channel.ControlChannelClientSettings.GatewayAddress;
+import dev.usher.membership.config.SidecarSettings;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SidecarSetupIT {
+    /// YAML would read it as no value, without quotes.
+    private static final DirectorName DIRECTOR = new DirectorName("null");
+
+    private final KeyAndChain authority;
+    private final KeyAndChain server;
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    SidecarSetupIT() throws Exception {
+        var generator = new CertificateGenerator(Instant.EPOCH, Duration.ofDays(1), new SecureRandom());
+        authority = generator.authority("test");
+        server = generator.server("edge", List.of("*.example.com", "::1"), authority);
+    }
+
+    @Test
+    void aStoredAddressIsGivenWithoutOctalOctets() throws Exception {
+        assertThat(setup("[::1]:8482", server.chainPem(), "127.0.0.010:1").gateways())
+                .contains("127.0.0.10:1");
+    }
+
+    @Test
+    void theCommandsWriteAPrivateFolderAndStartTheSidecarThere() throws Exception {
+        var setup = setup("[::1]:8482", server.keyPem() + server.chainPem(), "b.example.com:1", "[::1]:8482");
+
+        assertThat(run(setup, "key")).isEqualTo("sidecar sidecar.yaml --director null --detach\n");
+
+        var settings = SidecarSettings.read(file("sidecar.yaml")).value();
+        assertThat(settings.director()).isEqualTo("null");
+        assertThat(settings.dataDir()).isEqualTo(file("data"));
+        assertThat(Objects.requireNonNull(settings.enrolmentKey()).reveal()).isEqualTo("key");
+        assertThat(settings.gateways()).map(GatewayAddress::address).containsExactly("[::1]:8482", "b.example.com:1");
+        assertThat(settings.gateways().getFirst().caFile()).hasContent(authority.chainPem());
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file("."))))
+                .isEqualTo("rwx------");
+    }
+
+    @Test
+    void aNewKeyKeepsTheOperatorsFile() throws Exception {
+        var setup = setup("a.example.com:8482", server.chainPem());
+        run(setup, "first");
+        Files.writeString(file("sidecar.yaml"), "edited");
+
+        assertThat(run(setup("b.example.com:8482", server.chainPem()), "second"))
+                .contains("sidecar.yaml is kept", "b.example.com:8482");
+
+        assertThat(file("sidecar.yaml")).hasContent("edited");
+        assertThat(file("enrolment.key")).hasContent("second");
+    }
+
+    @Test
+    void anAddressFromTheStoreRunsNoCommand() throws Exception {
+        run(setup("[::1]:8482", server.chainPem(), "$(touch hit)'\"\nEOF\ntouch hit\n"), "key");
+
+        assertThat(file("hit")).doesNotExist();
+    }
+
+    @Test
+    void aCertificateThatSidecarsCannotRelyOnGivesAProblemAndNoCommands() throws Exception {
+        var otherHost =
+                RecordEncoder.encode(setup("10.0.0.1:8482", server.chainPem()).withCommands(DIRECTOR, "key"));
+        var leaf = PemCertificates.format(List.of(server.certificate()));
+
+        assertThat(otherHost.getString("commands")).isNull();
+        assertThat(otherHost.getString("problem")).startsWith("control.advertise: 10.0.0.1 (expected");
+        assertThat(setup("[::1]:8482", leaf).problem()).contains("no authority");
+        assertThat(setup("[::1]:8482", "").problem()).contains("unreadable");
+    }
+
+    private SidecarSetup setup(String own, String pem, String... known) throws IOException {
+        return SidecarSetup.of(own, List.of(known), Files.writeString(folder.resolve("control.crt"), pem));
+    }
+
+    private Path file(String name) {
+        return folder.resolve("sidecars", DIRECTOR.value(), name);
+    }
+
+    /// Returns the arguments of `usher`.
+    private String run(SidecarSetup setup, String key) throws Exception {
+        var script =
+                "usher() { echo \"$@\"; }\n" + setup.withCommands(DIRECTOR, key).commands();
+        var shell = new ProcessBuilder("sh", "-c", script)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .start();
+        var output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(shell.waitFor()).as(output).isZero();
+        return output;
+    }
+}
