@@ -48,7 +48,7 @@ public record ClusterConditionRules(
     /// The most severe finding; among equals the first.
     Condition condition(long now) {
         if (!enabled) {
-            return new Condition(State.DISABLED, Severity.INACTIVE, "Refuses all traffic until it is enabled.", null);
+            return State.DISABLED.inactive("Refuses all traffic until it is enabled.");
         }
         return Stream.of(
                         byOutage(),
@@ -69,31 +69,25 @@ public record ClusterConditionRules(
             return Condition.HEALTHY;
         }
         return in(State.STARTING).isEmpty()
-                ? new Condition(
-                        State.DOWN,
-                        Severity.ERROR,
-                        "No Director takes traffic. Requests are refused.",
-                        times(State.DOWN).max(Long::compare).orElse(null))
-                : new Condition(State.FORMING, Severity.ACTIVE, "Waits for its Directors to start.", quorumSince);
+                ? State.DOWN
+                        .error("No Director takes traffic. Requests are refused.")
+                        .since(times(State.DOWN).max(Long::compare).orElse(null))
+                : State.FORMING.active("Waits for its Directors to start.").since(quorumSince);
     }
 
     private Condition byQuorum() {
         return switch (quorum) {
             case REACHED, UNUSED -> Condition.HEALTHY;
             case FORMING ->
-                new Condition(State.FORMING, Severity.ACTIVE, "Waits for a majority of its sidecars.", quorumSince);
+                State.FORMING.active("Waits for a majority of its sidecars.").since(quorumSince);
             case AWAITING_CONFIGURATION ->
-                new Condition(
-                        State.FORMING,
-                        Severity.ACTIVE,
-                        "Waits for its sidecars to run the downloaded configuration.",
-                        quorumSince);
+                State.FORMING
+                        .active("Waits for its sidecars to run the downloaded configuration.")
+                        .since(quorumSince);
             case LOST ->
-                new Condition(
-                        State.NO_QUORUM,
-                        Severity.ERROR,
-                        "This gateway sees no majority of its sidecars. " + servingText(),
-                        quorumSince);
+                State.NO_QUORUM
+                        .error("This gateway sees no majority of its sidecars. " + servingText())
+                        .since(quorumSince);
         };
     }
 
@@ -121,11 +115,9 @@ public record ClusterConditionRules(
         var slow = in(State.SLOW);
         return slow.isEmpty()
                 ? Condition.HEALTHY
-                : new Condition(
-                        State.SLOW,
-                        Severity.WARNING,
-                        subject(slow, "is", "are") + " slow. " + servingText(),
-                        times(State.SLOW).min(Long::compare).orElse(null));
+                : State.SLOW
+                        .warning(subject(slow, "is", "are") + " slow. " + servingText())
+                        .since(times(State.SLOW).min(Long::compare).orElse(null));
     }
 
     /// Drains leave a majority, unless they were forced, or made at two gateways while the store was unreachable.
@@ -133,11 +125,7 @@ public record ClusterConditionRules(
         var drained = in(State.DRAINING, State.DRAINED);
         return drained.isEmpty() || serving + in(State.STARTING).size() >= majority()
                 ? Condition.HEALTHY
-                : new Condition(
-                        State.DEGRADED,
-                        Severity.WARNING,
-                        subject(drained, "is", "are") + " drained. " + servingText(),
-                        null);
+                : State.DEGRADED.warning(subject(drained, "is", "are") + " drained. " + servingText());
     }
 
     private int majority() {
@@ -153,25 +141,16 @@ public record ClusterConditionRules(
         boolean stalled = now - rollout.changedEpochMillis() >= ROLLOUT_STALLED_MILLIS
                 && in(State.DRAINING, State.DRAINED).isEmpty();
         return switch (rollout.state()) {
-            case RUNNING -> new Condition(State.UPDATING, Severity.ACTIVE, done, rollout.startedEpochMillis());
-            case ROLLING_BACK ->
-                new Condition(
-                        State.UPDATING, Severity.ACTIVE, "Takes the update to " + rollout.version() + " back.", null);
-            case PAUSED ->
-                new Condition(
-                        State.UPDATE_PAUSED,
-                        Severity.WARNING,
-                        Condition.sentence(done + " Paused", rollout.reason()),
-                        null);
+            case RUNNING -> State.UPDATING.active(done).since(rollout.startedEpochMillis());
+            case ROLLING_BACK -> State.UPDATING.active("Takes the update to " + rollout.version() + " back.");
+            case PAUSED -> State.UPDATE_PAUSED.warning(Condition.sentence(done + " Paused", rollout.reason()));
             case WAITING ->
                 new Condition(
                         State.UPDATE_WAITING,
                         stalled ? Severity.WARNING : Severity.ACTIVE,
                         Condition.sentence(done + " Waiting", rollout.reason()),
                         null);
-            case FAILED ->
-                new Condition(
-                        State.UPDATE_FAILED, Severity.WARNING, failureText(rollout), rollout.changedEpochMillis());
+            case FAILED -> State.UPDATE_FAILED.warning(failureText(rollout)).since(rollout.changedEpochMillis());
             case IDLE, SCHEDULED, COMPLETED, ABORTED, UNDONE -> Condition.HEALTHY;
         };
     }
@@ -189,23 +168,20 @@ public record ClusterConditionRules(
         var outdated = in(State.OUTDATED_CONFIGURATION);
         return outdated.isEmpty()
                 ? Condition.HEALTHY
-                : new Condition(
-                        State.OUTDATED_CONFIGURATION,
-                        Severity.WARNING,
-                        subject(outdated, "does", "do") + " not run the current configuration.",
-                        null);
+                : State.OUTDATED_CONFIGURATION.warning(
+                        subject(outdated, "does", "do") + " not run the current configuration.");
     }
 
     private Condition byCertificate(long now) {
         long left = expiry.certificate() - now;
         if (left <= 0) {
-            return new Condition(
-                    State.CERTIFICATE_EXPIRING, Severity.ERROR, "Its certificate has expired.", expiry.certificate());
+            return State.CERTIFICATE_EXPIRING
+                    .error("Its certificate has expired.")
+                    .since(expiry.certificate());
         }
         return left > CERTIFICATE_WARNING_MILLIS
                 ? Condition.HEALTHY
-                : new Condition(
-                        State.CERTIFICATE_EXPIRING, Severity.WARNING, "Its certificate" + expiresIn(left), null);
+                : State.CERTIFICATE_EXPIRING.warning("Its certificate" + expiresIn(left));
     }
 
     private Condition byTokens(long now) {
@@ -214,17 +190,12 @@ public record ClusterConditionRules(
         }
         var token = expiry.token();
         if (token == null || token.expires() <= now) {
-            return new Condition(
-                    State.NO_VALID_TOKEN,
-                    Severity.ERROR,
-                    "No token is valid. Requests that need one are refused.",
-                    null);
+            return State.NO_VALID_TOKEN.error("No token is valid. Requests that need one are refused.");
         }
         long left = token.expires() - now;
         return left > TOKEN_WARNING_MILLIS
                 ? Condition.HEALTHY
-                : new Condition(
-                        State.TOKEN_EXPIRING, Severity.WARNING, "Token " + token.name() + expiresIn(left), null);
+                : State.TOKEN_EXPIRING.warning("Token " + token.name() + expiresIn(left));
     }
 
     private static String expiresIn(long millis) {

@@ -41,6 +41,22 @@ public record Condition(
         NO_VALID_TOKEN,
         DISABLED;
 
+        Condition error(String reason) {
+            return new Condition(this, Severity.ERROR, reason, null);
+        }
+
+        Condition warning(String reason) {
+            return new Condition(this, Severity.WARNING, reason, null);
+        }
+
+        Condition active(String reason) {
+            return new Condition(this, Severity.ACTIVE, reason, null);
+        }
+
+        Condition inactive(String reason) {
+            return new Condition(this, Severity.INACTIVE, reason, null);
+        }
+
         public String label() {
             return name().toLowerCase(Locale.ROOT);
         }
@@ -65,7 +81,11 @@ public record Condition(
 
     /// For comparisons: times that come from the monotonic clock differ by a millisecond between readings.
     public Condition withoutTime() {
-        return new Condition(state, severity, reason, null);
+        return since(null);
+    }
+
+    Condition since(@Nullable Long epochMillis) {
+        return new Condition(state, severity, reason, epochMillis);
     }
 
     /// Fills in a missing time with that at which this gateway saw the state change. What it finds after waiting
@@ -75,10 +95,10 @@ public record Condition(
             return this;
         }
         if (previous.state == state) {
-            return new Condition(state, severity, reason, previous.sinceEpochMillis);
+            return since(previous.sinceEpochMillis);
         }
         boolean waited = previous.state == State.STARTING || previous.state == State.FORMING;
-        return waited ? this : new Condition(state, severity, reason, now);
+        return waited ? this : since(now);
     }
 
     /// As in `Is down: refused.`; of a long detail only the beginning.

@@ -43,48 +43,44 @@ record DirectorConditionRules(
     /// What operators intend comes first: a Director may be down while it is updated or drained.
     Condition condition() {
         if (eligibility == Eligibility.DISABLED) {
-            return new Condition(State.DISABLED, Severity.INACTIVE, "Gets no traffic until it is enabled.", null);
+            return State.DISABLED.inactive("Gets no traffic until it is enabled.");
         }
         if (step != null && step.open()) {
-            return new Condition(State.UPDATING, Severity.ACTIVE, step.text(), step.sinceEpochMillis());
+            return State.UPDATING.active(step.text()).since(step.sinceEpochMillis());
         }
         if (reported == DirectorRosterEntry.State.UPDATING) {
-            return new Condition(State.UPDATING, Severity.ACTIVE, "Its sidecar changes its version.", null);
+            return State.UPDATING.active("Its sidecar changes its version.");
         }
         if (eligibility == Eligibility.DRAINING
                 || (eligibility == Eligibility.WITHDRAWN_BY_SIDECAR
                         && reported == DirectorRosterEntry.State.DRAINING)) {
             return status != null && status.inFlight() > 0
-                    ? new Condition(
-                            State.DRAINING, Severity.ACTIVE, "Finishes its requests and gets no new ones.", null)
-                    : new Condition(State.DRAINED, Severity.INACTIVE, "Gets no traffic until the drain ends.", null);
+                    ? State.DRAINING.active("Finishes its requests and gets no new ones.")
+                    : State.DRAINED.inactive("Gets no traffic until the drain ends.");
         }
         if (starting) {
-            return new Condition(State.STARTING, Severity.ACTIVE, "Waits for its health checks to pass.", null);
+            return State.STARTING.active("Waits for its health checks to pass.");
         }
         if (status != null && status.slow() && eligibility == Eligibility.ELIGIBLE) {
-            return new Condition(
-                    State.SLOW,
-                    Severity.WARNING,
-                    status.servesWhileSlow()
-                            ? "Its health checks take too long. It gets traffic, as too few others are well."
-                            : "Its health checks take too long. It gets no new traffic while others are well.",
-                    status.healthSinceEpochMillis());
+            return State.SLOW
+                    .warning(
+                            status.servesWhileSlow()
+                                    ? "Its health checks take too long. It gets traffic, as too few others are well."
+                                    : "Its health checks take too long. It gets no new traffic while others are well.")
+                    .since(status.healthSinceEpochMillis());
         }
         if (status != null && !status.healthy() && !status.slow()) {
-            return new Condition(
-                    State.DOWN,
-                    Severity.ERROR,
-                    Condition.sentence(
+            return State.DOWN
+                    .error(Condition.sentence(
                             "Out of rotation",
-                            ADDRESS_AND_DETAIL.matcher(status.reason()).replaceFirst("$2 ($1)")),
-                    status.healthSinceEpochMillis());
+                            ADDRESS_AND_DETAIL.matcher(status.reason()).replaceFirst("$2 ($1)")))
+                    .since(status.healthSinceEpochMillis());
         }
         if (reported == DirectorRosterEntry.State.UNHEALTHY) {
-            return new Condition(State.DOWN, Severity.ERROR, "Fails the health checks of its sidecar.", null);
+            return State.DOWN.error("Fails the health checks of its sidecar.");
         }
         if (reported == DirectorRosterEntry.State.DISABLED) {
-            return new Condition(State.DISABLED, Severity.INACTIVE, "Its sidecar reports it as disabled.", null);
+            return State.DISABLED.inactive("Its sidecar reports it as disabled.");
         }
         return byLink();
     }
@@ -93,25 +89,18 @@ record DirectorConditionRules(
         return switch (link) {
             case LOST ->
                 status == null
-                        ? new Condition(
-                                State.NOT_CONNECTED,
-                                Severity.ERROR,
-                                "Its sidecar is not connected.",
-                                linkSinceEpochMillis)
-                        : new Condition(
-                                State.NOT_CONNECTED,
-                                Severity.WARNING,
-                                "Its sidecar is not connected. It still gets traffic.",
-                                linkSinceEpochMillis);
-            case AWAITED -> new Condition(State.STARTING, Severity.ACTIVE, "Waits for its sidecar to connect.", null);
+                        ? State.NOT_CONNECTED
+                                .error("Its sidecar is not connected.")
+                                .since(linkSinceEpochMillis)
+                        : State.NOT_CONNECTED
+                                .warning("Its sidecar is not connected. It still gets traffic.")
+                                .since(linkSinceEpochMillis);
+            case AWAITED -> State.STARTING.active("Waits for its sidecar to connect.");
             case NEVER_ENROLLED ->
-                new Condition(
-                        State.NEVER_CONNECTED,
-                        Severity.INACTIVE,
-                        "Its sidecar has never connected.",
-                        linkSinceEpochMillis);
-            case NO_CHANNEL ->
-                new Condition(State.NOT_CONNECTED, Severity.INACTIVE, "This gateway has no control channel.", null);
+                State.NEVER_CONNECTED
+                        .inactive("Its sidecar has never connected.")
+                        .since(linkSinceEpochMillis);
+            case NO_CHANNEL -> State.NOT_CONNECTED.inactive("This gateway has no control channel.");
             case CONNECTED, UNUSED ->
                 status == null && reported != DirectorRosterEntry.State.HEALTHY
                         ? new Condition(
@@ -122,18 +111,12 @@ record DirectorConditionRules(
 
     private Condition whileServing() {
         if (step != null) {
-            return new Condition(
-                    State.ROLLED_BACK,
-                    Severity.WARNING,
-                    Condition.sentence("Its update failed", step.text()),
-                    step.sinceEpochMillis());
+            return State.ROLLED_BACK
+                    .warning(Condition.sentence("Its update failed", step.text()))
+                    .since(step.sinceEpochMillis());
         }
         return drift
-                ? new Condition(
-                        State.OUTDATED_CONFIGURATION,
-                        Severity.WARNING,
-                        "Its sidecar does not run the current configuration.",
-                        null)
+                ? State.OUTDATED_CONFIGURATION.warning("Its sidecar does not run the current configuration.")
                 : Condition.HEALTHY;
     }
 }

@@ -107,6 +107,11 @@ public final class InventoryConditions {
         return Objects.requireNonNull(directors.get(director));
     }
 
+    /// The status that its condition is based on; null if the Director is not checked.
+    public @Nullable DirectorStatus status(DirectorName director) {
+        return statuses.get(director);
+    }
+
     /// What a cluster's rollout needs, whatever else is wrong with the cluster.
     public Condition ofRollout(ClusterName cluster) {
         return rollouts.getOrDefault(cluster, Condition.HEALTHY);
@@ -140,13 +145,7 @@ public final class InventoryConditions {
         }
         directors.putAll(members);
         if (cluster.row().unreadable() != null && serving == 0) {
-            clusters.put(
-                    name,
-                    new Condition(
-                            Condition.State.DOWN,
-                            Condition.Severity.ERROR,
-                            "This version of Usher cannot read its settings.",
-                            null));
+            clusters.put(name, Condition.State.DOWN.error("This version of Usher cannot read its settings."));
             return;
         }
         var rules = new ClusterConditionRules(

@@ -23,7 +23,7 @@ final class MissingServiceRule {
                 if (route.cluster().equals(cluster.name()) && isMissing(cluster, route.service())) {
                     var reason = "The listener %s routes to the service %s, which no Director has. They have: %s."
                             .formatted(listener.name(), route.service(), serviceNames(cluster));
-                    return new Condition(State.SERVICE_MISSING, Severity.ERROR, reason, null);
+                    return State.SERVICE_MISSING.error(reason);
                 }
             }
         }

@@ -13,7 +13,6 @@ import dev.usher.gateway.core.net.IpAllowList;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.core.status.ClusterUpdateStatus;
-import dev.usher.gateway.core.status.DirectorStatus;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -23,7 +22,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// State of clusters and Directors that the API shows at one moment, without what changes all the time
@@ -68,12 +66,8 @@ record ClusterStateForChangeEvents(
     }
 
     static ClusterStateForChangeEvents of(
-            List<ClusterWithCurrentState> views,
-            List<DirectorStatus> statuses,
-            ConfigurationSnapshot snapshot,
-            InventoryConditions conditions) {
-        var statusByName = statuses.stream()
-                .collect(Collectors.toMap(DirectorStatus::director, status -> status, (first, _) -> first));
+            List<ClusterWithCurrentState> views, ConfigurationSnapshot snapshot, InventoryConditions conditions) {
+
         var clusters = new HashMap<ClusterName, VisibleCluster>();
         var directors = new HashMap<DirectorName, VisibleDirector>();
         for (var director : conditions.inventory().directors()) {
@@ -84,28 +78,17 @@ record ClusterStateForChangeEvents(
             }
         }
         for (var view : views) {
-            clusters.put(
-                    view.settings().name(),
-                    visibleCluster(
-                            view,
-                            snapshot,
-                            conditions.clusters().get(view.settings().name())));
+            clusters.put(view.settings().name(), visibleCluster(view, snapshot, conditions));
             for (var director : view.directors()) {
-                var name = director.settings().name();
-                directors.put(
-                        name,
-                        visibleDirector(
-                                director,
-                                statusByName.get(name),
-                                view.updateStatus().scheduledVersions().get(name),
-                                conditions.directors().get(name)));
+                directors.put(director.settings().name(), visibleDirector(director, view, conditions));
             }
         }
         return new ClusterStateForChangeEvents(clusters, directors);
     }
 
     private static VisibleCluster visibleCluster(
-            ClusterWithCurrentState view, ConfigurationSnapshot snapshot, @Nullable Condition condition) {
+            ClusterWithCurrentState view, ConfigurationSnapshot snapshot, InventoryConditions conditions) {
+        var condition = conditions.clusters().get(view.settings().name());
         var roster = view.roster();
         var snapshotCluster = snapshot.cluster(view.settings().name());
         var spec = view.settings();
@@ -140,10 +123,10 @@ record ClusterStateForChangeEvents(
     }
 
     private static VisibleDirector visibleDirector(
-            DirectorWithCurrentState view,
-            @Nullable DirectorStatus status,
-            @Nullable String scheduledVersion,
-            @Nullable Condition condition) {
+            DirectorWithCurrentState view, ClusterWithCurrentState cluster, InventoryConditions conditions) {
+        var name = view.settings().name();
+        var status = conditions.status(name);
+        var condition = conditions.directors().get(name);
         var drain = view.drain();
         var rosterEntry = view.rosterEntry();
         return new VisibleDirector(
@@ -157,7 +140,7 @@ record ClusterStateForChangeEvents(
                 view.rosterEntryFresh(),
                 rosterEntry == null ? null : rosterEntry.state().label(),
                 view.version(),
-                scheduledVersion,
+                cluster.updateStatus().scheduledVersions().get(name),
                 view.configRevision(),
                 status == null ? null : status.health(),
                 status == null ? null : status.reason());

@@ -1,6 +1,8 @@
 package dev.usher.gateway.control.api.events;
 
 import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.control.api.operation.ApiResponse.Problem;
+import dev.usher.gateway.control.api.operation.ProblemException;
 import dev.usher.gateway.control.authentication.ApiUser;
 import dev.usher.gateway.control.condition.InventoryConditions;
 import dev.usher.gateway.control.store.StoreCopy;
@@ -57,13 +59,6 @@ public final class EventBroadcaster implements AutoCloseable {
             boolean ticks,
             Supplier<CompletableFuture<Optional<ApiUser>>> reauthenticate) {}
 
-    /// Stream opened, limit of streams reached, or gateway shutting down.
-    public enum SubscribeResult {
-        OPEN,
-        FULL,
-        CLOSED
-    }
-
     public EventBroadcaster(EventStreamDependencies dependencies) {
         this.dependencies = dependencies;
         this.replayBuffer =
@@ -98,20 +93,25 @@ public final class EventBroadcaster implements AutoCloseable {
     }
 
     /// Answers `request` with a stream of the events that `subscriber` may see. Called on `eventLoop`,
-    /// which is the request's.
-    public SubscribeResult subscribe(Context eventLoop, HttpServerRequest request, Subscriber subscriber) {
+    /// which is the request's. Throws a [ProblemException] at the limit of streams, and during the shutdown.
+    public void subscribe(Context eventLoop, HttpServerRequest request, Subscriber subscriber) {
         if (closed) {
-            return SubscribeResult.CLOSED;
+            throw retryLater(new Problem(503, "shutting_down", "The gateway is shutting down."));
         }
         var stream = new ServerSentEventStream(eventLoop, request, replayBuffer, subscriber, streams::remove);
         if (!addWithinLimits(stream)) {
-            return SubscribeResult.FULL;
+            var detail = "Too many event streams are open (expected: at most " + STREAMS_MAX + ", and "
+                    + USER_STREAMS_MAX + " of one user).";
+            throw retryLater(new Problem(503, "too_many_streams", detail));
         }
         stream.open();
         if (closed) {
             stream.close();
         }
-        return SubscribeResult.OPEN;
+    }
+
+    private static ProblemException retryLater(Problem problem) {
+        return new ProblemException(problem.withHeader("Retry-After", "5"));
     }
 
     private synchronized boolean addWithinLimits(ServerSentEventStream stream) {
@@ -146,7 +146,6 @@ public final class EventBroadcaster implements AutoCloseable {
         lastConditions = conditions;
         return ClusterStateForChangeEvents.of(
                 dependencies.clusterStates().clusters(),
-                statuses,
                 dependencies.snapshots().current(),
                 conditions);
     }

@@ -1,10 +1,13 @@
 package dev.usher.gateway.control.api.operation;
 
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
 import java.util.function.Function;
 
 /// One operation of the management API: how it is called, by whom, and what handles it. *Immutable.*
@@ -71,6 +74,11 @@ public record ApiOperation(
     /// Wraps a function that returns its response at once.
     public static RequestHandler immediate(Function<ApiRequest, ApiResponse> handler) {
         return request -> Future.succeededFuture(handler.apply(request));
+    }
+
+    /// Builds a response on a worker thread, for a handler that would otherwise block.
+    public static Future<ApiResponse> onWorker(Vertx vertx, Callable<ApiResponse> work) {
+        return vertx.executeBlocking(work, false).map(Objects::requireNonNull);
     }
 
     public ApiOperation withQuery(String... names) {

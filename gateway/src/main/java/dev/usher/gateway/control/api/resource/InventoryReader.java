@@ -20,7 +20,6 @@ import dev.usher.gateway.control.store.StoreUnavailableException.Reason;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -72,8 +71,7 @@ public record InventoryReader(Vertx vertx, AdminApiDependencies dependencies) {
 
     /// Runs `query` on a worker thread, as it takes milliseconds with a thousand Directors.
     public ApiOperation.RequestHandler readHandler(InventoryQuery query) {
-        return request ->
-                vertx.executeBlocking(() -> respond(request, query), false).map(Objects::requireNonNull);
+        return request -> ApiOperation.onWorker(vertx, () -> respond(request, query));
     }
 
     private ApiResponse respond(ApiRequest request, InventoryQuery query) {

@@ -40,8 +40,8 @@ public record StoreApiHandlerFactory(Vertx vertx, @Nullable StoreApiDependencies
                 ApiRequest.requireJson(request.contentType());
             }
             return Future.fromCompletionStage(change.begin(store(), request), vertx.getOrCreateContext())
-                    .compose(result -> vertx.executeBlocking(
-                            () -> ChangeResponseMapper.toResponse(request, result, notFound, success), false));
+                    .compose(result -> ApiOperation.onWorker(
+                            vertx, () -> ChangeResponseMapper.toResponse(request, result, notFound, success)));
         };
     }
 

@@ -1,7 +1,7 @@
 package dev.usher.gateway.control.api.server;
 
 import dev.usher.gateway.control.api.AdminApiDependencies;
-import dev.usher.gateway.control.api.ReadinessReport;
+import dev.usher.gateway.control.api.ReadinessCondition;
 import dev.usher.gateway.control.api.operation.ApiOperation;
 import dev.usher.gateway.control.api.operation.ApiResponse.Problem;
 import dev.usher.gateway.control.api.operation.ProblemException;
@@ -123,14 +123,21 @@ final class AdminRouter {
     }
 
     private void livez(RoutingContext context) {
-        boolean alive = new ReadinessReport(dependencies.readinessChecks()).alive();
+        boolean alive = dependencies.readinessChecks().stream()
+                .filter(ReadinessCondition::liveness)
+                .allMatch(check -> check.condition().getAsBoolean());
         ApiResponseWriter.sendText(context.request(), alive ? 200 : 503, alive ? "ok\n" : "not alive\n");
     }
 
     private void readyz(RoutingContext context) {
-        var readiness = new ReadinessReport(dependencies.readinessChecks());
-        boolean ready = readiness.ready();
-        var verbose = context.request().params().contains("verbose") ? readiness.details() : "";
+        boolean ready = true;
+        var details = new StringBuilder();
+        for (var check : dependencies.readinessChecks()) {
+            boolean passes = check.condition().getAsBoolean();
+            ready &= passes;
+            details.append(passes ? "[+] " : "[-] ").append(check.name()).append(passes ? " ok\n" : " not yet\n");
+        }
+        var verbose = context.request().params().contains("verbose") ? details.toString() : "";
         ApiResponseWriter.sendText(context.request(), ready ? 200 : 503, verbose + (ready ? "ready\n" : "not ready\n"));
     }
 

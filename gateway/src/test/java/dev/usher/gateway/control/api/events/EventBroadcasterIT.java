@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.control.api.operation.ProblemException;
 import dev.usher.gateway.control.authentication.ApiUser;
 import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.change.ChangeResult;
@@ -98,9 +99,11 @@ class EventBroadcasterIT {
                 lastId == null ? "" : lastId,
                 false,
                 () -> CompletableFuture.completedFuture(reauthenticatedUser));
-        var result = events.subscribe(vertx.getOrCreateContext(), request, subscriber);
-        if (result != EventBroadcaster.SubscribeResult.OPEN) {
-            request.response().setStatusCode(503).end(result.toString());
+        try {
+            events.subscribe(vertx.getOrCreateContext(), request, subscriber);
+        } catch (ProblemException refused) {
+            var problem = refused.problem();
+            request.response().setStatusCode(problem.status()).end(problem.code());
         }
     }
 
@@ -259,7 +262,7 @@ class EventBroadcasterIT {
             subscribe("");
         }
 
-        assertThat(rejection()).endsWith("FULL");
+        assertThat(rejection()).endsWith("too_many_streams");
 
         clients.getFirst().close();
         ConnectionFaults.await("one has disconnected", () -> events.streams.size() < EventBroadcaster.STREAMS_MAX);
@@ -294,7 +297,7 @@ class EventBroadcasterIT {
 
         client.awaitEnd();
         assertThat(client.received()).endsWith("\r\n0\r\n\r\n");
-        assertThat(rejection()).endsWith("CLOSED");
+        assertThat(rejection()).endsWith("shutting_down");
     }
 
     @Test
@@ -365,7 +368,8 @@ class EventBroadcasterIT {
             client.awaitText("503");
             ConnectionFaults.await(
                     "the whole body",
-                    () -> client.received().contains("L") || client.received().contains("D"));
+                    () -> client.received().contains("_streams")
+                            || client.received().contains("_down"));
             return client.received();
         }
     }

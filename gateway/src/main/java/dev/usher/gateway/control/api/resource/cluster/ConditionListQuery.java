@@ -15,6 +15,7 @@ record ConditionListQuery<T>(
         Function<T, String> name, Function<T, Condition> condition, Function<T, Record> toResponse) {
     static final String STATE = "state";
     static final String ATTENTION = "attention";
+    private static final List<Condition.Severity> SEVERITIES = List.of(Condition.Severity.values());
     private static final List<String> STATES =
             Stream.of(Condition.State.values()).map(Condition.State::label).toList();
 
@@ -28,11 +29,15 @@ record ConditionListQuery<T>(
                 .filter(item -> wanted.test(condition.apply(item)))
                 .toList();
         boolean bySeverity = request.isChosen(ApiListFilter.SORT, ATTENTION, "name");
-        Function<T, String> key =
-                bySeverity ? item -> condition.apply(item).severity().ordinal() + " " + name.apply(item) : name;
+        Function<T, String> key = bySeverity ? item -> rank(item) + " " + name.apply(item) : name;
         long attention =
                 items.stream().map(condition).filter(Condition::needsAttention).count();
         return CursorPagination.of(request).sortedPage(items, key, toResponse).with(new Counts(attention, all.size()));
+    }
+
+    /// Severities are declared with the most urgent first.
+    private int rank(T item) {
+        return SEVERITIES.indexOf(condition.apply(item).severity());
     }
 
     private static Predicate<Condition> conditionFilter(ApiRequest request) {

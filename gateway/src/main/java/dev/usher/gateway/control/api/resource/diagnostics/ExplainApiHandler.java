@@ -62,8 +62,7 @@ public record ExplainApiHandler(Vertx vertx, InventoryReader reader, AdminApiDep
                 .compose(answer -> Future.fromCompletionStage(
                         Objects.requireNonNull(answer).orTimeout(EVENT_LOOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS),
                         vertx.getOrCreateContext()))
-                .compose(explanations -> vertx.executeBlocking(() -> response(request.user(), explanations), false))
-                .<ApiResponse>map(Objects::requireNonNull)
+                .compose(explanations -> ApiOperation.onWorker(vertx, () -> response(request.user(), explanations)))
                 .recover(ExplainApiHandler::toProblem);
     }
 

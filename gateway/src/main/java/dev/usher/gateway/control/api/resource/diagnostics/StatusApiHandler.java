@@ -79,7 +79,7 @@ public record StatusApiHandler(Vertx vertx, InventoryReader reader, AdminApiDepe
         return ApiOperation.get(
                 "/status",
                 OperationAccessRule.ANY_USER,
-                request -> vertx.executeBlocking(() -> JsonResponse.ok(status(request.user())), false));
+                request -> ApiOperation.onWorker(vertx, () -> JsonResponse.ok(status(request.user()))));
     }
 
     private Status status(ApiUser user) {

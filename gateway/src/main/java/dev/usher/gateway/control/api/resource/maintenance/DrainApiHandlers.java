@@ -87,7 +87,7 @@ public record DrainApiHandlers(Vertx vertx, AdminApiDependencies dependencies) {
             Function<DirectorName, CompletableFuture<DirectorHolds.Outcome>> change) {
         var director = new DirectorName(request.validPathName(DrainApiHandlers::notFound));
         if (request.dryRun()) {
-            return vertx.executeBlocking(() -> dryRun(director, drainEnd(request, preview.apply(director))), false);
+            return ApiOperation.onWorker(vertx, () -> dryRun(director, drainEnd(request, preview.apply(director))));
         }
         return vertx.executeBlocking(() -> change.apply(director), false)
                 .compose(outcome -> Future.fromCompletionStage(outcome, vertx.getOrCreateContext()))

@@ -5,16 +5,13 @@ import dev.usher.gateway.control.api.operation.ApiCaller;
 import dev.usher.gateway.control.api.operation.ApiOperation;
 import dev.usher.gateway.control.api.operation.ApiRequest;
 import dev.usher.gateway.control.api.operation.ApiResponse;
-import dev.usher.gateway.control.api.operation.ApiResponse.Problem;
 import dev.usher.gateway.control.api.operation.OperationAccessRule;
-import dev.usher.gateway.control.api.operation.ProblemException;
 import dev.usher.gateway.control.authentication.ApiUser;
 import dev.usher.gateway.control.authentication.AuthenticationDependencies;
 import dev.usher.gateway.control.authentication.LoginSession;
 import io.netty.handler.codec.http.cookie.Cookie;
 import io.netty.handler.codec.http.cookie.ServerCookieDecoder;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpServerRequest;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -35,23 +32,7 @@ public record EventStreamApiHandler(Vertx vertx, EventBroadcaster events, Authen
         var lastId = request.headers().get("Last-Event-ID");
         var subscriber = new EventBroadcaster.Subscriber(
                 request.user(), lastId == null ? "" : lastId, ticks, reauthentication(request));
-        return new ApiResponse.StreamResponse(httpRequest -> open(httpRequest, subscriber));
-    }
-
-    private void open(HttpServerRequest httpRequest, EventBroadcaster.Subscriber subscriber) {
-        var problem = switch (events.subscribe(vertx.getOrCreateContext(), httpRequest, subscriber)) {
-            case OPEN -> null;
-            case FULL ->
-                new Problem(
-                        503,
-                        "too_many_streams",
-                        "Too many event streams are open (expected: at most " + EventBroadcaster.STREAMS_MAX + ", and "
-                                + EventBroadcaster.USER_STREAMS_MAX + " of one user).");
-            case CLOSED -> new Problem(503, "shutting_down", "The gateway is shutting down.");
-        };
-        if (problem != null) {
-            throw new ProblemException(problem.withHeader("Retry-After", "5"));
-        }
+        return new ApiResponse.StreamResponse(http -> events.subscribe(vertx.getOrCreateContext(), http, subscriber));
     }
 
     /// Authenticates the subscriber again while the stream is open. This does not renew its login session,
