@@ -75,7 +75,7 @@ public final class RecordEncoder {
             case null -> null;
             case String _, Number _, Boolean _, JsonObject _ -> value;
             case ClusterName _, DirectorName _, ListenerName _, ServiceName _, TokenName _ -> value.toString();
-            case Instant time -> isoTime(time.toEpochMilli());
+            case Instant time -> time.toString();
             case Enum<?> constant -> constant.name().toLowerCase(Locale.ROOT);
             case Record record -> encode(record);
             case Collection<?> items -> {
