@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.control.api.operation.ProblemException;
 import dev.usher.gateway.control.authentication.ApiUser;
 import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.change.ChangeResult;
@@ -22,7 +23,6 @@ import dev.usher.gateway.testkit.ConnectionFaults;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
 import io.vertx.junit5.VertxTestContext;
 import java.io.IOException;
@@ -99,9 +99,11 @@ class EventBroadcasterIT {
                 lastId == null ? "" : lastId,
                 false,
                 () -> CompletableFuture.completedFuture(reauthenticatedUser));
-        var result = events.subscribe(vertx.getOrCreateContext(), request, subscriber);
-        if (result != EventBroadcaster.SubscribeResult.OPEN) {
-            request.response().setStatusCode(503).end(result.toString());
+        try {
+            events.subscribe(vertx.getOrCreateContext(), request, subscriber);
+        } catch (ProblemException refused) {
+            var problem = refused.problem();
+            request.response().setStatusCode(problem.status()).end(problem.code());
         }
     }
 
@@ -120,8 +122,8 @@ class EventBroadcasterIT {
         user = new ApiUser("limited", "limited@example.com", Set.of(Permission.DEVICE_READ));
         var limited = subscribe("");
 
-        send(ServerSentEvent.ObjectType.CLUSTER, new JsonObject().put("object", "hidden"));
-        send(ServerSentEvent.ObjectType.DEVICE, new JsonObject().put("object", "shown"));
+        send(ServerSentEvent.ObjectType.CLUSTER, "hidden");
+        send(ServerSentEvent.ObjectType.DEVICE, "shown");
 
         admin.awaitText("device.changed");
         limited.awaitText("device.changed");
@@ -132,10 +134,10 @@ class EventBroadcasterIT {
     @Test
     void aReconnectingClientContinuesAfterItsLastEvent() throws Exception {
         var first = subscribe("");
-        send(ServerSentEvent.ObjectType.CLUSTER, new JsonObject().put("object", "one"));
+        send(ServerSentEvent.ObjectType.CLUSTER, "one");
         first.awaitText("\"one\"");
         disconnect(first);
-        send(ServerSentEvent.ObjectType.CLUSTER, new JsonObject().put("object", "two"));
+        send(ServerSentEvent.ObjectType.CLUSTER, "two");
 
         var second = subscribe(first.lastId());
 
@@ -149,7 +151,7 @@ class EventBroadcasterIT {
         var id = first.lastId();
         disconnect(first);
         for (int i = 0; i <= EventReplayBuffer.EVENTS_MAX; i++) {
-            send(ServerSentEvent.ObjectType.CLUSTER, new JsonObject().put("object", "c-" + i));
+            send(ServerSentEvent.ObjectType.CLUSTER, "c-" + i);
         }
 
         subscribe(id).awaitText("event: reset");
@@ -168,7 +170,7 @@ class EventBroadcasterIT {
             });
             assertThat(readToEnd(slow)).contains("event: cluster.changed").doesNotEndWith("\r\n0\r\n\r\n");
         }
-        send(ServerSentEvent.ObjectType.DEVICE, new JsonObject().put("object", "last"));
+        send(ServerSentEvent.ObjectType.DEVICE, "last");
         reader.awaitText("\"last\"");
         assertThat(reader.received()).doesNotContain("reset");
     }
@@ -206,8 +208,8 @@ class EventBroadcasterIT {
         }
     }
 
-    private void send(ServerSentEvent.ObjectType type, JsonObject data) {
-        events.replayBuffer.addChange(type, data);
+    private void send(ServerSentEvent.ObjectType type, String object) {
+        events.replayBuffer.addChange(type, object, null);
         events.notifyStreams();
     }
 
@@ -221,10 +223,10 @@ class EventBroadcasterIT {
     /// Sends `count` events no faster than `reader` receives them, and waits until it has them all.
     private void sendEvents(EventStreamClient reader, int count) {
         for (int sent = 1; sent <= count; sent++) {
-            send(ServerSentEvent.ObjectType.CLUSTER, new JsonObject().put("object", LONG_NAME));
+            send(ServerSentEvent.ObjectType.CLUSTER, LONG_NAME);
             reader.keepUpWith(sent);
         }
-        send(ServerSentEvent.ObjectType.CLUSTER, new JsonObject().put("object", "end of batch"));
+        send(ServerSentEvent.ObjectType.CLUSTER, "end of batch");
         reader.awaitText("\"end of batch\"");
     }
 
@@ -260,7 +262,7 @@ class EventBroadcasterIT {
             subscribe("");
         }
 
-        assertThat(rejection()).endsWith("FULL");
+        assertThat(rejection()).endsWith("too_many_streams");
 
         clients.getFirst().close();
         ConnectionFaults.await("one has disconnected", () -> events.streams.size() < EventBroadcaster.STREAMS_MAX);
@@ -271,13 +273,13 @@ class EventBroadcasterIT {
     void permissionsAreCheckedAgainWhileTheStreamIsOpen() throws Exception {
         var client = subscribe("");
         events.reauthenticateAll();
-        send(ServerSentEvent.ObjectType.CLUSTER, new JsonObject().put("object", "one"));
+        send(ServerSentEvent.ObjectType.CLUSTER, "one");
         client.awaitText("\"one\"");
 
         reauthenticatedUser = Optional.of(new ApiUser("less", "less@example.com", Set.of(Permission.DEVICE_READ)));
         events.reauthenticateAll();
-        send(ServerSentEvent.ObjectType.CLUSTER, new JsonObject().put("object", "two"));
-        send(ServerSentEvent.ObjectType.DEVICE, new JsonObject().put("object", "three"));
+        send(ServerSentEvent.ObjectType.CLUSTER, "two");
+        send(ServerSentEvent.ObjectType.DEVICE, "three");
         client.awaitText("\"three\"");
         assertThat(client.received()).doesNotContain("\"two\"");
 
@@ -295,7 +297,7 @@ class EventBroadcasterIT {
 
         client.awaitEnd();
         assertThat(client.received()).endsWith("\r\n0\r\n\r\n");
-        assertThat(rejection()).endsWith("CLOSED");
+        assertThat(rejection()).endsWith("shutting_down");
     }
 
     @Test
@@ -366,7 +368,8 @@ class EventBroadcasterIT {
             client.awaitText("503");
             ConnectionFaults.await(
                     "the whole body",
-                    () -> client.received().contains("L") || client.received().contains("D"));
+                    () -> client.received().contains("_streams")
+                            || client.received().contains("_down"));
             return client.received();
         }
     }
