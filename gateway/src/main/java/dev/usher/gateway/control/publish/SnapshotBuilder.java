@@ -92,10 +92,7 @@ public final class SnapshotBuilder {
                 tokens.enabled(),
                 TokenDigestIndex.of(
                         tokens.list().stream().map(SnapshotBuilder::token).toList(), tokens.revoked()),
-                policies.balancing(),
-                policies.rebalance(),
-                policies.health(),
-                policies.retry(),
+                policies,
                 services(policies));
     }
 
@@ -109,15 +106,8 @@ public final class SnapshotBuilder {
     }
 
     private Director director(ClusterName cluster, DirectorSettings settings) {
-        return new Director(
-                cluster,
-                settings.name(),
-                settings.address(),
-                settings.services(),
-                Director.Eligibility.ELIGIBLE,
-                0,
-                settings.weight(),
-                !localZone.isEmpty() && localZone.equals(settings.zone()));
+        boolean local = !localZone.isEmpty() && localZone.equals(settings.zone());
+return new Director(cluster, settings, Director.Eligibility.ELIGIBLE, 0, local);
     }
 
     private static Token token(AccessTokenSettings settings) {

@@ -76,10 +76,7 @@ final class SnapshotStateMerger {
                 reuse(before == null ? null : before.allowList(), declared.allowList()),
                 declared.tokensRequired(),
                 reuse(before == null ? null : before.tokens(), declared.tokens()),
-                declared.balancing(),
-                declared.rebalance(),
-                declared.health(),
-                declared.retries(),
+                declared.policies(),
                 declared.services());
         return before != null && next.equals(before) ? before : next;
     }

@@ -28,10 +28,7 @@ public record Cluster(
         @Nullable IpAllowList allowList,
         boolean tokensRequired,
         TokenDigestIndex tokens,
-        BalancingSettings balancing,
-        RebalanceSettings rebalance,
-        HealthSettings health,
-        RetrySettings retries,
+        ClusterPolicies policies,
         Map<ServiceName, Service> services) {
 
     /// How gateways speak to one service of the Directors.
@@ -48,30 +45,13 @@ public record Cluster(
         services = Map.copyOf(services);
     }
 
-    /// A cluster whose services, rebalancing and balancing other than the policy have the default settings.
-    public Cluster(
-            ClusterName name,
-            boolean enabled,
-            List<Director> directors,
-            @Nullable IpAllowList allowList,
-            boolean tokensRequired,
-            TokenDigestIndex tokens,
-            BalancingPolicy balancingPolicy,
-            HealthSettings health,
-            RetrySettings retries) {
-        this(
-                name,
-                enabled,
-                directors,
-                allowList,
-                tokensRequired,
-                tokens,
-                BalancingSettings.of(balancingPolicy),
-                RebalanceSettings.DEFAULT,
-                health,
-                retries,
-                Map.of());
-    }
+    public BalancingSettings balancing() { return policies.balancing(); }
+
+public RebalanceSettings rebalance() { return policies.rebalance(); }
+
+public HealthSettings health() { return policies.health(); }
+
+public RetrySettings retries() { return policies.retry(); }
 
     /// How to speak to the service of that name.
     public Service service(ServiceName service) {

@@ -8,38 +8,20 @@ import java.util.Map;
 
 /// A Director in the snapshot: a telemetry collector and whether it may be picked.
 ///
-/// @param address an IP address or a host name
-/// @param services its data ports by name
 /// @param eligibility what operators and its own sidecar say of it; the gateway's own health checks are not
 /// included
 /// @param drainUntilNanos for [Eligibility#DRAINING], when exchanges still in flight are cut, by the
 /// monotonic clock; 0 otherwise
-/// @param weight as configured
 /// @param inLocalZone whether it is in this gateway's zone
-public record Director(
-        ClusterName cluster,
-        DirectorName name,
-        String address,
-        Map<ServiceName, Integer> services,
-        Eligibility eligibility,
-        long drainUntilNanos,
-        int weight,
-        boolean inLocalZone) {
+public record Director(ClusterName cluster, DirectorSettings settings, Eligibility eligibility, long drainUntilNanos, boolean inLocalZone) {
 
-    public Director {
-        services = Map.copyOf(services);
-    }
+public DirectorName name() { return settings.name(); }
 
-    /// A Director with the default weight, in no zone.
-    public Director(
-            ClusterName cluster,
-            DirectorName name,
-            String address,
-            Map<ServiceName, Integer> services,
-            Eligibility eligibility,
-            long drainUntilNanos) {
-        this(cluster, name, address, services, eligibility, drainUntilNanos, DirectorSettings.DEFAULT_WEIGHT, false);
-    }
+public String address() { return settings.address(); }
+
+public Map<ServiceName, Integer> services() { return settings.services(); }
+
+public int weight() { return settings.weight(); }
 
     /// This Director with another eligibility, which is not [Eligibility#DRAINING].
     public Director withEligibility(Eligibility other) {
@@ -50,7 +32,7 @@ public record Director(
     public Director withEligibility(Eligibility other, long otherDrainUntilNanos) {
         return eligibility == other && drainUntilNanos == otherDrainUntilNanos
                 ? this
-                : new Director(cluster, name, address, services, other, otherDrainUntilNanos, weight, inLocalZone);
+                : new Director(cluster, settings, other, otherDrainUntilNanos, inLocalZone);
     }
 
     /// Whether operators and the Director's sidecar allow it to be picked.

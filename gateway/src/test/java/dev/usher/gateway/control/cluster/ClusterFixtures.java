@@ -80,13 +80,6 @@ public final class ClusterFixtures {
     }
 
     private static DirectorSettings directorSpec(int number) {
-        return new DirectorSettings(
-                director(number),
-                "127.0.0.1",
-                8081 + 2 * number,
-                100,
-                "",
-                Map.of(new ServiceName("http"), 9000 + number),
-                true);
+        return SampleSettings.director(director(number), "127.0.0.1", 8081 + 2 * number, Map.of(new ServiceName("http"), 9000 + number));
     }
 }

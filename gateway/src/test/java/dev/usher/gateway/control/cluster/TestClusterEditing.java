@@ -90,17 +90,7 @@ final class TestClusterEditing {
     void markConfigured(String name) {
         var row = director(name);
         store.change(changes -> {
-                    changes.put(new DirectorRow(
-                            row.name(),
-                            row.type(),
-                            row.address(),
-                            row.port(),
-                            row.services(),
-                            row.enabled(),
-                            row.enabledBeforeClusterDisabled(),
-                            true,
-                            row.revision(),
-                            row.createdEpochMillis()));
+                    changes.put(new DirectorRow(row.settings(), row.type(), row.enabledBeforeClusterDisabled(), true, row.revision(), row.createdEpochMillis()));
                     changes.logActivity(AUTHOR.activityEntry("Director", name, "Delivered", ""));
                     return name;
                 })

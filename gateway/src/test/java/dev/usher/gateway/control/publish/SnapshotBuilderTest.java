@@ -96,12 +96,6 @@ class SnapshotBuilderTest {
                 cluster.tls(),
                 cluster.directors(),
                 cluster.access(),
-                new ClusterPolicies(
-                        defaults.balancing(),
-                        defaults.rebalance(),
-                        defaults.health(),
-                        defaults.retry(),
-                        services,
-                        null));
+                new ClusterPolicies(defaults.balancing(), defaults.health(), defaults.retry(), services, null));
     }
 }

@@ -155,19 +155,8 @@ class StoreCopyFileTest {
         var director = new DirectorName("d-1");
         return new StoreCopy(
                 List.of(
-                        new DirectorRow(
-                                director, ManagementMode.MANAGED, "10.0.0.1", 8081, Map.of(), false, true, true, 3, 5),
-                        new DirectorRow(
-                                new DirectorName("d-2"),
-                                ManagementMode.SELF_MANAGED,
-                                "",
-                                0,
-                                Map.of(new ServiceName("http"), 80),
-                                true,
-                                null,
-                                false,
-                                1,
-                                6)),
+                        new DirectorRow(SampleSettings.director(director, "10.0.0.1", 8081, Map.of()).withEnabled(false), ManagementMode.MANAGED, true, true, 3, 5),
+                        new DirectorRow(SampleSettings.director(new DirectorName("d-2"), "", 0, Map.of(new ServiceName("http"), 80)), ManagementMode.SELF_MANAGED, null, false, 1, 6)),
                 List.of(new ClusterRow(
                         new ClusterSettings(
                                 WEST,
@@ -178,14 +167,7 @@ class StoreCopyFileTest {
                                 true,
                                 new ClusterTls(
                                         true, "chain", "ca", null, EncryptedSecret.of(new byte[] {1, 2, 3}), "former"),
-                                List.of(new DirectorSettings(
-                                        director,
-                                        "10.0.0.1",
-                                        8081,
-                                        100,
-                                        "",
-                                        Map.of(new ServiceName("http"), 80),
-                                        true)),
+                                List.of(SampleSettings.director(director, "10.0.0.1", 8081, Map.of(new ServiceName("http"), 80))),
                                 new ClusterAccessSettings(
                                         new ClusterAccessSettings.Restriction(
                                                 true, List.of(IpRange.parse("10.0.0.0/8"))),

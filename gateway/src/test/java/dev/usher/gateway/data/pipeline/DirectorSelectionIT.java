@@ -404,29 +404,11 @@ class DirectorSelectionIT {
     }
 
     private static Cluster restricted(Cluster cluster, String sources) {
-        return new Cluster(
-                cluster.name(),
-                true,
-                cluster.directors(),
-                SampleExchanges.sources(sources),
-                cluster.tokensRequired(),
-                cluster.tokens(),
-                cluster.balancing().policy(),
-                cluster.health(),
-                cluster.retries());
+        return new Cluster(cluster.name(), true, cluster.directors(), SampleExchanges.sources(sources), cluster.tokensRequired(), cluster.tokens(), cluster.policies(), Map.of());
     }
 
     private static Cluster changed(Cluster cluster, boolean enabled, Cluster like) {
-        return new Cluster(
-                cluster.name(),
-                enabled,
-                like.directors(),
-                like.allowList(),
-                like.tokensRequired(),
-                like.tokens(),
-                like.balancing().policy(),
-                like.health(),
-                like.retries());
+        return new Cluster(cluster.name(), enabled, like.directors(), like.allowList(), like.tokensRequired(), like.tokens(), like.policies(), Map.of());
     }
 
     private static StubDirector unresponsive() {

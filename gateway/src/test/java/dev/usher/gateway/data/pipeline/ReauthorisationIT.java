@@ -246,16 +246,7 @@ class ReauthorisationIT {
     }
 
     private static Cluster copyOf(Cluster cluster, boolean enabled, boolean tokensRequired, TokenDigestIndex tokens) {
-        return new Cluster(
-                cluster.name(),
-                enabled,
-                cluster.directors(),
-                cluster.allowList(),
-                tokensRequired,
-                tokens,
-                cluster.balancing().policy(),
-                cluster.health(),
-                cluster.retries());
+        return new Cluster(cluster.name(), enabled, cluster.directors(), cluster.allowList(), tokensRequired, tokens, cluster.policies(), Map.of());
     }
 
     private static UnaryOperator<ListenerPolicy> withTokenRequirement(TokenRequirement tokenRequirement) {

@@ -148,16 +148,7 @@ class TokenTrafficIT {
         var tokens = cluster.tokens().tokens().stream()
                 .filter(token -> !token.digest().equals(ONE))
                 .toList();
-        return new Cluster(
-                cluster.name(),
-                cluster.enabled(),
-                cluster.directors(),
-                cluster.allowList(),
-                cluster.tokensRequired(),
-                TokenDigestIndex.of(tokens),
-                cluster.balancing().policy(),
-                cluster.health(),
-                cluster.retries());
+        return new Cluster(cluster.name(), cluster.enabled(), cluster.directors(), cluster.allowList(), cluster.tokensRequired(), TokenDigestIndex.of(tokens), cluster.policies(), Map.of());
     }
 
     private static TokenDigest digest(String value) {

@@ -84,7 +84,7 @@ class NewClusterDirectorCandidatesTest {
     }
 
     private static DirectorRow director(boolean delivered) {
-        return new DirectorRow(FREE, ManagementMode.MANAGED, "127.0.0.1", 0, Map.of(), true, null, delivered, 1, 0);
+        return new DirectorRow(SampleSettings.director(FREE, "127.0.0.1", 0, Map.of()), ManagementMode.MANAGED, null, delivered, 1, 0);
     }
 
     private static ClusterRow cluster() {
@@ -93,8 +93,8 @@ class NewClusterDirectorCandidatesTest {
                         new ClusterName("eu-west"),
                         ManagementMode.MANAGED,
                         List.of(
-                                new DirectorSettings(FREE, "127.0.0.1", 8081, 100, "", Map.of(), true),
-                                new DirectorSettings(OTHER, "127.0.0.2", 8081, 100, "", Map.of(), true))),
+                                SampleSettings.director(FREE, "127.0.0.1", 8081, Map.of()),
+                                SampleSettings.director(OTHER, "127.0.0.2", 8081, Map.of()))),
                 1,
                 0);
     }

@@ -33,31 +33,11 @@ public final class SampleRows {
     private SampleRows() {}
 
     static DirectorRow director(String name) {
-        return new DirectorRow(
-                new DirectorName(name),
-                ManagementMode.MANAGED,
-                "10.0.0.1",
-                8081,
-                Map.of(new ServiceName("http"), 9000),
-                true,
-                null,
-                false,
-                1,
-                1_000);
+        return new DirectorRow(SampleSettings.director(new DirectorName(name), "10.0.0.1", 8081, Map.of(new ServiceName("http"), 9000)), ManagementMode.MANAGED, null, false, 1, 1_000);
     }
 
     static DirectorRow withRevision(DirectorRow director, long revision) {
-        return new DirectorRow(
-                director.name(),
-                director.type(),
-                director.address(),
-                director.port(),
-                director.services(),
-                director.enabled(),
-                director.enabledBeforeClusterDisabled(),
-                director.configurationDelivered(),
-                revision,
-                director.createdEpochMillis());
+        return new DirectorRow(director.settings(), director.type(), director.enabledBeforeClusterDisabled(), director.configurationDelivered(), revision, director.createdEpochMillis());
     }
 
     public static ClusterRow cluster(String name, String... directors) {
@@ -80,8 +60,7 @@ public final class SampleRows {
     }
 
     private static DirectorSettings clusterDirector(String director) {
-        return new DirectorSettings(
-                new DirectorName(director), "10.0.0.1", 8081, 100, "", Map.of(new ServiceName("http"), 9000), true);
+        return SampleSettings.director(new DirectorName(director), "10.0.0.1", 8081, Map.of(new ServiceName("http"), 9000));
     }
 
     static TokenRow token(String id, String cluster, String name, int digest) {

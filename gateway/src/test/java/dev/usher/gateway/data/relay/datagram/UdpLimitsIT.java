@@ -123,17 +123,6 @@ class UdpLimitsIT extends UdpFixture {
     }
 
     private static Cluster allowingOnly(Cluster cluster, String source) {
-        return new Cluster(
-                cluster.name(),
-                true,
-                cluster.directors(),
-                SampleExchanges.sources(source),
-                false,
-                cluster.tokens(),
-                cluster.balancing(),
-                cluster.rebalance(),
-                cluster.health(),
-                cluster.retries(),
-                cluster.services());
+        return new Cluster(cluster.name(), true, cluster.directors(), SampleExchanges.sources(source), false, cluster.tokens(), cluster.policies(), cluster.services());
     }
 }
