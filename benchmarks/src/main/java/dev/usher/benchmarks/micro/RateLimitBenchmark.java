@@ -1,6 +1,6 @@
 package dev.usher.benchmarks.micro;
 
-import dev.usher.gateway.core.config.RateLimitSettings;
+import dev.usher.gateway.core.config.listener.RateLimitSettings;
 import dev.usher.gateway.core.exchange.HashKeys;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.net.IpAddress;

@@ -2,8 +2,8 @@ package dev.usher.benchmarks.micro;
 
 import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
 import dev.usher.gateway.core.config.HealthSettings;
-import dev.usher.gateway.core.config.ListenerSettings.TokenRequirement;
 import dev.usher.gateway.core.config.RetrySettings;
+import dev.usher.gateway.core.config.listener.ListenerSettings.TokenRequirement;
 import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;

@@ -1,7 +1,7 @@
 package dev.usher.gateway.app;
 
 import dev.usher.foundation.address.HostAndPort;
-import dev.usher.gateway.core.config.ControlChannelSettings;
+import dev.usher.gateway.core.config.process.ControlChannelSettings;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

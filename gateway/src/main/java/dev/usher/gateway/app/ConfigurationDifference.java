@@ -2,11 +2,11 @@ package dev.usher.gateway.app;
 
 import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.config.GatewayConfiguration;
-import dev.usher.gateway.core.config.HttpListenerSettings;
-import dev.usher.gateway.core.config.ListenerProtocol;
-import dev.usher.gateway.core.config.ListenerSettings;
-import dev.usher.gateway.core.config.TcpListenerSettings;
-import dev.usher.gateway.core.config.UdpListenerSettings;
+import dev.usher.gateway.core.config.listener.HttpListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerProtocol;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.TcpListenerSettings;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

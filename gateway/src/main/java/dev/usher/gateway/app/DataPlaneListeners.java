@@ -1,6 +1,6 @@
 package dev.usher.gateway.app;
 
-import dev.usher.gateway.core.config.ListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.data.ingress.ProcessFiles;
 import dev.usher.gateway.data.pipeline.BoundListener;
 import dev.usher.gateway.data.tls.CertificateLoadException;

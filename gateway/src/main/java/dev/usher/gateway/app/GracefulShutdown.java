@@ -3,7 +3,7 @@ package dev.usher.gateway.app;
 import dev.usher.foundation.configreader.DurationAndSizeFormat;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.app.takeover.LostMessages;
-import dev.usher.gateway.core.config.GatewayProcessSettings;
+import dev.usher.gateway.core.config.process.GatewayProcessSettings;
 import dev.usher.gateway.data.ingress.ServerSockets;
 import dev.usher.gateway.data.observability.GatewayMeters;
 import dev.usher.gateway.data.pipeline.DataPlane;

@@ -1,9 +1,9 @@
 package dev.usher.gateway.app;
 
 import dev.usher.foundation.time.Timers;
-import dev.usher.gateway.core.config.ListenerSettings;
-import dev.usher.gateway.core.config.SourceAddressMode;
-import dev.usher.gateway.core.config.UdpListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.SourceAddressMode;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import dev.usher.gateway.data.pipeline.BoundListener;
 import dev.usher.gateway.data.pipeline.DataPlane;
 import dev.usher.gateway.data.tls.CertificateLoadException;

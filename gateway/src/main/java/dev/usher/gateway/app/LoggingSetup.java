@@ -3,7 +3,7 @@ package dev.usher.gateway.app;
 import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
 import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLines;
 
-import dev.usher.gateway.core.config.LogSettings;
+import dev.usher.gateway.core.config.process.LogSettings;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.io.StringWriter;

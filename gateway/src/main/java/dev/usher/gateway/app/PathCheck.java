@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.usher.gateway.control.store.EncryptionKeyLoader;
 import dev.usher.gateway.core.config.GatewayConfiguration;
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.membership.config.SidecarSettings;
 import dev.usher.membership.mesh.PemBlocks;
 import java.io.IOException;

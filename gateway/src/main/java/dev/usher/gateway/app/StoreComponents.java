@@ -16,7 +16,7 @@ import dev.usher.gateway.control.store.StoreCopyFile;
 import dev.usher.gateway.control.store.sql.SqlStore;
 import dev.usher.gateway.control.token.AccessTokenLifecycle.DeclaredConfiguration;
 import dev.usher.gateway.core.config.GatewayConfiguration;
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.DirectorName;
 import java.io.IOException;
 import java.io.UncheckedIOException;

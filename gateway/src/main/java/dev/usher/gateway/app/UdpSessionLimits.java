@@ -1,8 +1,8 @@
 package dev.usher.gateway.app;
 
-import dev.usher.gateway.core.config.ListenerLimits;
-import dev.usher.gateway.core.config.ListenerSettings;
-import dev.usher.gateway.core.config.UdpListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerLimits;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import java.util.List;
 import java.util.function.LongSupplier;
 

@@ -7,7 +7,7 @@ import dev.usher.gateway.control.authentication.LoginResult;
 import dev.usher.gateway.control.store.SecretEncryptor;
 import dev.usher.gateway.control.store.StoreCopyFile;
 import dev.usher.gateway.core.config.GatewayConfiguration;
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation.Sqlite;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation.Sqlite;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

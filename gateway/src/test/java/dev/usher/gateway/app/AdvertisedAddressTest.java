@@ -3,8 +3,8 @@ package dev.usher.gateway.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.address.HostAndPort;
-import dev.usher.gateway.core.config.CertificateFileSettings;
-import dev.usher.gateway.core.config.ControlChannelSettings;
+import dev.usher.gateway.core.config.process.ControlChannelSettings;
+import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -22,7 +22,7 @@ import dev.usher.gateway.control.store.StoreCopyFile;
 import dev.usher.gateway.control.token.AccessTokenLifecycle;
 import dev.usher.gateway.core.config.AccessTokenSettings;
 import dev.usher.gateway.core.config.GatewayConfiguration;
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation.Sqlite;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation.Sqlite;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.TokenDigest;

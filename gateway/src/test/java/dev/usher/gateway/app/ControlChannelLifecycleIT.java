@@ -10,7 +10,7 @@ import dev.usher.gateway.control.cluster.DirectorHolds;
 import dev.usher.gateway.control.store.SecretEncryptor;
 import dev.usher.gateway.control.store.StoreCopyFile;
 import dev.usher.gateway.core.config.GatewayConfiguration;
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation.Sqlite;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation.Sqlite;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.data.ingress.ServerSockets;
 import dev.usher.gateway.testkit.ConnectionFaults;

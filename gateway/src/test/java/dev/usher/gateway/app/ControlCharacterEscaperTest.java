@@ -3,7 +3,7 @@ package dev.usher.gateway.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.app.client.ControlCharacterEscaper;
-import dev.usher.gateway.core.config.LogSettings;
+import dev.usher.gateway.core.config.process.LogSettings;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import org.junit.jupiter.api.Test;

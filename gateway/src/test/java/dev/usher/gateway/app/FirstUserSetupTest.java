@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.usher.foundation.address.HostAndPort;
-import dev.usher.gateway.core.config.AdminSettings;
-import dev.usher.gateway.core.config.ApiTokenSettings;
-import dev.usher.gateway.core.config.LoginSessionSettings;
-import dev.usher.gateway.core.config.UserSettings;
+import dev.usher.gateway.core.config.process.AdminSettings;
+import dev.usher.gateway.core.config.process.ApiTokenSettings;
+import dev.usher.gateway.core.config.process.LoginSessionSettings;
+import dev.usher.gateway.core.config.process.UserSettings;
 import dev.usher.gateway.core.model.PasswordHash;
 import dev.usher.gateway.core.model.Permission;
 import dev.usher.gateway.core.model.TokenDigest;

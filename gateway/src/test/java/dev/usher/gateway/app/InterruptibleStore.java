@@ -5,7 +5,7 @@ import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.control.store.StoreUnavailableException.Reason;
 import dev.usher.gateway.control.store.sql.SqlStore;
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation.Sqlite;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation.Sqlite;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;

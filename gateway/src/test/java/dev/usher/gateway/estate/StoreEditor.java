@@ -13,7 +13,7 @@ import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.control.store.sql.SqlStore;
 import dev.usher.gateway.control.token.AccessTokenLifecycle;
 import dev.usher.gateway.core.config.GatewayConfiguration;
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.testkit.StubDirector;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.usher.gateway.estate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Eventually;
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.TokenValue;
 import dev.usher.gateway.testkit.GatewayProcess;
 import dev.usher.gateway.testkit.LocalPorts;

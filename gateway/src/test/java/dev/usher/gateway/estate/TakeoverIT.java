@@ -8,7 +8,7 @@ import dev.usher.foundation.time.Eventually;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.app.Usher;
 import dev.usher.gateway.control.store.sql.SqlStore;
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.testkit.JavaProcess;
 import dev.usher.gateway.testkit.RawClient;
 import java.io.IOException;

@@ -9,7 +9,7 @@ import dev.usher.gateway.control.store.ActivityLogEntry;
 import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.control.token.TokenRevocationAwaiter;
 import dev.usher.gateway.control.token.TokenRevocationAwaiter.ClosedConnections;
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.model.TokenValue;

@@ -2,7 +2,7 @@ package dev.usher.gateway.fuzz;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.usher.gateway.core.config.SyslogSettings.Framing;
+import dev.usher.gateway.core.config.listener.SyslogSettings.Framing;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.relay.device.SyslogOriginInserter;
 import dev.usher.gateway.data.relay.syslog.SyslogFramer;

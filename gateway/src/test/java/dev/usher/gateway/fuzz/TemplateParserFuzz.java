@@ -1,7 +1,7 @@
 package dev.usher.gateway.fuzz;
 
-import dev.usher.gateway.core.config.UdpListenerSettings.FlowProtocol;
-import dev.usher.gateway.core.config.UdpListenerSettings.Flows;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings.FlowProtocol;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings.Flows;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.relay.flow.FlowHeader;
 import dev.usher.gateway.data.relay.flow.TemplateCache;

@@ -2,7 +2,7 @@ package dev.usher.gateway.reference;
 
 import static dev.usher.gateway.reference.MarkdownPage.code;
 
-import dev.usher.gateway.core.config.LogSettings.Format;
+import dev.usher.gateway.core.config.process.LogSettings.Format;
 import dev.usher.gateway.data.observability.CompleteAccessLogLines;
 import dev.usher.gateway.upgrade.surface.SurfaceList;
 import java.util.List;

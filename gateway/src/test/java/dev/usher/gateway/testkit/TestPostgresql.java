@@ -2,7 +2,7 @@ package dev.usher.gateway.testkit;
 
 import dev.usher.foundation.configreader.SecretText;
 import dev.usher.foundation.time.Eventually;
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

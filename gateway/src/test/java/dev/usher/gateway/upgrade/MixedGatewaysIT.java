@@ -5,7 +5,7 @@ import static dev.usher.gateway.upgrade.RecordedInstallation.POSTGRESQL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Eventually;
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.testkit.AdminApi;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.Release;

@@ -2,7 +2,7 @@ package dev.usher.gateway.app.cli;
 
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.app.client.AdminApiException;
-import dev.usher.gateway.core.config.LogSettings.Format;
+import dev.usher.gateway.core.config.process.LogSettings.Format;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;

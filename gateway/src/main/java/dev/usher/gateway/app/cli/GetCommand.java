@@ -4,7 +4,7 @@ import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeText;
 
 import dev.usher.foundation.address.NameSyntax;
 import dev.usher.gateway.app.client.AdminApiClient;
-import dev.usher.gateway.core.config.LogSettings.Format;
+import dev.usher.gateway.core.config.process.LogSettings.Format;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.time.Duration;

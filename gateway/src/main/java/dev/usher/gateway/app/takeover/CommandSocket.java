@@ -1,6 +1,6 @@
 package dev.usher.gateway.app.takeover;
 
-import dev.usher.gateway.core.config.GatewayProcessSettings;
+import dev.usher.gateway.core.config.process.GatewayProcessSettings;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.lang.System.Logger;

@@ -1,7 +1,7 @@
 package dev.usher.gateway.app.takeover;
 
 import dev.usher.gateway.core.config.GatewayConfiguration;
-import dev.usher.gateway.core.config.UdpListenerSettings;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import dev.usher.gateway.data.ingress.ServerSockets;
 import dev.usher.gateway.data.ingress.ServerSockets.Address;
 import io.netty.channel.unix.Socket;

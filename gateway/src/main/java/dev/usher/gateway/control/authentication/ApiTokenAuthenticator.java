@@ -1,6 +1,6 @@
 package dev.usher.gateway.control.authentication;
 
-import dev.usher.gateway.core.config.ApiTokenSettings;
+import dev.usher.gateway.core.config.process.ApiTokenSettings;
 import dev.usher.gateway.core.model.EnrolmentKeyGenerator;
 import dev.usher.gateway.core.model.TokenDigest;
 import java.util.List;

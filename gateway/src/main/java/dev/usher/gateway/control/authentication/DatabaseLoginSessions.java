@@ -4,7 +4,7 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.store.LoginSessionRow;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.StoreUnavailableException;
-import dev.usher.gateway.core.config.LoginSessionSettings;
+import dev.usher.gateway.core.config.process.LoginSessionSettings;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Collections;

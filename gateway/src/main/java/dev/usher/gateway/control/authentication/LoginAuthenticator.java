@@ -1,7 +1,7 @@
 package dev.usher.gateway.control.authentication;
 
 import dev.usher.gateway.control.store.LoginSessionRow;
-import dev.usher.gateway.core.config.UserSettings;
+import dev.usher.gateway.core.config.process.UserSettings;
 import dev.usher.gateway.core.model.EnrolmentKeyGenerator;
 import dev.usher.gateway.core.net.IpRange;
 import java.lang.System.Logger.Level;

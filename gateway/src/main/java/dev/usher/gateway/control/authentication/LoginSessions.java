@@ -2,7 +2,7 @@ package dev.usher.gateway.control.authentication;
 
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.store.LoginSessionRow;
-import dev.usher.gateway.core.config.LoginSessionSettings;
+import dev.usher.gateway.core.config.process.LoginSessionSettings;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 

@@ -1,6 +1,6 @@
 package dev.usher.gateway.control.authentication;
 
-import dev.usher.gateway.core.config.UserSettings;
+import dev.usher.gateway.core.config.process.UserSettings;
 import dev.usher.gateway.core.model.PasswordHash;
 import java.util.Comparator;
 import java.util.HashMap;

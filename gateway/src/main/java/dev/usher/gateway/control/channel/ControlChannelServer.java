@@ -1,7 +1,7 @@
 package dev.usher.gateway.control.channel;
 
 import dev.usher.foundation.time.Timers;
-import dev.usher.gateway.core.config.ControlChannelSettings;
+import dev.usher.gateway.core.config.process.ControlChannelSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.membership.protocol.proto.Directive;
 import dev.usher.membership.protocol.proto.EnrolReply;

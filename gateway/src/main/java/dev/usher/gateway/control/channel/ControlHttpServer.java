@@ -1,6 +1,6 @@
 package dev.usher.gateway.control.channel;
 
-import dev.usher.gateway.core.config.ControlChannelSettings;
+import dev.usher.gateway.core.config.process.ControlChannelSettings;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;

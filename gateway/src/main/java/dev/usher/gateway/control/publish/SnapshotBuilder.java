@@ -4,7 +4,7 @@ import dev.usher.gateway.core.config.AccessTokenSettings;
 import dev.usher.gateway.core.config.ClusterPolicies;
 import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.config.DirectorSettings;
-import dev.usher.gateway.core.config.ListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.ServiceName;

@@ -1,8 +1,8 @@
 package dev.usher.gateway.control.store;
 
 import dev.usher.foundation.files.DurableFile;
-import dev.usher.gateway.core.config.StoreSettings;
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.core.config.process.StoreSettings;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

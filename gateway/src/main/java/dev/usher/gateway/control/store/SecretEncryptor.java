@@ -1,6 +1,6 @@
 package dev.usher.gateway.control.store;
 
-import dev.usher.gateway.core.config.StoreKeyFormat;
+import dev.usher.gateway.core.config.process.StoreKeyFormat;
 import dev.usher.gateway.core.model.EncryptedSecret;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;

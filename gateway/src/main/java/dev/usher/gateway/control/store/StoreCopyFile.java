@@ -1,7 +1,7 @@
 package dev.usher.gateway.control.store;
 
 import dev.usher.foundation.files.DurableFile;
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.DirectorName;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;

@@ -3,6 +3,7 @@ package dev.usher.gateway.core.config;
 import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.foundation.configreader.TypedText;
+import dev.usher.gateway.core.config.shared.IpRangeListReader;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.net.IpRange;

@@ -3,13 +3,15 @@ package dev.usher.gateway.core.config;
 import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.foundation.configreader.DurationAndSizeFormat;
+import dev.usher.gateway.core.config.shared.ConfigUniquenessChecker;
+import dev.usher.gateway.core.config.shared.IpRangeListReader;
+import dev.usher.gateway.core.config.shared.SettingSyntax;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.net.IpRange;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +27,6 @@ public record AccessTokenSettings(
         List<IpRange> sources,
         Set<ListenerName> listeners) {
 
-    static final String DIGEST_EXPECTED = "sha256: and 64 lower-case hex digits, as `usher token new` prints them";
-
     private static final String EXPIRES_EXPECTED = "a date and time such as 2027-02-22T00:00:00Z, or unlimited";
 
     /// Wraps an instant that may be null, as a parser must not return null.
@@ -40,7 +40,7 @@ public record AccessTokenSettings(
     /// @param scope the section in which names and digests have to be unique
     static AccessTokenSettings read(ConfigSection section, String scope, ConfigUniquenessChecker registry) {
         var name = section.value("name", NameSyntax.EXPECTED, TokenName::new);
-        var digest = section.redactedValue("digest", DIGEST_EXPECTED, AccessTokenSettings::parseDigest);
+        var digest = section.redactedValue("digest", SettingSyntax.DIGEST_EXPECTED, SettingSyntax::parseDigest);
         var expires = section.optional("expires", EXPIRES_EXPECTED, AccessTokenSettings::parseExpiry);
         var sources = IpRangeListReader.read(section, "sources");
         var listeners = section.values("listeners", NameSyntax.EXPECTED, ListenerName::new);
@@ -56,10 +56,6 @@ public record AccessTokenSettings(
         section.rejectUnknownKeys();
         return new AccessTokenSettings(
                 name.get(), digest.get(), expires == null ? null : expires.instant, sources, Set.copyOf(listeners));
-    }
-
-    static TokenDigest parseDigest(String text) {
-        return TokenDigest.parse(text.toLowerCase(Locale.ROOT));
     }
 
     private static Expiry parseExpiry(String text) {

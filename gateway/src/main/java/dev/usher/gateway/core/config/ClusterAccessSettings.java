@@ -1,6 +1,8 @@
 package dev.usher.gateway.core.config;
 
 import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.gateway.core.config.shared.ConfigUniquenessChecker;
+import dev.usher.gateway.core.config.shared.IpRangeListReader;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.net.IpRange;

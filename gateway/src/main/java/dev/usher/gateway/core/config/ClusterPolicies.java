@@ -5,6 +5,7 @@ import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.foundation.configreader.DurationAndSizeFormat;
 import dev.usher.foundation.configreader.ParsedJsonBody;
 import dev.usher.gateway.core.config.HealthSettings.CheckKind;
+import dev.usher.gateway.core.config.shared.ConfigUniquenessChecker;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ServiceName;
 import java.util.LinkedHashMap;
@@ -66,7 +67,7 @@ public record ClusterPolicies(
                 new BalancingSection(base.balancing, base.rebalance));
         var health = section.section("health", child -> HealthSettings.read(child, cluster, registry));
         var retry = section.section("retry", RetrySettings::read);
-        var services = section.section("services", child -> ServiceSettings.readAll(child, cluster, registry));
+        var services = section.section("services", ServiceSettings::readAll);
         var update = section.optionalSection("update", RollingUpdateSettings::read);
         return new ClusterPolicies(
                 balancing.settings,

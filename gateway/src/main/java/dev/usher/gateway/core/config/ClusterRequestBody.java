@@ -5,6 +5,7 @@ import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.foundation.configreader.SecretText;
 import dev.usher.foundation.configreader.TypedText;
+import dev.usher.gateway.core.config.shared.IpRangeListReader;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;

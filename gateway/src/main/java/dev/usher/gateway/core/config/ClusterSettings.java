@@ -3,6 +3,7 @@ package dev.usher.gateway.core.config;
 import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
+import dev.usher.gateway.core.config.shared.ConfigUniquenessChecker;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;
@@ -63,7 +64,10 @@ public record ClusterSettings(
         section.rejectUnknownKeys();
         var cluster = new ClusterSettings(
                 name.get(), type, port, enabled, revision, plaintext, tls.get(), directors, access.get(), policies);
-        registry.addCluster(cluster);
+        section.section("services", services -> {
+            cluster.unknownServices().forEach((service, problem) -> services.addMistake(service.value(), problem));
+            return ServiceSettings.readAll(services);
+        });
         return cluster;
     }
 

@@ -5,6 +5,7 @@ import dev.usher.foundation.address.HostSyntax;
 import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.foundation.configreader.TypedText;
+import dev.usher.gateway.core.config.shared.ConfigUniquenessChecker;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ServiceName;
 import java.util.LinkedHashMap;

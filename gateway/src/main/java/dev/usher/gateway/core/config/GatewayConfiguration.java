@@ -5,8 +5,18 @@ import dev.usher.foundation.configreader.ConfigReader;
 import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.foundation.configreader.LoadedConfig;
 import dev.usher.foundation.configreader.TypedText;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.process.AdminSettings;
+import dev.usher.gateway.core.config.process.ControlChannelSettings;
+import dev.usher.gateway.core.config.process.GatewayProcessSettings;
+import dev.usher.gateway.core.config.process.LogSettings;
+import dev.usher.gateway.core.config.process.StoreSettings;
+import dev.usher.gateway.core.config.process.TracingSettings;
+import dev.usher.gateway.core.config.shared.ConfigUniquenessChecker;
 import dev.usher.gateway.core.model.ClusterName;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -60,7 +70,8 @@ public record GatewayConfiguration(
 
     private static GatewayConfiguration read(ConfigSection root) {
         boolean hasStore = root.containsKey("store");
-        var registry = new ConfigUniquenessChecker(hasStore);
+        var registry = new ConfigUniquenessChecker();
+        var tokenChecks = new ArrayList<ListenerTokenCheck>();
         root.integer("version", VERSION, VERSION);
         var gateway = root.section("gateway", GatewayProcessSettings::read);
         var admin = root.section("admin", section -> AdminSettings.read(section, registry));
@@ -69,8 +80,25 @@ public record GatewayConfiguration(
         var store = hasStore ? root.section("store", StoreSettings::read).orNull() : null;
         var log = root.section("log", LogSettings::read);
         var tracing = root.optionalSection("tracing", TracingSettings::read);
-        var listeners = root.list("listeners", section -> ListenerSettings.read(section, registry));
+        var listeners = root.list("listeners", section -> {
+            var listener = ListenerSettings.read(section, registry);
+            tokenChecks.add(new ListenerTokenCheck(section, listener));
+            return listener;
+        });
         var clusters = root.list("clusters", section -> ClusterSettings.read(section, registry));
+        var byName = new HashMap<ClusterName, ClusterSettings>();
+        clusters.forEach(cluster -> byName.putIfAbsent(cluster.name(), cluster));
+        for (var reference : registry.serviceReferences()) {
+            var cluster = byName.get(reference.cluster());
+            if (cluster != null) {
+                cluster.checkService(reference.section(), "service", reference.service());
+            } else if (!hasStore && !registry.isDeclared(reference.cluster())) {
+                reference
+                        .section()
+                        .addMistake("cluster", reference.cluster() + " (expected: the name of a cluster in this file)");
+            }
+        }
+        tokenChecks.forEach(check -> check.report(byName));
         if (!root.hasValue("control")) {
             clusters.stream()
                     .filter(cluster -> cluster.usesIssuedCertificates())

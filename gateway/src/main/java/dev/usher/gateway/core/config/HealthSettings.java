@@ -2,6 +2,8 @@ package dev.usher.gateway.core.config;
 
 import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.gateway.core.config.shared.ConfigUniquenessChecker;
+import dev.usher.gateway.core.config.shared.SettingSyntax;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ServiceName;
 import java.time.Duration;
@@ -55,18 +57,15 @@ public record HealthSettings(
         var check = section.choice("check", DEFAULT.check);
         var service = section.value("service", NameSyntax.EXPECTED, ServiceName::new, DEFAULT.service);
         var path = Objects.requireNonNullElse(
-                section.freeText("path", RouteMatch.PATH_EXPECTED, RouteMatch::parsePath), DEFAULT.path);
+                section.freeText("path", SettingSyntax.PATH_EXPECTED, SettingSyntax::parsePath), DEFAULT.path);
         var interval = section.duration("interval", DEFAULT.interval, MIN, MAX);
         var timeout = section.duration("timeout", DEFAULT.timeout, MIN, MAX);
         var silenceTimeout = section.duration("silence_timeout", DEFAULT.silenceTimeout, MIN, MAX);
         var healthyAfter = section.integer("healthy_after", DEFAULT.healthyAfter, 1, 100);
         var unhealthyAfter = section.integer("unhealthy_after", DEFAULT.unhealthyAfter, 1, 100);
-        section.deferCheck(() -> {
-            var settings = cluster == null ? null : registry.cluster(cluster);
-            if (settings != null) {
-                settings.checkService(section, "service", service);
-            }
-        });
+        if (cluster != null) {
+            registry.referTo(section, cluster, service);
+        }
         section.rejectUnknownKeys();
         return new HealthSettings(
                 check, service, path, interval, timeout, silenceTimeout, healthyAfter, unhealthyAfter);

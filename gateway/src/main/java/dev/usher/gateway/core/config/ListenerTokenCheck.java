@@ -1,17 +1,21 @@
 package dev.usher.gateway.core.config;
 
 import dev.usher.foundation.configreader.ConfigSection;
-import dev.usher.gateway.core.config.ListenerSettings.TokenRequirement;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerSettings.TokenRequirement;
+import dev.usher.gateway.core.config.listener.RoutingRule;
+import dev.usher.gateway.core.model.ClusterName;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Objects;
 
 /// Reports token settings of a listener and the clusters behind it that cannot work, and warns of dangerous ones.
-record ListenerTokenCheck(ConfigSection section, ListenerSettings listener, ConfigUniquenessChecker registry) {
+record ListenerTokenCheck(ConfigSection section, ListenerSettings listener) {
 
-    void report() {
+    void report(Map<ClusterName, ClusterSettings> clusters) {
         var names = new LinkedHashSet<>(
                 listener.routes().stream().map(RoutingRule::cluster).toList());
-        names.stream().map(registry::cluster).filter(Objects::nonNull).forEach(this::check);
+        names.stream().map(clusters::get).filter(Objects::nonNull).forEach(this::check);
     }
 
     private void check(ClusterSettings cluster) {

@@ -3,7 +3,6 @@ package dev.usher.gateway.core.config;
 import dev.usher.foundation.address.HostSyntax;
 import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.configreader.ConfigSection;
-import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ServiceName;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,10 +36,7 @@ public record ServiceSettings(Protocol protocol, @Nullable Tls tls) {
     private static final List<String> TLS_KEYS = List.of("ca", "server_name");
 
     /// Reads the settings of a cluster's services, by their names.
-    ///
-    /// @param cluster whose Directors must have these services; null to leave that check to the caller
-    static Map<ServiceName, ServiceSettings> readAll(
-            ConfigSection section, @Nullable ClusterName cluster, ConfigUniquenessChecker registry) {
+    static Map<ServiceName, ServiceSettings> readAll(ConfigSection section) {
         var services = new LinkedHashMap<ServiceName, ServiceSettings>();
         for (var key : section.keys()) {
             var settings = section.section(key, ServiceSettings::read).orNull();
@@ -50,12 +46,7 @@ public record ServiceSettings(Protocol protocol, @Nullable Tls tls) {
                 services.put(new ServiceName(key), settings);
             }
         }
-        section.deferCheck(() -> {
-            var declared = cluster == null ? null : registry.cluster(cluster);
-            if (declared != null) {
-                declared.unknownServices().forEach((service, problem) -> section.addMistake(service.value(), problem));
-            }
-        });
+
         section.rejectUnknownKeys();
         return services;
     }

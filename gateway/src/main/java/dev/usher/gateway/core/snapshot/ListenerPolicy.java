@@ -1,7 +1,7 @@
 package dev.usher.gateway.core.snapshot;
 
-import dev.usher.gateway.core.config.ListenerSettings.TokenRequirement;
-import dev.usher.gateway.core.config.RoutingRule;
+import dev.usher.gateway.core.config.listener.ListenerSettings.TokenRequirement;
+import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.net.IpAllowList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.ingress;
 
-import dev.usher.gateway.core.config.ListenerLimits;
+import dev.usher.gateway.core.config.listener.ListenerLimits;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.limit;
 
-import dev.usher.gateway.core.config.RateLimitSettings;
+import dev.usher.gateway.core.config.listener.RateLimitSettings;
 import dev.usher.gateway.core.net.IpAddress;
 import org.jspecify.annotations.Nullable;
 

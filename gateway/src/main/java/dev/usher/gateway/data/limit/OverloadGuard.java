@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.limit;
 
 import dev.usher.foundation.time.ThreadCpuClock;
-import dev.usher.gateway.core.config.LoadSheddingSettings;
+import dev.usher.gateway.core.config.process.LoadSheddingSettings;
 import dev.usher.gateway.core.net.IpAddress;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.limit;
 
-import dev.usher.gateway.core.config.RateLimitSettings;
+import dev.usher.gateway.core.config.listener.RateLimitSettings;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.observability;
 
-import dev.usher.gateway.core.config.LogSettings.AccessLogSettings;
+import dev.usher.gateway.core.config.process.LogSettings.AccessLogSettings;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;

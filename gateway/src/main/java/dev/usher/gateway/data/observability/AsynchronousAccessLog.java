@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.observability;
 
 import dev.usher.foundation.log.ProblemMemory;
-import dev.usher.gateway.core.config.LogSettings.Format;
+import dev.usher.gateway.core.config.process.LogSettings.Format;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import io.netty.util.internal.PlatformDependent;

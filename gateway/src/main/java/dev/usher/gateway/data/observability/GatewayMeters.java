@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.observability;
 
 import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.core.config.GatewayProcessSettings;
+import dev.usher.gateway.core.config.process.GatewayProcessSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.ServiceName;

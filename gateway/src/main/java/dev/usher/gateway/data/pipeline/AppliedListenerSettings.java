@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.pipeline;
 
-import dev.usher.gateway.core.config.ListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.data.limit.ListenerRateLimiters;
 import dev.usher.gateway.data.tls.ClientCertificateVerifier;
 import dev.usher.gateway.data.tls.ReloadableCertificates;

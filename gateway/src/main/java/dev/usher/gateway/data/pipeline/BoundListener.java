@@ -1,10 +1,10 @@
 package dev.usher.gateway.data.pipeline;
 
 import dev.usher.foundation.time.Timers;
-import dev.usher.gateway.core.config.HttpListenerSettings;
-import dev.usher.gateway.core.config.ListenerSettings;
-import dev.usher.gateway.core.config.TcpListenerSettings;
-import dev.usher.gateway.core.config.UdpListenerSettings;
+import dev.usher.gateway.core.config.listener.HttpListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.TcpListenerSettings;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
 import java.io.IOException;
 import java.time.Duration;

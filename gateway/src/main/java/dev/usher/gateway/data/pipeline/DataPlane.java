@@ -2,8 +2,8 @@ package dev.usher.gateway.data.pipeline;
 
 import dev.usher.foundation.log.LogThrottle;
 import dev.usher.foundation.time.Timers;
-import dev.usher.gateway.core.config.ListenerSettings;
-import dev.usher.gateway.core.config.TcpListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.TcpListenerSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.explain.ExchangeExplainer;
 import dev.usher.gateway.core.model.ClusterName;

@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.pipeline;
 
-import dev.usher.gateway.core.config.LoadSheddingSettings;
+import dev.usher.gateway.core.config.process.LoadSheddingSettings;
 import dev.usher.gateway.data.tracing.RequestTracer;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;

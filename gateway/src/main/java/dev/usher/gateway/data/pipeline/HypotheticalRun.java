@@ -2,10 +2,10 @@ package dev.usher.gateway.data.pipeline;
 
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
-import dev.usher.gateway.core.config.HttpListenerSettings;
-import dev.usher.gateway.core.config.ListenerSettings;
-import dev.usher.gateway.core.config.TcpListenerSettings;
-import dev.usher.gateway.core.config.UdpListenerSettings;
+import dev.usher.gateway.core.config.listener.HttpListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.TcpListenerSettings;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.HashKeys;

@@ -1,11 +1,11 @@
 package dev.usher.gateway.data.pipeline;
 
 import dev.usher.foundation.log.LogThrottle;
-import dev.usher.gateway.core.config.HttpListenerSettings;
-import dev.usher.gateway.core.config.ListenerSettings;
-import dev.usher.gateway.core.config.ListenerSettings.TokenRequirement;
-import dev.usher.gateway.core.config.TcpListenerSettings;
-import dev.usher.gateway.core.config.UdpListenerSettings;
+import dev.usher.gateway.core.config.listener.HttpListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerSettings.TokenRequirement;
+import dev.usher.gateway.core.config.listener.TcpListenerSettings;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.StageResult;

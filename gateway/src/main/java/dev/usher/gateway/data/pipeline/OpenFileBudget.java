@@ -1,11 +1,11 @@
 package dev.usher.gateway.data.pipeline;
 
 import dev.usher.foundation.log.LogThrottle;
-import dev.usher.gateway.core.config.HttpListenerSettings;
-import dev.usher.gateway.core.config.ListenerSettings;
-import dev.usher.gateway.core.config.TcpListenerSettings;
-import dev.usher.gateway.core.config.UdpListenerSettings;
-import dev.usher.gateway.core.config.UdpListenerSettings.SessionMode;
+import dev.usher.gateway.core.config.listener.HttpListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.TcpListenerSettings;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings.SessionMode;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.data.ingress.ProcessFiles;
 import java.lang.System.Logger;

@@ -1,8 +1,8 @@
 package dev.usher.gateway.data.pipeline;
 
 import dev.usher.foundation.time.Timers;
-import dev.usher.gateway.core.config.ListenerSettings;
-import dev.usher.gateway.core.config.ListenerSettings.TokenRequirement;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerSettings.TokenRequirement;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.RoutedExchange;

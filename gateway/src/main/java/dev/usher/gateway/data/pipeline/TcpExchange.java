@@ -1,9 +1,9 @@
 package dev.usher.gateway.data.pipeline;
 
 import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.core.config.ListenerSettings;
-import dev.usher.gateway.core.config.SourceAddressMode;
-import dev.usher.gateway.core.config.TcpListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.SourceAddressMode;
+import dev.usher.gateway.core.config.listener.TcpListenerSettings;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;

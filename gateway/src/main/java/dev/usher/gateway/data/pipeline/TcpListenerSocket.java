@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.pipeline;
 
-import dev.usher.gateway.core.config.TcpListenerSettings;
+import dev.usher.gateway.core.config.listener.TcpListenerSettings;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;

@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.pipeline;
 
-import dev.usher.gateway.core.config.UdpListenerSettings;
-import dev.usher.gateway.core.config.UdpListenerSettings.FlowProtocol;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings.FlowProtocol;
 import dev.usher.gateway.data.relay.datagram.SourceSteering;
 import dev.usher.gateway.data.relay.datagram.UdpSocket;
 import io.netty.channel.IoEventLoop;

@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.route;
 
-import dev.usher.gateway.core.config.RouteMatch;
+import dev.usher.gateway.core.config.listener.RouteMatch;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.RoutableRequest;
 import dev.usher.gateway.core.exchange.RoutedExchange;

@@ -2,7 +2,7 @@ package dev.usher.gateway.data.tls;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.usher.gateway.core.config.CertificateFileSettings;
+import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.PublicKey;

@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.tls;
 
-import dev.usher.gateway.core.config.ListenerTlsSettings;
+import dev.usher.gateway.core.config.listener.ListenerTlsSettings;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;

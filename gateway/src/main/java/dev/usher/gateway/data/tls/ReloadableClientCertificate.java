@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.tls;
 
-import dev.usher.gateway.core.config.CertificateFileSettings;
+import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.security.Principal;

@@ -1,8 +1,8 @@
 package dev.usher.gateway.data.tls;
 
-import dev.usher.gateway.core.config.CipherSuite;
-import dev.usher.gateway.core.config.ListenerTlsSettings;
-import dev.usher.gateway.core.config.ListenerTlsSettings.MinVersion;
+import dev.usher.gateway.core.config.listener.CipherSuite;
+import dev.usher.gateway.core.config.listener.ListenerTlsSettings;
+import dev.usher.gateway.core.config.listener.ListenerTlsSettings.MinVersion;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolConfig.Protocol;
 import io.netty.handler.ssl.ApplicationProtocolConfig.SelectedListenerFailureBehavior;

@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.tracing;
 
-import dev.usher.gateway.core.config.TracingSettings;
+import dev.usher.gateway.core.config.process.TracingSettings;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.RequestSpan;
 import io.opentelemetry.api.trace.Span;

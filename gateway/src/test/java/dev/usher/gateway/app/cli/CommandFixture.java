@@ -17,7 +17,7 @@ import dev.usher.gateway.control.authentication.TestOperators;
 import dev.usher.gateway.control.cluster.ClusterFixtures;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.SidecarStatusReport;
-import dev.usher.gateway.core.config.LoginSessionSettings;
+import dev.usher.gateway.core.config.process.LoginSessionSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.Permission;
 import dev.usher.gateway.core.net.IpAllowList;

@@ -7,7 +7,7 @@ import dev.usher.foundation.configreader.ConfigReader;
 import dev.usher.gateway.core.config.ClusterRequestBody;
 import dev.usher.gateway.core.config.DirectorRequestBody;
 import dev.usher.gateway.core.config.GatewayConfiguration;
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.TokenValue;
 import dev.usher.membership.config.SidecarSettings;
 import java.nio.file.Files;

@@ -20,7 +20,7 @@ import dev.usher.gateway.control.token.TokenConnectionCounts;
 import dev.usher.gateway.control.token.TokenRevocationAwaiter;
 import dev.usher.gateway.control.token.TokenUseRecorder;
 import dev.usher.gateway.core.config.GatewayConfiguration;
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.status.TokenUsageProvider;

@@ -2,7 +2,7 @@ package dev.usher.gateway.control.authentication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.core.config.ApiTokenSettings;
+import dev.usher.gateway.core.config.process.ApiTokenSettings;
 import dev.usher.gateway.core.model.EnrolmentKeyGenerator;
 import dev.usher.gateway.core.model.Permission;
 import dev.usher.gateway.core.model.TokenDigest;

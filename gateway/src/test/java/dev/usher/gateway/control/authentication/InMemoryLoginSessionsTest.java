@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.control.store.LoginSessionRow;
-import dev.usher.gateway.core.config.LoginSessionSettings;
+import dev.usher.gateway.core.config.process.LoginSessionSettings;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -5,7 +5,7 @@ import static dev.usher.gateway.control.authentication.TestOperators.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.FakeTicker;
-import dev.usher.gateway.core.config.LoginSessionSettings;
+import dev.usher.gateway.core.config.process.LoginSessionSettings;
 import dev.usher.gateway.core.model.Permission;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.usher.gateway.control.authentication;
 
 import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.core.config.LoginSessionSettings;
+import dev.usher.gateway.core.config.process.LoginSessionSettings;
 import java.time.Duration;
 import java.util.List;
 

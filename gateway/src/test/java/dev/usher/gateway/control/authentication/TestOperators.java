@@ -1,7 +1,7 @@
 package dev.usher.gateway.control.authentication;
 
-import dev.usher.gateway.core.config.ApiTokenSettings;
-import dev.usher.gateway.core.config.UserSettings;
+import dev.usher.gateway.core.config.process.ApiTokenSettings;
+import dev.usher.gateway.core.config.process.UserSettings;
 import dev.usher.gateway.core.model.EnrolmentKeyGenerator;
 import dev.usher.gateway.core.model.PasswordHash;
 import dev.usher.gateway.core.model.Permission;

@@ -15,7 +15,7 @@ import dev.usher.gateway.control.store.SecretEncryptor;
 import dev.usher.gateway.control.store.SidecarAssignmentRow;
 import dev.usher.gateway.control.store.sql.SqlStore;
 import dev.usher.gateway.core.config.DirectorSettings;
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation.Sqlite;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation.Sqlite;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.address.HostAndPort;
 import dev.usher.foundation.time.Eventually;
-import dev.usher.gateway.core.config.CertificateFileSettings;
-import dev.usher.gateway.core.config.ControlChannelSettings;
+import dev.usher.gateway.core.config.process.ControlChannelSettings;
+import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import dev.usher.gateway.testkit.Http2Windows;
 import dev.usher.gateway.testkit.RawHttp2Connection;
 import dev.usher.gateway.testkit.TestCertificates;

@@ -20,7 +20,7 @@ import dev.usher.gateway.control.store.sql.SqlStore;
 import dev.usher.gateway.control.token.AccessTokenLifecycle;
 import dev.usher.gateway.core.config.DirectorSettings;
 import dev.usher.gateway.core.config.GatewayConfiguration;
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;

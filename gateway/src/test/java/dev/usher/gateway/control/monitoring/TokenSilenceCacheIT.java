@@ -8,7 +8,7 @@ import dev.usher.gateway.control.store.ActivityLogEntry;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.sql.SampleRows;
 import dev.usher.gateway.control.store.sql.SqlStore;
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import dev.usher.gateway.core.config.ClusterPolicies;
 import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.config.ClusterTls;
 import dev.usher.gateway.core.config.DirectorSettings;
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.EncryptedSecret;

@@ -10,7 +10,7 @@ import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.StoreChangeCounters;
 import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.control.store.sql.SqlStore;
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.status.TokenUsageProvider;
 import dev.usher.gateway.testkit.ConnectionFaults;

@@ -14,7 +14,7 @@ import dev.usher.gateway.control.store.StoreCopyCache;
 import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.control.store.sql.SqlStore;
 import dev.usher.gateway.control.token.TokenRevocationAwaiter.ClosedConnections;
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ManagementMode;
 import dev.usher.gateway.core.model.TokenDigest;

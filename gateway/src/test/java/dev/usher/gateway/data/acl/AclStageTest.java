@@ -7,7 +7,7 @@ import static dev.usher.gateway.testkit.SampleExchanges.routed;
 import static dev.usher.gateway.testkit.SampleExchanges.sources;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.core.config.ListenerSettings.TokenRequirement;
+import dev.usher.gateway.core.config.listener.ListenerSettings.TokenRequirement;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import org.junit.jupiter.api.Test;
 

@@ -3,7 +3,7 @@ package dev.usher.gateway.data.limit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.FakeTicker;
-import dev.usher.gateway.core.config.LoadSheddingSettings;
+import dev.usher.gateway.core.config.process.LoadSheddingSettings;
 import dev.usher.gateway.core.net.IpAddress;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.usher.gateway.data.observability;
 import static dev.usher.gateway.testkit.SeededRuns.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.core.config.LogSettings.Format;
+import dev.usher.gateway.core.config.process.LogSettings.Format;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import io.vertx.core.json.JsonObject;

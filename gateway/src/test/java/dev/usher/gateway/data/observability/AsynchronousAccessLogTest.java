@@ -2,8 +2,8 @@ package dev.usher.gateway.data.observability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.core.config.LogSettings.AccessLogSettings;
-import dev.usher.gateway.core.config.LogSettings.Format;
+import dev.usher.gateway.core.config.process.LogSettings.AccessLogSettings;
+import dev.usher.gateway.core.config.process.LogSettings.Format;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.core.config.ListenerSettings.TokenRequirement;
-import dev.usher.gateway.core.config.RouteMatch;
-import dev.usher.gateway.core.config.RoutingRule;
+import dev.usher.gateway.core.config.listener.ListenerSettings.TokenRequirement;
+import dev.usher.gateway.core.config.listener.RouteMatch;
+import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.model.TokenDigest;

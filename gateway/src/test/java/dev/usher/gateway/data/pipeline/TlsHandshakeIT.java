@@ -3,9 +3,9 @@ package dev.usher.gateway.data.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.usher.gateway.core.config.CertificateFileSettings;
-import dev.usher.gateway.core.config.ListenerTlsSettings;
-import dev.usher.gateway.core.config.ListenerTlsSettings.MinVersion;
+import dev.usher.gateway.core.config.listener.ListenerTlsSettings;
+import dev.usher.gateway.core.config.listener.ListenerTlsSettings.MinVersion;
+import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import dev.usher.gateway.data.tls.ReloadableCertificates;

@@ -6,11 +6,11 @@ import static dev.usher.gateway.testkit.SampleExchanges.listener;
 import static dev.usher.gateway.testkit.SampleExchanges.route;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.core.config.ListenerSettings.TokenRequirement;
-import dev.usher.gateway.core.config.RouteMatch;
-import dev.usher.gateway.core.config.RouteMatch.HeaderValue;
-import dev.usher.gateway.core.config.RouteMatch.HostPattern;
-import dev.usher.gateway.core.config.RoutingRule;
+import dev.usher.gateway.core.config.listener.ListenerSettings.TokenRequirement;
+import dev.usher.gateway.core.config.listener.RouteMatch;
+import dev.usher.gateway.core.config.listener.RouteMatch.HeaderValue;
+import dev.usher.gateway.core.config.listener.RouteMatch.HostPattern;
+import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.exchange.RoutableRequest;
 import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.exchange.StageResult;

@@ -2,9 +2,9 @@ package dev.usher.gateway.data.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.core.config.CertificateFileSettings;
 import dev.usher.gateway.core.config.ServiceSettings;
 import dev.usher.gateway.core.config.ServiceSettings.Protocol;
+import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.DirectorTls;
 import dev.usher.gateway.testkit.RawClient;

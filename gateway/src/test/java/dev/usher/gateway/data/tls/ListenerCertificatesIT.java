@@ -3,7 +3,7 @@ package dev.usher.gateway.data.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.usher.gateway.core.config.CipherSuite;
+import dev.usher.gateway.core.config.listener.CipherSuite;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.testkit.ConnectionFaults;

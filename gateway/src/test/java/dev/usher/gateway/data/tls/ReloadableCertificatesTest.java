@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.usher.gateway.core.config.CertificateFileSettings;
-import dev.usher.gateway.core.config.ListenerTlsSettings;
-import dev.usher.gateway.core.config.ListenerTlsSettings.MinVersion;
+import dev.usher.gateway.core.config.listener.ListenerTlsSettings;
+import dev.usher.gateway.core.config.listener.ListenerTlsSettings.MinVersion;
+import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.gateway.testkit.TestCertificates.IssuedCertificate;
 import java.io.IOException;

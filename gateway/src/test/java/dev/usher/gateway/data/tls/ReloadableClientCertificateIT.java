@@ -2,7 +2,7 @@ package dev.usher.gateway.data.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.core.config.CertificateFileSettings;
+import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.gateway.testkit.TlsHandshakeServer;
 import io.netty.bootstrap.Bootstrap;

@@ -3,7 +3,7 @@ package dev.usher.gateway.data.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.usher.gateway.core.config.CertificateFileSettings;
+import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.gateway.testkit.TestCertificates.IssuedCertificate;
 import java.nio.file.Path;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.usher.gateway.core.config.CertificateFileSettings;
-import dev.usher.gateway.core.config.ListenerTlsSettings;
-import dev.usher.gateway.core.config.ListenerTlsSettings.MinVersion;
+import dev.usher.gateway.core.config.listener.ListenerTlsSettings;
+import dev.usher.gateway.core.config.listener.ListenerTlsSettings.MinVersion;
+import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.gateway.testkit.TestCertificates.IssuedCertificate;
 import io.netty.bootstrap.ServerBootstrap;

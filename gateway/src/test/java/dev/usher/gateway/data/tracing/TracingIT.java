@@ -6,7 +6,7 @@ import com.google.protobuf.UnknownFieldSet;
 import dev.usher.foundation.configreader.SecretText;
 import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.core.config.ServiceSettings;
-import dev.usher.gateway.core.config.TracingSettings;
+import dev.usher.gateway.core.config.process.TracingSettings;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.net.IpAddress;

@@ -1,6 +1,6 @@
 package dev.usher.gateway.upgrade.surface;
 
-import dev.usher.gateway.core.config.LogSettings.Format;
+import dev.usher.gateway.core.config.process.LogSettings.Format;
 import dev.usher.gateway.data.observability.CompleteAccessLogLines;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;

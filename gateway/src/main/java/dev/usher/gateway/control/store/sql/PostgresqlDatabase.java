@@ -1,6 +1,6 @@
 package dev.usher.gateway.control.store.sql;
 
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

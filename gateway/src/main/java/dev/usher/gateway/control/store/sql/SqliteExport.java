@@ -1,7 +1,7 @@
 package dev.usher.gateway.control.store.sql;
 
 import dev.usher.gateway.control.store.sql.SqlDatabase.ConnectionUse;
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.PasswordHash;
 import java.io.IOException;
 import java.nio.file.Files;

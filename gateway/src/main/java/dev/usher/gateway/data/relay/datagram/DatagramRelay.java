@@ -1,8 +1,8 @@
 package dev.usher.gateway.data.relay.datagram;
 
-import dev.usher.gateway.core.config.SourceAddressMode;
-import dev.usher.gateway.core.config.UdpListenerSettings.FlowProtocol;
-import dev.usher.gateway.core.config.UdpListenerSettings.SessionMode;
+import dev.usher.gateway.core.config.listener.SourceAddressMode;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings.FlowProtocol;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings.SessionMode;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.relay.flow.FlowHeader;
 import dev.usher.gateway.data.state.DirectorRuntimeState;

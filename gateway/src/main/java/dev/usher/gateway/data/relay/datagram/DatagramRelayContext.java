@@ -2,9 +2,9 @@ package dev.usher.gateway.data.relay.datagram;
 
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.HealthSettings;
-import dev.usher.gateway.core.config.ListenerSettings;
-import dev.usher.gateway.core.config.UdpListenerSettings;
-import dev.usher.gateway.core.config.UdpListenerSettings.SessionMode;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings.SessionMode;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.relay.device.MessageAccounting;

@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.relay.datagram;
 
-import dev.usher.gateway.core.config.SourceAddressMode;
-import dev.usher.gateway.core.config.UdpListenerSettings.FlowProtocol;
+import dev.usher.gateway.core.config.listener.SourceAddressMode;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings.FlowProtocol;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.data.relay.datagram.DatagramCallbacks.SessionSummary;

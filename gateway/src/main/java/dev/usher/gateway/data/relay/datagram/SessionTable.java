@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.relay.datagram;
 
-import dev.usher.gateway.core.config.UdpListenerSettings.SessionMode;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings.SessionMode;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
 import java.time.Duration;

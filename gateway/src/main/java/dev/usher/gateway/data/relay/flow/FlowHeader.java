@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.relay.flow;
 
-import dev.usher.gateway.core.config.UdpListenerSettings.FlowProtocol;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings.FlowProtocol;
 import io.netty.buffer.ByteBuf;
 
 /// Finds the observation domain in a datagram of NetFlow v5, v9 (RFC 3954), IPFIX (RFC 7011) or sFlow v5. *Stateless.*

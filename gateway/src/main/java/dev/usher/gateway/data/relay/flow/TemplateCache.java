@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.relay.flow;
 
-import dev.usher.gateway.core.config.UdpListenerSettings.Flows;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings.Flows;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.state.DatagramCounters;
 import io.netty.buffer.ByteBuf;

@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.relay.http;
 
-import dev.usher.gateway.core.config.ListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.net.IpAllowList;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.relay.http;
 
-import dev.usher.gateway.core.config.ListenerTimeouts;
+import dev.usher.gateway.core.config.listener.ListenerTimeouts;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import java.time.Duration;
 import java.util.function.LongSupplier;

@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.relay.http;
 
-import dev.usher.gateway.core.config.HttpListenerSettings.ForwardedHeader;
-import dev.usher.gateway.core.config.ListenerSettings;
+import dev.usher.gateway.core.config.listener.HttpListenerSettings.ForwardedHeader;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.net.IpAddress;
 import java.util.function.Supplier;
 

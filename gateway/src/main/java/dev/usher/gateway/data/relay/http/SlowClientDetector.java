@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.relay.http;
 
-import dev.usher.gateway.core.config.ListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;

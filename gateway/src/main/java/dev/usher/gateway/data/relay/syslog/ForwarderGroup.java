@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.relay.syslog;
 
-import dev.usher.gateway.core.config.SyslogSettings;
+import dev.usher.gateway.core.config.listener.SyslogSettings;
 import dev.usher.gateway.data.relay.device.DirectorSelector;
 import dev.usher.gateway.data.state.WeightedTurns;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.relay.syslog;
 
-import dev.usher.gateway.core.config.SyslogSettings;
+import dev.usher.gateway.core.config.listener.SyslogSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.relay.device.MessageAccounting;
 import dev.usher.gateway.data.relay.device.UnreadLedger;

@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.relay.syslog;
 
-import dev.usher.gateway.core.config.SyslogSettings;
+import dev.usher.gateway.core.config.listener.SyslogSettings;
 import dev.usher.gateway.data.relay.device.SyslogOriginInserter;
 import dev.usher.gateway.data.relay.device.SyslogSyntax;
 import io.netty.buffer.ByteBuf;

@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.relay.syslog;
 
-import dev.usher.gateway.core.config.SyslogSettings.Framing;
+import dev.usher.gateway.core.config.listener.SyslogSettings.Framing;
 import dev.usher.gateway.data.relay.device.SyslogSyntax;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;

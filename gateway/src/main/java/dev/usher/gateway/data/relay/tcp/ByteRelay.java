@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.relay.tcp;
 
-import dev.usher.gateway.core.config.ListenerTimeouts;
+import dev.usher.gateway.core.config.listener.ListenerTimeouts;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;

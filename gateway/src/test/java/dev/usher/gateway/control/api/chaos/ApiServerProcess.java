@@ -29,7 +29,7 @@ import dev.usher.gateway.control.token.TokenConnectionCounts;
 import dev.usher.gateway.control.token.TokenRevocationAwaiter;
 import dev.usher.gateway.control.token.TokenUseRecorder;
 import dev.usher.gateway.core.config.GatewayConfiguration;
-import dev.usher.gateway.core.config.StoreSettings;
+import dev.usher.gateway.core.config.process.StoreSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.Permission;
 import dev.usher.gateway.core.model.TokenDigest;

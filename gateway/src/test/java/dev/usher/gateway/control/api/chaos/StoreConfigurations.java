@@ -1,6 +1,6 @@
 package dev.usher.gateway.control.api.chaos;
 
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.testkit.TestPostgresql;
 
 /// Values of `store` for configuration files.

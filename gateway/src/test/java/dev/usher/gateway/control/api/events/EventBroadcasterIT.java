@@ -14,7 +14,7 @@ import dev.usher.gateway.control.cluster.HoldReason;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.control.store.StoreCopyCache;
 import dev.usher.gateway.control.store.sql.SqlStore;
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation.Sqlite;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation.Sqlite;
 import dev.usher.gateway.core.model.Permission;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.TrafficHistory;

@@ -6,7 +6,7 @@ import dev.usher.foundation.time.Eventually;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.store.ActivityLogEntry;
 import dev.usher.gateway.control.store.ReadTransaction;
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.testkit.JavaProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -12,7 +12,7 @@ import dev.usher.gateway.control.store.ChangeTransaction;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.StoreUnavailableException;
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.testkit.BreakableTcpProxy;
 import dev.usher.gateway.testkit.TestPostgresql;

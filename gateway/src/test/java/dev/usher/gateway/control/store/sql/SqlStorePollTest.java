@@ -3,7 +3,7 @@ package dev.usher.gateway.control.store.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;

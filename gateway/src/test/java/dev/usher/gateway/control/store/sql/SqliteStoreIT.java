@@ -13,7 +13,7 @@ import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.StoreCopyCache;
 import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.control.store.TokenRow;
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.status.TrafficLedger;
 import java.io.ByteArrayOutputStream;

@@ -1,7 +1,7 @@
 package dev.usher.gateway.control.store.sql;
 
 import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

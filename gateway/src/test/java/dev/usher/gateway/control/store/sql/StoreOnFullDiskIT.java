@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.StoreUnavailableException;
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

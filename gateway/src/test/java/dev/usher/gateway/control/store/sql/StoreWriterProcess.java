@@ -4,7 +4,7 @@ import static dev.usher.gateway.control.store.sql.SampleRows.created;
 import static dev.usher.gateway.control.store.sql.SampleRows.director;
 
 import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;

@@ -5,8 +5,8 @@ import static dev.usher.gateway.testkit.FlowDatagrams.netflow;
 import static dev.usher.gateway.testkit.FlowDatagrams.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.core.config.UdpListenerSettings.FlowProtocol;
-import dev.usher.gateway.core.config.UdpListenerSettings.Flows;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings.FlowProtocol;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings.Flows;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.state.DatagramCounters;
 import io.netty.buffer.ByteBufUtil;

@@ -2,8 +2,8 @@ package dev.usher.gateway.data.relay.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.core.config.CertificateFileSettings;
-import dev.usher.gateway.core.config.ListenerTlsSettings;
+import dev.usher.gateway.core.config.listener.ListenerTlsSettings;
+import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
 import dev.usher.gateway.testkit.ConnectionFaults;

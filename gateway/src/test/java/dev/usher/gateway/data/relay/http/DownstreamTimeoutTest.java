@@ -3,7 +3,7 @@ package dev.usher.gateway.data.relay.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.FakeTicker;
-import dev.usher.gateway.core.config.ListenerTimeouts;
+import dev.usher.gateway.core.config.listener.ListenerTimeouts;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,8 @@ package dev.usher.gateway.data.relay.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.FakeTicker;
-import dev.usher.gateway.core.config.ListenerLimits;
-import dev.usher.gateway.core.config.ListenerTimeouts;
+import dev.usher.gateway.core.config.listener.ListenerLimits;
+import dev.usher.gateway.core.config.listener.ListenerTimeouts;
 import dev.usher.gateway.testkit.RawHttp2Connection;
 import dev.usher.gateway.testkit.SampleExchanges;
 import io.netty.buffer.ByteBuf;

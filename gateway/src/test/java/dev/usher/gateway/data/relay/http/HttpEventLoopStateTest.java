@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.FakeTicker;
-import dev.usher.gateway.core.config.ListenerLimits;
-import dev.usher.gateway.core.config.ListenerTimeouts;
+import dev.usher.gateway.core.config.listener.ListenerLimits;
+import dev.usher.gateway.core.config.listener.ListenerTimeouts;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.testkit.SampleExchanges;
 import io.netty.buffer.Unpooled;

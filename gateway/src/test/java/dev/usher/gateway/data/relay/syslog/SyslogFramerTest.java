@@ -3,7 +3,7 @@ package dev.usher.gateway.data.relay.syslog;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.core.config.SyslogSettings.Framing;
+import dev.usher.gateway.core.config.listener.SyslogSettings.Framing;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.util.ArrayList;

@@ -1,0 +1,25 @@
+package dev.usher.gateway.core.config.listener;
+
+/// The protocol of a listener, with the settings that only this protocol has.
+public sealed interface ListenerProtocol permits HttpListenerSettings, TcpListenerSettings, UdpListenerSettings {
+    /// The values of a listener's `protocol`.
+    enum Name {
+        HTTP,
+        TCP,
+        UDP
+    }
+
+    default Name name() {
+        return switch (this) {
+            case HttpListenerSettings _ -> Name.HTTP;
+            case TcpListenerSettings _ -> Name.TCP;
+            case UdpListenerSettings _ -> Name.UDP;
+        };
+    }
+
+    /// How Directors learn the address of a client, other than by HTTP's own headers.
+    SourceAddressMode sourceAddress();
+
+    /// Whether clients send a token when the cluster asks for one, without the listener saying how.
+    boolean carriesTokens();
+}

@@ -1,0 +1,14 @@
+package dev.usher.gateway.core.config.listener;
+
+/// How a Director learns the address of a Device, which it would otherwise take the gateway's for.
+public enum SourceAddressMode {
+    NONE,
+    /// A line of the PROXY protocol, version 1, before each connection; not for UDP.
+    PROXY_V1,
+    /// A header of the PROXY protocol, version 2, before each connection or datagram.
+    PROXY_V2,
+    /// `[origin ip="…"]` or `originIp` in each syslog message that has a place for it.
+    SYSLOG_HEADER,
+    /// The gateway sends from the Device's address.
+    TRANSPARENT
+}

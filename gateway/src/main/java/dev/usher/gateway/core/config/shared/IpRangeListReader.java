@@ -1,0 +1,41 @@
+package dev.usher.gateway.core.config.shared;
+
+import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.gateway.core.net.IpRange;
+import dev.usher.gateway.core.net.TypedIpRange;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Reads a list of IP addresses, ranges and CIDR blocks; reports invalid entries and those that cover the
+/// same addresses as another one, however written. *Confined to one thread.*
+public final class IpRangeListReader {
+
+    public static final String EXPECTED = "an IP address, a range start-end or a CIDR block";
+    private static final int COUNT_MAX = 10_000;
+
+    private record Bounds(Object first, Object last) {}
+
+    private final Map<Bounds, String> textsByBounds = new HashMap<>();
+
+    private IpRangeListReader() {}
+
+    public static List<IpRange> read(ConfigSection section, String key) {
+        var reader = new IpRangeListReader();
+        if (section.count(key) > COUNT_MAX) {
+            section.addMistake(key, section.count(key) + " sources (expected: at most " + COUNT_MAX + ")");
+            return List.of();
+        }
+        return section.valuesWithParserErrors(key, EXPECTED, reader::parse);
+    }
+
+    private IpRange parse(String text) {
+        var range = TypedIpRange.parse(text);
+        var earlier = textsByBounds.putIfAbsent(new Bounds(range.first(), range.last()), text);
+        if (earlier != null) {
+            throw new IllegalArgumentException(text + ": the same as " + (earlier.equals(text) ? "one above" : earlier)
+                    + " (expected: each once)");
+        }
+        return range;
+    }
+}
