@@ -1,8 +1,8 @@
 package dev.usher.benchmarks.micro;
 
-import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
-import dev.usher.gateway.core.config.HealthSettings;
-import dev.usher.gateway.core.config.RetrySettings;
+import dev.usher.gateway.core.config.cluster.ClusterPolicies.BalancingPolicy;
+import dev.usher.gateway.core.config.cluster.HealthSettings;
+import dev.usher.gateway.core.config.cluster.RetrySettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings.TokenRequirement;
 import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.model.ClusterName;

@@ -2,8 +2,8 @@ package dev.usher.gateway.app;
 
 import dev.usher.gateway.app.cli.AccessTokenCommands;
 import dev.usher.gateway.app.cli.OutputCommand;
+import dev.usher.gateway.control.token.AccessTokenRequestBody.Validity;
 import dev.usher.gateway.control.token.AccessTokenRules;
-import dev.usher.gateway.core.config.AccessTokenRequestBody.Validity;
 import dev.usher.gateway.core.model.Permission;
 import dev.usher.gateway.core.model.TokenValue;
 import io.vertx.core.json.Json;

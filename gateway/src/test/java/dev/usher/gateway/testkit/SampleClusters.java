@@ -1,11 +1,11 @@
 package dev.usher.gateway.testkit;
 
-import dev.usher.gateway.core.config.BalancingSettings;
-import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
 import dev.usher.gateway.core.config.GatewayConfiguration;
-import dev.usher.gateway.core.config.HealthSettings;
-import dev.usher.gateway.core.config.RebalanceSettings;
-import dev.usher.gateway.core.config.RetrySettings;
+import dev.usher.gateway.core.config.cluster.BalancingSettings;
+import dev.usher.gateway.core.config.cluster.ClusterPolicies.BalancingPolicy;
+import dev.usher.gateway.core.config.cluster.HealthSettings;
+import dev.usher.gateway.core.config.cluster.RebalanceSettings;
+import dev.usher.gateway.core.config.cluster.RetrySettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ServiceName;

@@ -1,9 +1,9 @@
 package dev.usher.gateway.testkit;
 
 import dev.usher.foundation.address.HostAndPort;
-import dev.usher.gateway.core.config.ClusterPolicies;
-import dev.usher.gateway.core.config.HealthSettings;
-import dev.usher.gateway.core.config.RetrySettings;
+import dev.usher.gateway.core.config.cluster.ClusterPolicies;
+import dev.usher.gateway.core.config.cluster.HealthSettings;
+import dev.usher.gateway.core.config.cluster.RetrySettings;
 import dev.usher.gateway.core.config.listener.HttpListenerSettings;
 import dev.usher.gateway.core.config.listener.ListenerLimits;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
@@ -25,6 +25,7 @@ import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

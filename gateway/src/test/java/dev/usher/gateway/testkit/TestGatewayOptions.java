@@ -1,12 +1,12 @@
 package dev.usher.gateway.testkit;
 
 import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.core.config.BalancingSettings;
-import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
 import dev.usher.gateway.core.config.GatewayConfiguration;
-import dev.usher.gateway.core.config.RebalanceSettings;
-import dev.usher.gateway.core.config.RetrySettings;
-import dev.usher.gateway.core.config.ServiceSettings;
+import dev.usher.gateway.core.config.cluster.BalancingSettings;
+import dev.usher.gateway.core.config.cluster.ClusterPolicies.BalancingPolicy;
+import dev.usher.gateway.core.config.cluster.RebalanceSettings;
+import dev.usher.gateway.core.config.cluster.RetrySettings;
+import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.config.listener.HttpListenerSettings;
 import dev.usher.gateway.core.config.listener.HttpListenerSettings.ForwardedHeader;
 import dev.usher.gateway.core.config.listener.ListenerLimits;

@@ -6,7 +6,7 @@ import dev.usher.foundation.configreader.ConfigReader;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.app.client.AdminApiException;
-import dev.usher.gateway.core.config.AccessTokenRequestBody;
+import dev.usher.gateway.control.token.AccessTokenRequestBody;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.pointer.JsonPointer;
 import java.io.IOException;

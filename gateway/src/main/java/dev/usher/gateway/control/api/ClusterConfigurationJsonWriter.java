@@ -1,8 +1,8 @@
 package dev.usher.gateway.control.api;
 
 import dev.usher.gateway.control.cluster.DirectorInventory.InventoryCluster;
-import dev.usher.gateway.core.config.ClusterAccessSettings;
-import dev.usher.gateway.core.config.ClusterTls;
+import dev.usher.gateway.core.config.cluster.ClusterAccessSettings;
+import dev.usher.gateway.core.config.cluster.ClusterTls;
 import dev.usher.gateway.core.net.IpRange;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -1,7 +1,7 @@
 package dev.usher.gateway.control.channel;
 
 import dev.usher.gateway.control.store.SidecarAssignmentRow;
-import dev.usher.gateway.core.config.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.usher.gateway.control.cluster;
 
 import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.core.config.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.usher.gateway.control.cluster;
 
-import dev.usher.gateway.core.config.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import dev.usher.gateway.core.status.LastReadClusterRoster;

@@ -2,7 +2,7 @@ package dev.usher.gateway.control.condition;
 
 import dev.usher.gateway.control.condition.Condition.Severity;
 import dev.usher.gateway.control.condition.Condition.State;
-import dev.usher.gateway.core.config.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.model.ServiceName;
 import java.util.List;

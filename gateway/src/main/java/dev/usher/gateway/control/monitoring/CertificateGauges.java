@@ -1,7 +1,7 @@
 package dev.usher.gateway.control.monitoring;
 
 import dev.usher.gateway.control.certificate.CertificateAuthority;
-import dev.usher.gateway.core.config.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.GaugeWriter;
 import java.io.ByteArrayInputStream;

@@ -1,8 +1,8 @@
 package dev.usher.gateway.control.publish;
 
-import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.config.PemCertificates;
-import dev.usher.gateway.core.config.ServiceSettings;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.snapshot.DirectorCertificateVerifier;
 import dev.usher.gateway.core.snapshot.DirectorTls;
 import java.io.IOException;

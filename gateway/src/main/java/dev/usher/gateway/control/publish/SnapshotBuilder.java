@@ -1,9 +1,9 @@
 package dev.usher.gateway.control.publish;
 
-import dev.usher.gateway.core.config.AccessTokenSettings;
-import dev.usher.gateway.core.config.ClusterPolicies;
-import dev.usher.gateway.core.config.ClusterSettings;
-import dev.usher.gateway.core.config.DirectorSettings;
+import dev.usher.gateway.core.config.cluster.AccessTokenSettings;
+import dev.usher.gateway.core.config.cluster.ClusterPolicies;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;

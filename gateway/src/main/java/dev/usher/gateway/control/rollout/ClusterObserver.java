@@ -9,7 +9,7 @@ import dev.usher.gateway.control.rollout.plan.ObservedDirector.Health;
 import dev.usher.gateway.control.rollout.plan.TrafficSinceReturn;
 import dev.usher.gateway.control.store.DrainRow;
 import dev.usher.gateway.control.store.ReadTransaction;
-import dev.usher.gateway.core.config.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.core.status.DataPlaneDirectorStatuses;

@@ -10,7 +10,7 @@ import dev.usher.gateway.control.rollout.plan.ObservedCluster;
 import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows;
 import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.control.store.InternalStateTransaction;
-import dev.usher.gateway.core.config.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.DirectorStatus;

@@ -7,7 +7,7 @@ import dev.usher.gateway.control.rollout.plan.Rollout;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.StoreUnavailableException;
-import dev.usher.gateway.core.config.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.status.TrafficLedger;
 import java.util.List;

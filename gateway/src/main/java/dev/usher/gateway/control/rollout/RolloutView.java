@@ -3,7 +3,7 @@ package dev.usher.gateway.control.rollout;
 import dev.usher.gateway.control.rollout.plan.ObservedCluster;
 import dev.usher.gateway.control.rollout.plan.UpcomingRollout;
 import dev.usher.gateway.control.store.GatewayInstance;
-import dev.usher.gateway.core.config.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import org.jspecify.annotations.Nullable;

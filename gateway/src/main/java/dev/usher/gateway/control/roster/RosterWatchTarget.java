@@ -1,8 +1,8 @@
 package dev.usher.gateway.control.roster;
 
 import dev.usher.foundation.address.HostAndPort;
-import dev.usher.gateway.core.config.ClusterSettings;
-import dev.usher.gateway.core.config.DirectorSettings;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.membership.mesh.MeshTrafficType;

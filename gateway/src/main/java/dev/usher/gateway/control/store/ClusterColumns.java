@@ -1,10 +1,10 @@
 package dev.usher.gateway.control.store;
 
 import dev.usher.foundation.configreader.ConfigMistake;
-import dev.usher.gateway.core.config.ClusterAccessSettings;
-import dev.usher.gateway.core.config.ClusterPolicies;
-import dev.usher.gateway.core.config.ClusterSettings;
-import dev.usher.gateway.core.config.ClusterTls;
+import dev.usher.gateway.core.config.cluster.ClusterAccessSettings;
+import dev.usher.gateway.core.config.cluster.ClusterPolicies;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ClusterTls;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.EncryptedSecret;
 import dev.usher.gateway.core.net.IpRange;

@@ -1,7 +1,7 @@
 package dev.usher.gateway.control.store;
 
-import dev.usher.gateway.core.config.ClusterSettings;
-import dev.usher.gateway.core.config.DirectorSettings;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.usher.gateway.control.store;
 
-import dev.usher.gateway.core.config.DirectorSettings;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.EncryptedSecret;

@@ -1,8 +1,8 @@
 package dev.usher.gateway.control.token;
 
 import dev.usher.gateway.control.store.TokenRow;
-import dev.usher.gateway.core.config.AccessTokenSettings;
-import dev.usher.gateway.core.config.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.AccessTokenSettings;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -4,6 +4,7 @@ import dev.usher.foundation.address.HostSyntax;
 import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.foundation.configreader.TypedText;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;
 import dev.usher.gateway.core.model.ServiceName;

@@ -5,6 +5,7 @@ import dev.usher.foundation.configreader.ConfigReader;
 import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.foundation.configreader.LoadedConfig;
 import dev.usher.foundation.configreader.TypedText;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.process.AdminSettings;
 import dev.usher.gateway.core.config.process.ControlChannelSettings;

@@ -1,6 +1,7 @@
 package dev.usher.gateway.core.config;
 
 import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings.TokenRequirement;
 import dev.usher.gateway.core.config.listener.RoutingRule;

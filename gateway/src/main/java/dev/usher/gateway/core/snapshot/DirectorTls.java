@@ -1,6 +1,6 @@
 package dev.usher.gateway.core.snapshot;
 
-import dev.usher.gateway.core.config.ServiceSettings;
+import dev.usher.gateway.core.config.cluster.ServiceSettings;
 
 /// How connections with TLS to a service of Directors are verified. Two are equal if their settings are, whenever
 /// they were created. *Immutable.*

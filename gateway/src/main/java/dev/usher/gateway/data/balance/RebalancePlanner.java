@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.balance;
 
-import dev.usher.gateway.core.config.RebalanceSettings;
+import dev.usher.gateway.core.config.cluster.RebalanceSettings;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.pipeline;
 
-import dev.usher.gateway.core.config.ServiceSettings.Protocol;
+import dev.usher.gateway.core.config.cluster.ServiceSettings.Protocol;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.Cluster;

@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.pipeline;
 
-import dev.usher.gateway.core.config.HealthSettings;
+import dev.usher.gateway.core.config.cluster.HealthSettings;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.HashKeys;
 import dev.usher.gateway.core.exchange.RejectionCause;

@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.state;
 
-import dev.usher.gateway.core.config.BalancingSettings;
+import dev.usher.gateway.core.config.cluster.BalancingSettings;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.status.ExclusionReason;

@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.state;
 
-import dev.usher.gateway.core.config.RetrySettings;
+import dev.usher.gateway.core.config.cluster.RetrySettings;
 import java.util.concurrent.TimeUnit;
 
 /// Limits retries to a fixed share of the requests, so that they do not overload a failing cluster.

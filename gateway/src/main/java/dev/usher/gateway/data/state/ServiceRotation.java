@@ -1,8 +1,8 @@
 package dev.usher.gateway.data.state;
 
-import dev.usher.gateway.core.config.BalancingSettings;
-import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
-import dev.usher.gateway.core.config.DirectorSettings;
+import dev.usher.gateway.core.config.cluster.BalancingSettings;
+import dev.usher.gateway.core.config.cluster.ClusterPolicies.BalancingPolicy;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.status.ExclusionReason;

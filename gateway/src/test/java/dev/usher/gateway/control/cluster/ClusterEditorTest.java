@@ -14,7 +14,7 @@ import dev.usher.gateway.control.change.RuleViolation;
 import dev.usher.gateway.control.store.ClusterOverrideRow;
 import dev.usher.gateway.control.store.ClusterRow;
 import dev.usher.gateway.control.store.DirectorRow;
-import dev.usher.gateway.core.config.DirectorSettings;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -1,11 +1,11 @@
 package dev.usher.gateway.control.cluster;
 
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
-import dev.usher.gateway.core.config.ClusterAccessSettings;
-import dev.usher.gateway.core.config.ClusterPolicies;
-import dev.usher.gateway.core.config.ClusterSettings;
-import dev.usher.gateway.core.config.ClusterTls;
-import dev.usher.gateway.core.config.DirectorSettings;
+import dev.usher.gateway.core.config.cluster.ClusterAccessSettings;
+import dev.usher.gateway.core.config.cluster.ClusterPolicies;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ClusterTls;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.control.change.ChangeResult;
 import dev.usher.gateway.control.store.ClusterRow;
-import dev.usher.gateway.core.config.ServiceSettings;
-import dev.usher.gateway.core.config.ServiceSettings.Protocol;
+import dev.usher.gateway.core.config.cluster.ServiceSettings;
+import dev.usher.gateway.core.config.cluster.ServiceSettings.Protocol;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.testkit.TestCertificates;

@@ -6,7 +6,6 @@ import static dev.usher.gateway.control.cluster.TestClusterEditing.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.control.change.ChangeResult;
-import dev.usher.gateway.core.config.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.membership.config.SidecarSettings;
 import dev.usher.membership.mesh.MeshCredentials;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.control.store.DeviceRow;
 import dev.usher.gateway.control.store.TokenSilence;
-import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
-import dev.usher.gateway.core.config.ClusterSettings;
-import dev.usher.gateway.core.config.ClusterTls;
 import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.core.config.cluster.ClusterPolicies.BalancingPolicy;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ClusterTls;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.EncryptedSecret;

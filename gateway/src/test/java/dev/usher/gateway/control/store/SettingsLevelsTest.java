@@ -3,10 +3,10 @@ package dev.usher.gateway.control.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.control.cluster.ClusterFixtures;
-import dev.usher.gateway.core.config.ClusterPolicies;
-import dev.usher.gateway.core.config.HealthSettings;
-import dev.usher.gateway.core.config.RollingUpdateSettings;
-import dev.usher.gateway.core.config.ServiceSettings;
+import dev.usher.gateway.core.config.cluster.ClusterPolicies;
+import dev.usher.gateway.core.config.cluster.HealthSettings;
+import dev.usher.gateway.core.config.cluster.RollingUpdateSettings;
+import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ManagementMode;
 import io.vertx.core.json.JsonObject;

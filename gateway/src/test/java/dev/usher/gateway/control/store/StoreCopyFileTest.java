@@ -3,10 +3,10 @@ package dev.usher.gateway.control.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.usher.gateway.core.config.ClusterAccessSettings;
-import dev.usher.gateway.core.config.ClusterPolicies;
-import dev.usher.gateway.core.config.ClusterSettings;
-import dev.usher.gateway.core.config.ClusterTls;
+import dev.usher.gateway.core.config.cluster.ClusterAccessSettings;
+import dev.usher.gateway.core.config.cluster.ClusterPolicies;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ClusterTls;
 import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;

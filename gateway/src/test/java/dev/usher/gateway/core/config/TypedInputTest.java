@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.usher.foundation.configreader.ConfigException;
 import dev.usher.foundation.configreader.ConfigReader;
 import dev.usher.foundation.configreader.ParsedJsonBody;
+import dev.usher.gateway.core.config.cluster.ClusterPolicies;
 import dev.usher.gateway.core.net.IpRange;
 import java.io.IOException;
 import java.nio.charset.Charset;

@@ -3,7 +3,7 @@ package dev.usher.gateway.data.balance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.FakeTicker;
-import dev.usher.gateway.core.config.RebalanceSettings;
+import dev.usher.gateway.core.config.cluster.RebalanceSettings;
 import dev.usher.gateway.testkit.SeededRuns;
 import java.time.Duration;
 import java.util.HashMap;

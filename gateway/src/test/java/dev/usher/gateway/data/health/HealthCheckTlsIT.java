@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usher.foundation.probe.ProbeTarget;
-import dev.usher.gateway.core.config.ServiceSettings;
+import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import dev.usher.gateway.core.snapshot.DirectorTls;
 import dev.usher.gateway.data.tls.ReloadableClientCertificate;

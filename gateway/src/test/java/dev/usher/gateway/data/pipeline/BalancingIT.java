@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.usher.foundation.time.Eventually;
-import dev.usher.gateway.core.config.RebalanceSettings;
+import dev.usher.gateway.core.config.cluster.RebalanceSettings;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.explain.ExchangeExplainer;
 import dev.usher.gateway.core.explain.ExplainQuery;

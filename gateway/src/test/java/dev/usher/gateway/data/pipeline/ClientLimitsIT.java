@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.usher.foundation.time.Eventually;
 import dev.usher.foundation.time.ThreadCpuClock;
 import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.core.config.ServiceSettings;
+import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.config.process.LoadSheddingSettings;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.RejectionCause;

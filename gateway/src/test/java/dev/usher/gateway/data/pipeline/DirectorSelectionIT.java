@@ -3,7 +3,7 @@ package dev.usher.gateway.data.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
+import dev.usher.gateway.core.config.cluster.ClusterPolicies.BalancingPolicy;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.data.state.DirectorHealth;
@@ -13,6 +13,7 @@ import dev.usher.gateway.testkit.SampleExchanges;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -2,7 +2,7 @@ package dev.usher.gateway.data.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.core.config.RebalanceSettings;
+import dev.usher.gateway.core.config.cluster.RebalanceSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.relay.http.LongLivedStreamCloser;
 import dev.usher.gateway.data.state.DirectorHealth;

@@ -4,7 +4,7 @@ import static dev.usher.gateway.testkit.SeededRuns.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.FakeTicker;
-import dev.usher.gateway.core.config.RetrySettings;
+import dev.usher.gateway.core.config.cluster.RetrySettings;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -2,8 +2,8 @@ package dev.usher.gateway.data.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.core.config.ServiceSettings;
-import dev.usher.gateway.core.config.ServiceSettings.Protocol;
+import dev.usher.gateway.core.config.cluster.ServiceSettings;
+import dev.usher.gateway.core.config.cluster.ServiceSettings.Protocol;
 import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.DirectorTls;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.UnknownFieldSet;
 import dev.usher.foundation.configreader.SecretText;
 import dev.usher.foundation.time.Eventually;
-import dev.usher.gateway.core.config.ServiceSettings;
+import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.config.process.TracingSettings;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.model.ListenerName;

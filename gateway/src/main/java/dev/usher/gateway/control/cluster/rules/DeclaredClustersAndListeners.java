@@ -1,7 +1,7 @@
 package dev.usher.gateway.control.cluster.rules;
 
-import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;

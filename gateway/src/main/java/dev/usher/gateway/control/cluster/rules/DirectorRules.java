@@ -5,7 +5,7 @@ import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.control.store.DirectorRow;
 import dev.usher.gateway.core.config.DirectorRequestBody;
-import dev.usher.gateway.core.config.DirectorSettings;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.control.store.RunningGateway;
 import dev.usher.gateway.control.store.SettingsLevels;
-import dev.usher.gateway.core.config.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

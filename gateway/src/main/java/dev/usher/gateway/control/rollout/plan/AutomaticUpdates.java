@@ -1,7 +1,7 @@
 package dev.usher.gateway.control.rollout.plan;
 
 import dev.usher.foundation.address.VersionSyntax;
-import dev.usher.gateway.core.config.RollingUpdateSettings;
+import dev.usher.gateway.core.config.cluster.RollingUpdateSettings;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;

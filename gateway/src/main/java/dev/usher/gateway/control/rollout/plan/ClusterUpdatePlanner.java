@@ -1,7 +1,7 @@
 package dev.usher.gateway.control.rollout.plan;
 
 import dev.usher.foundation.address.VersionSyntax;
-import dev.usher.gateway.core.config.RollingUpdateSettings;
+import dev.usher.gateway.core.config.cluster.RollingUpdateSettings;
 import dev.usher.membership.protocol.proto.Update;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package dev.usher.gateway.control.rollout.plan;
 import dev.usher.foundation.address.VersionSyntax;
 import dev.usher.gateway.control.change.RuleViolation;
 import dev.usher.gateway.control.change.RuleViolation.Code;
-import dev.usher.gateway.core.config.RollingUpdateSettings;
+import dev.usher.gateway.core.config.cluster.RollingUpdateSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import java.util.Collections;

@@ -5,7 +5,7 @@ import dev.usher.gateway.control.change.ChangeResult;
 import dev.usher.gateway.control.change.RuleViolation;
 import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.rollout.plan.RolloutIntent.Goal;
-import dev.usher.gateway.core.config.RolloutOptions;
+import dev.usher.gateway.core.config.cluster.RolloutOptions;
 import dev.usher.gateway.core.model.DirectorName;
 import java.util.HashSet;
 import java.util.List;

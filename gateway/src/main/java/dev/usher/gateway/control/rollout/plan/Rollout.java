@@ -1,7 +1,7 @@
 package dev.usher.gateway.control.rollout.plan;
 
 import dev.usher.foundation.address.VersionSyntax;
-import dev.usher.gateway.core.config.RolloutOptions;
+import dev.usher.gateway.core.config.cluster.RolloutOptions;
 import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import dev.usher.membership.protocol.UpdateStepRules;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package dev.usher.gateway.control.rollout.plan;
 
 import dev.usher.foundation.address.VersionSyntax;
 import dev.usher.gateway.control.rollout.plan.RolloutStep.State;
-import dev.usher.gateway.core.config.RollingUpdateSettings;
-import dev.usher.gateway.core.config.RolloutOptions;
+import dev.usher.gateway.core.config.cluster.RollingUpdateSettings;
+import dev.usher.gateway.core.config.cluster.RolloutOptions;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.membership.protocol.proto.Status;
 import dev.usher.membership.protocol.proto.Update;

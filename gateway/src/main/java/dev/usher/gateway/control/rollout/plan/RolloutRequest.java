@@ -1,6 +1,6 @@
 package dev.usher.gateway.control.rollout.plan;
 
-import dev.usher.gateway.core.config.RolloutOptions;
+import dev.usher.gateway.core.config.cluster.RolloutOptions;
 
 /// What a rollout should do, and who asked for it. *Immutable.*
 ///

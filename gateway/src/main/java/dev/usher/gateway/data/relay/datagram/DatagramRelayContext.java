@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.relay.datagram;
 
 import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.core.config.HealthSettings;
+import dev.usher.gateway.core.config.cluster.HealthSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings.SessionMode;

@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.relay.device;
 
-import dev.usher.gateway.core.config.HealthSettings;
+import dev.usher.gateway.core.config.cluster.HealthSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.state.DirectorRuntimeState;

@@ -2,7 +2,7 @@ package dev.usher.gateway.control.rollout.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.core.config.RolloutOptions;
+import dev.usher.gateway.core.config.cluster.RolloutOptions;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import dev.usher.membership.protocol.proto.UpdateStep.Phase;

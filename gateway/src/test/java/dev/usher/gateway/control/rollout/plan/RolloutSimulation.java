@@ -1,7 +1,7 @@
 package dev.usher.gateway.control.rollout.plan;
 
 import dev.usher.gateway.control.change.ChangeResult;
-import dev.usher.gateway.core.config.RolloutOptions;
+import dev.usher.gateway.core.config.cluster.RolloutOptions;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.membership.protocol.proto.Update;
 import java.time.Duration;

@@ -2,9 +2,9 @@ package dev.usher.gateway.control.rollout.plan;
 
 import dev.usher.gateway.control.change.ChangeResult;
 import dev.usher.gateway.control.rollout.plan.ObservedDirector.Health;
-import dev.usher.gateway.core.config.ClusterPolicies;
-import dev.usher.gateway.core.config.RollingUpdateSettings;
-import dev.usher.gateway.core.config.RolloutOptions;
+import dev.usher.gateway.core.config.cluster.ClusterPolicies;
+import dev.usher.gateway.core.config.cluster.RollingUpdateSettings;
+import dev.usher.gateway.core.config.cluster.RolloutOptions;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.membership.protocol.UpdateStepRules;
 import dev.usher.membership.protocol.proto.GatewayDrain;

@@ -2,7 +2,7 @@ package dev.usher.gateway.control.rollout.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.core.config.ClusterPolicies;
+import dev.usher.gateway.core.config.cluster.ClusterPolicies;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.membership.protocol.proto.Status;
 import java.util.List;

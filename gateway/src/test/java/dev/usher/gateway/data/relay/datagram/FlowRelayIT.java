@@ -6,7 +6,7 @@ import static dev.usher.gateway.testkit.FlowDatagrams.netflow;
 import static dev.usher.gateway.testkit.FlowDatagrams.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.core.config.RebalanceSettings;
+import dev.usher.gateway.core.config.cluster.RebalanceSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.data.state.DirectorHealth;

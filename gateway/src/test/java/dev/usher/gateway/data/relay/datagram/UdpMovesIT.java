@@ -3,7 +3,7 @@ package dev.usher.gateway.data.relay.datagram;
 import static dev.usher.gateway.testkit.ConnectionFaults.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.core.config.RebalanceSettings;
+import dev.usher.gateway.core.config.cluster.RebalanceSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;

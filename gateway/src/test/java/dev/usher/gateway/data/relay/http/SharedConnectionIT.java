@@ -2,7 +2,7 @@ package dev.usher.gateway.data.relay.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.core.config.ServiceSettings.Protocol;
+import dev.usher.gateway.core.config.cluster.ServiceSettings.Protocol;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.RawHttp2Connection;
 import dev.usher.gateway.testkit.TestGateway;

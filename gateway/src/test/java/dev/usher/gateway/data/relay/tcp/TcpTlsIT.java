@@ -10,7 +10,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.usher.gateway.core.config.ServiceSettings;
+import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.DirectorTls;

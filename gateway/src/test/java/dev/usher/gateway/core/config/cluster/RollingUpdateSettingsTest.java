@@ -1,8 +1,10 @@
-package dev.usher.gateway.core.config;
+package dev.usher.gateway.core.config.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.core.config.ReferenceConfigFiles;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,8 @@
-package dev.usher.gateway.core.config;
+package dev.usher.gateway.control.rollout;
 
 import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.gateway.core.config.cluster.RollingUpdateSettings;
+import dev.usher.gateway.core.config.cluster.RolloutOptions;
 import org.jspecify.annotations.Nullable;
 
 /// Parsed body of a request to start a rollout. *Immutable.*

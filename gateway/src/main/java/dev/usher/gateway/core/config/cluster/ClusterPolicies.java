@@ -1,10 +1,10 @@
-package dev.usher.gateway.core.config;
+package dev.usher.gateway.core.config.cluster;
 
 import dev.usher.foundation.configreader.ConfigReader;
 import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.foundation.configreader.DurationAndSizeFormat;
 import dev.usher.foundation.configreader.ParsedJsonBody;
-import dev.usher.gateway.core.config.HealthSettings.CheckKind;
+import dev.usher.gateway.core.config.cluster.HealthSettings.CheckKind;
 import dev.usher.gateway.core.config.shared.ConfigUniquenessChecker;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ServiceName;

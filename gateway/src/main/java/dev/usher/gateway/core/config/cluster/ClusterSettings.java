@@ -1,8 +1,8 @@
-package dev.usher.gateway.core.config;
+package dev.usher.gateway.core.config.cluster;
 
 import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.configreader.ConfigSection;
-import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
+import dev.usher.gateway.core.config.cluster.ClusterPolicies.BalancingPolicy;
 import dev.usher.gateway.core.config.shared.ConfigUniquenessChecker;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;

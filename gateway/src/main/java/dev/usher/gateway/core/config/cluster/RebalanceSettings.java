@@ -1,4 +1,4 @@
-package dev.usher.gateway.core.config;
+package dev.usher.gateway.core.config.cluster;
 
 import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.foundation.configreader.DurationAndSizeFormat;

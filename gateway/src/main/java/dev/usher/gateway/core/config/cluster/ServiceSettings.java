@@ -1,8 +1,9 @@
-package dev.usher.gateway.core.config;
+package dev.usher.gateway.core.config.cluster;
 
 import dev.usher.foundation.address.HostSyntax;
 import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.gateway.core.config.PemCertificates;
 import dev.usher.gateway.core.model.ServiceName;
 import java.util.LinkedHashMap;
 import java.util.List;

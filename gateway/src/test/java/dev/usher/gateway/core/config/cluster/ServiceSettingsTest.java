@@ -1,10 +1,11 @@
-package dev.usher.gateway.core.config;
+package dev.usher.gateway.core.config.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.usher.foundation.configreader.ConfigException;
-import dev.usher.gateway.core.config.ServiceSettings.Protocol;
+import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.core.config.cluster.ServiceSettings.Protocol;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.testkit.TestCertificates;
 import io.vertx.core.json.JsonObject;

@@ -1,8 +1,8 @@
-package dev.usher.gateway.core.config;
+package dev.usher.gateway.core.config.cluster;
 
 import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.foundation.configreader.DurationAndSizeFormat;
-import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
+import dev.usher.gateway.core.config.cluster.ClusterPolicies.BalancingPolicy;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;

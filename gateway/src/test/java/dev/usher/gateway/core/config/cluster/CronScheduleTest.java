@@ -1,4 +1,4 @@
-package dev.usher.gateway.core.config;
+package dev.usher.gateway.core.config.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package dev.usher.gateway.core.config;
+package dev.usher.gateway.control.token;
 
 import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.configreader.ConfigSection;
