@@ -151,6 +151,7 @@ record PackageRules(String root) {
             Map.entry("membership.protocol", List.of()),
             Map.entry("foundation.time", List.of()),
             Map.entry("foundation.configreader", List.of()),
+            Map.entry("foundation.setting", List.of("foundation.configreader")),
             Map.entry("foundation.probe", List.of("foundation.time")),
             Map.entry("foundation.files", List.of()),
             Map.entry("foundation.systemd", List.of()),
@@ -184,7 +185,8 @@ record PackageRules(String root) {
             Map.entry("membership.app", List.of("membership", "foundation")));
 
     /// Packages that every other one may import.
-    private static final List<String> IMPORTED_EVERYWHERE = List.of("foundation.address", "foundation.log");
+    private static final List<String> IMPORTED_EVERYWHERE =
+            List.of("foundation.address", "foundation.log", "foundation.setting");
 
     private static final Map<String, List<String>> LIBRARY_IMPORTERS = Map.ofEntries(
             Map.entry("com.cronutils", List.of("gateway.core.config")),

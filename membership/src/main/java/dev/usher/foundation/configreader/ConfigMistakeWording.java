@@ -1,8 +1,8 @@
 package dev.usher.foundation.configreader;
 
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -39,17 +39,15 @@ public final class ConfigMistakeWording {
         return clean.length() <= SHOWN_CHARACTERS_MAX ? clean : clean.substring(0, SHOWN_CHARACTERS_MAX) + "…";
     }
 
-    static String range(int min, int max) {
+    public static String range(int min, int max) {
         return min == max ? String.valueOf(min) : min + ".." + max;
     }
 
-    static <E extends Enum<E>> String choices(Class<E> type) {
-        return Arrays.stream(type.getEnumConstants())
-                .map(ConfigMistakeWording::lowerCaseName)
-                .collect(Collectors.joining(", "));
+    static String choices(List<? extends Enum<?>> constants) {
+        return constants.stream().map(ConfigMistakeWording::lowerCaseName).collect(Collectors.joining(", "));
     }
 
-    static String lowerCaseName(Enum<?> constant) {
+    public static String lowerCaseName(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT);
     }
 

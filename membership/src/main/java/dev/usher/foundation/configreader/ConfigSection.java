@@ -36,7 +36,7 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 /// reading the last key and before the first [ValueOrReportedMistake#get]. A key without a value counts as absent.
 public final class ConfigSection {
 
-    private static final String SECRET_EXPECTED = "${file:path} or ${env:NAME}";
+    public static final String SECRET_EXPECTED = "${file:path} or ${env:NAME}";
 
     private final Map<String, NodeTuple> entries = new LinkedHashMap<>();
     private final Set<String> knownKeys = new LinkedHashSet<>();
@@ -56,6 +56,12 @@ public final class ConfigSection {
         this.mistakes = mistakes;
         this.secrets = secrets;
         entries.forEach(this::addEntry);
+    }
+
+    /// A section without keys, whose mistakes nobody sees.
+    public static ConfigSection empty() {
+        var secrets = new SecretResolver(Path.of(""), _ -> null, SecretResolver.Origin.STORE);
+        return new ConfigSection(List.of(), new ConfigPosition("", 1, 1), new ConfigMistakeCollector(""), secrets);
     }
 
     private void addEntry(NodeTuple entry) {
@@ -111,6 +117,10 @@ public final class ConfigSection {
 
     public ValueOrReportedMistake<Integer> integer(String key, int min, int max) {
         return value(key, ConfigMistakeWording.range(min, max), integerParser(key, min, max));
+    }
+
+    public @Nullable Integer optionalInteger(String key, int min, int max) {
+        return optional(key, ConfigMistakeWording.range(min, max), integerParser(key, min, max));
     }
 
     private Function<String, Integer> integerParser(String key, int min, int max) {
@@ -193,11 +203,17 @@ public final class ConfigSection {
     }
 
     public <E extends Enum<E>> ValueOrReportedMistake<E> choice(String key, Class<E> type, String... unsupported) {
-        return value(key, ConfigMistakeWording.choices(type), ScalarParser.constant(type, unsupported));
+        return value(
+                key,
+                ConfigMistakeWording.choices(List.of(type.getEnumConstants())),
+                ScalarParser.constant(List.of(type.getEnumConstants()), unsupported));
     }
 
     public <E extends Enum<E>> @Nullable E optionalChoice(String key, Class<E> type, String... unsupported) {
-        return optional(key, ConfigMistakeWording.choices(type), ScalarParser.constant(type, unsupported));
+        return optional(
+                key,
+                ConfigMistakeWording.choices(List.of(type.getEnumConstants())),
+                ScalarParser.constant(List.of(type.getEnumConstants()), unsupported));
     }
 
     /// Wraps a value that the reader made itself; null if it added a mistake instead.
@@ -221,8 +237,13 @@ public final class ConfigSection {
 
     /// Text with secrets in it, such as a URL or `Bearer ${env:TOKEN}`.
     public ValueOrReportedMistake<SecretText> textWithSecrets(String key) {
+        return required(key, SECRET_EXPECTED, optionalTextWithSecrets(key));
+    }
+
+    public @Nullable SecretText optionalTextWithSecrets(String key) {
         secretKeys.add(key);
-        return redactedValue(key, SECRET_EXPECTED, text -> new SecretText(ScalarParser.requireNotBlank(text)));
+        Function<String, SecretText> parser = text -> new SecretText(ScalarParser.requireNotBlank(text));
+        return hasValue(key) ? redactedValue(key, SECRET_EXPECTED, parser).orNull() : null;
     }
 
     /// Certificates or a private key in PEM, written like a [#secret].
@@ -263,7 +284,8 @@ public final class ConfigSection {
         return value(key, "a path", this::resolvePath, resolvePath(fallback));
     }
 
-    private void rejectBareTilde(String key) {
+    /// Adds a mistake if the value is `~`, which looks like the home folder.
+    public void rejectBareTilde(String key) {
         var entry = entries.get(key);
         if (entry != null
                 && entry.getValueNode() instanceof ScalarNode value

@@ -2,12 +2,13 @@ package dev.usher.foundation.configreader;
 
 import java.time.DateTimeException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Function;
 
 /// Parses booleans, enum constants and text. All methods throw IllegalArgumentException for an
 /// invalid value; its message is shown only if it is a [MistakeException], as [ConfigSection] describes what
 /// was expected.
-final class ScalarParser {
+public final class ScalarParser {
 
     /// Thrown with the full text of the mistake.
     static final class MistakeException extends IllegalArgumentException {
@@ -20,7 +21,7 @@ final class ScalarParser {
 
     private ScalarParser() {}
 
-    static Boolean parseBoolean(String text) {
+    public static Boolean parseBoolean(String text) {
         var value = TypedText.truthValue(text);
         if (value == null) {
             throw new IllegalArgumentException("not a boolean");
@@ -29,16 +30,16 @@ final class ScalarParser {
     }
 
     /// @param unsupported planned values, which cause a mistake of their own
-    static <E extends Enum<E>> Function<String, E> constant(Class<E> type, String... unsupported) {
+    public static <E extends Enum<E>> Function<String, E> constant(List<E> constants, String... unsupported) {
         return text -> {
             // Tools for YAML 1.1 rewrite on and off as true and false.
             var truth = TypedText.truthValue(text);
             var word = truth == null ? TypedText.keyword(text) : truth ? "on" : "off";
             if (Arrays.asList(unsupported).contains(word)) {
                 throw new MistakeException(
-                        word + " is not supported yet (expected: " + ConfigMistakeWording.choices(type) + ")");
+                        word + " is not supported yet (expected: " + ConfigMistakeWording.choices(constants) + ")");
             }
-            return Arrays.stream(type.getEnumConstants())
+            return constants.stream()
                     .filter(constant ->
                             ConfigMistakeWording.lowerCaseName(constant).equals(word))
                     .findFirst()
@@ -47,7 +48,7 @@ final class ScalarParser {
     }
 
     /// A parser whose mistakes have the text that `problem` makes from the exception.
-    static <T> Function<String, T> reporting(Function<String, T> parser, Function<Exception, String> problem) {
+    public static <T> Function<String, T> reporting(Function<String, T> parser, Function<Exception, String> problem) {
         return text -> {
             try {
                 return parser.apply(text);
@@ -57,14 +58,14 @@ final class ScalarParser {
         };
     }
 
-    static String requireNotBlank(String text) {
+    public static String requireNotBlank(String text) {
         if (text.isBlank()) {
             throw new IllegalArgumentException("blank");
         }
         return text;
     }
 
-    static <T extends Comparable<T>> T requireInRange(T value, T min, T max) {
+    public static <T extends Comparable<T>> T requireInRange(T value, T min, T max) {
         if (value.compareTo(min) < 0 || value.compareTo(max) > 0) {
             throw new IllegalArgumentException("out of range");
         }

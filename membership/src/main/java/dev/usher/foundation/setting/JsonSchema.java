@@ -1,0 +1,59 @@
+package dev.usher.foundation.setting;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Describes the clean form of a section, as [SettingsWriter] writes it, in JSON Schema.
+public final class JsonSchema {
+
+    private JsonSchema() {}
+
+    /// The maps of the result may be changed.
+    public static Map<String, Object> of(Section<?> section) {
+        var properties = new LinkedHashMap<String, Object>();
+        section.keys().forEach(key -> properties.put(key.name(), of(key)));
+        var required = section.keys().stream().filter(key -> key.is(Key.Trait.REQUIRED)).map(Key::name).toList();
+        var schema = object("type", "object", "additionalProperties", false, "properties", properties);
+        if (!required.isEmpty() && section.keysByVariant().size() == 1) {
+            schema.put("required", required);
+        }
+        return schema;
+    }
+
+    public static Map<String, Object> of(Key<?> key) {
+        var schema = of(key.shape());
+        schema.putAll(object("description", key.description(), "default", SettingsWriter.defaultOf(key)));
+        if (key.is(Key.Trait.SECRET)) {
+            schema.put("writeOnly", true);
+        }
+        return schema;
+    }
+
+    private static Map<String, Object> of(Shape shape) {
+        return switch (shape) {
+            case Shape.Nested(var section) -> of(section);
+            case Shape.Flat(var section) -> of(section);
+            case Shape.ListOf(var item) -> object("type", "array", "items", of(item));
+            case Shape.MapOf(var value) -> object("type", "object", "additionalProperties", of(value));
+            case Shape.Scalar(var kind, _, var allowed, _) -> switch (kind) {
+                case BOOLEAN -> object("type", "boolean");
+                case INTEGER -> object("type", "integer", "minimum", allowed.getFirst(), "maximum", allowed.getLast());
+                case CHOICE -> object("type", "string", "enum", allowed);
+                case DURATION, SIZE, TEXT -> object("type", "string");
+            };
+        };
+    }
+
+    /// A JSON object of names and values in turn, without those that are null.
+    static Map<String, Object> object(@Nullable Object... members) {
+        var object = new LinkedHashMap<String, Object>();
+        for (int index = 0; index < members.length; index += 2) {
+            var value = members[index + 1];
+            if (value != null) {
+                object.put(String.valueOf(members[index]), value);
+            }
+        }
+        return object;
+    }
+}

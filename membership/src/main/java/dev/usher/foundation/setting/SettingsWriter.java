@@ -1,0 +1,69 @@
+package dev.usher.foundation.setting;
+
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// Writes a record with the keys of its section, as maps, lists, texts, numbers and booleans. *Immutable.*
+///
+/// @param defaults whether keys that have their default are written
+/// @param nulls whether keys without a value are written, as null
+/// @param secrets whether secret keys are written
+public record SettingsWriter(boolean defaults, boolean nulls, boolean secrets) {
+
+    /// All values in force, without secrets.
+    public static final SettingsWriter IN_FORCE = new SettingsWriter(true, false, false);
+
+    /// What differs from the defaults, with secrets. An older version can read it unless a newer key is in use.
+    public static final SettingsWriter STORED = new SettingsWriter(false, false, true);
+
+    public <R> Map<String, @Nullable Object> write(Section<R> section, R value) {
+        return writeKeys(section, value);
+    }
+
+    /// The default of a key as a file has it; null if it has none, or an empty one.
+    public static @Nullable Object defaultOf(Key<?> key) {
+        var written = IN_FORCE.write(key.shape(), key.shaped(key.defaultValue()));
+        return written instanceof Map || "".equals(written) || List.of().equals(written) ? null : written;
+    }
+
+    public @Nullable Object write(Shape shape, @Nullable Object value) {
+        if (value == null) {
+            return null;
+        }
+        return switch (shape) {
+            case Shape.Scalar scalar -> scalar.format().apply(value);
+            case Shape.Nested(var section) -> writeKeys(section, value);
+            case Shape.Flat(var section) -> writeKeys(section, value);
+            case Shape.ListOf(var item) ->
+                ((Collection<?>) value).stream().map(each -> write(item, each)).toList();
+            case Shape.MapOf(var item) -> {
+                var sorted = new TreeMap<String, @Nullable Object>();
+                ((Map<?, ?>) value).forEach((name, each) -> sorted.put(name.toString(), write(item, each)));
+                yield sorted;
+            }
+        };
+    }
+
+    private Map<String, @Nullable Object> writeKeys(Section<?> section, Object owner) {
+        var all = new LinkedHashMap<String, @Nullable Object>();
+        section.entries(owner).forEach((name, entry) -> {
+            var key = entry.key();
+            var written = write(key.shape(), key.shaped(entry.value()));
+            boolean isDefault = key.shape() instanceof Shape.Nested
+                    ? key.is(Key.Trait.ESSENTIAL)
+                            && !key.is(Key.Trait.REQUIRED)
+                            && Map.of().equals(written)
+                    : Objects.equals(entry.value(), key.defaultValue());
+            boolean wanted = written == null ? nulls : defaults || !isDefault || key.is(Key.Trait.ALWAYS_WRITTEN);
+            if (wanted && (secrets || !key.is(Key.Trait.SECRET))) {
+                all.put(name, written);
+            }
+        });
+        return all;
+    }
+}

@@ -1,0 +1,32 @@
+package dev.usher.foundation.setting;
+
+import java.util.List;
+import java.util.function.Function;
+
+/// What the value of a key looks like in YAML and JSON.
+public sealed interface Shape {
+
+    enum Kind {
+        BOOLEAN,
+        INTEGER,
+        DURATION,
+        SIZE,
+        CHOICE,
+        TEXT
+    }
+
+    /// @param expected describes the valid values, as mistakes do
+    /// @param allowed the words of a choice, or the least and the greatest value; empty for other kinds
+    /// @param format makes a Boolean, a Number or a String of a value
+    record Scalar(Kind kind, String expected, List<?> allowed, Function<Object, Object> format) implements Shape {}
+
+    record ListOf(Shape item) implements Shape {}
+
+    /// A map whose keys the operator chooses.
+    record MapOf(Shape value) implements Shape {}
+
+    record Nested(Section<?> section) implements Shape {}
+
+    /// The keys of another record, which stand among those of the parent.
+    record Flat(Section<?> section) implements Shape {}
+}
