@@ -13,7 +13,10 @@ public final class JsonSchema {
     public static Map<String, Object> of(Section<?> section) {
         var properties = new LinkedHashMap<String, Object>();
         section.keys().forEach(key -> properties.put(key.name(), of(key)));
-        var required = section.keys().stream().filter(key -> key.is(Key.Trait.REQUIRED)).map(Key::name).toList();
+        var required = section.keys().stream()
+                .filter(key -> key.is(Key.Trait.REQUIRED))
+                .map(Key::name)
+                .toList();
         var schema = object("type", "object", "additionalProperties", false, "properties", properties);
         if (!required.isEmpty() && section.keysByVariant().size() == 1) {
             schema.put("required", required);
@@ -36,12 +39,14 @@ public final class JsonSchema {
             case Shape.Flat(var section) -> of(section);
             case Shape.ListOf(var item) -> object("type", "array", "items", of(item));
             case Shape.MapOf(var value) -> object("type", "object", "additionalProperties", of(value));
-            case Shape.Scalar(var kind, _, var allowed, _) -> switch (kind) {
-                case BOOLEAN -> object("type", "boolean");
-                case INTEGER -> object("type", "integer", "minimum", allowed.getFirst(), "maximum", allowed.getLast());
-                case CHOICE -> object("type", "string", "enum", allowed);
-                case DURATION, SIZE, TEXT -> object("type", "string");
-            };
+            case Shape.Scalar(var kind, var _, var allowed, var _) ->
+                switch (kind) {
+                    case BOOLEAN -> object("type", "boolean");
+                    case INTEGER ->
+                        object("type", "integer", "minimum", allowed.getFirst(), "maximum", allowed.getLast());
+                    case CHOICE -> object("type", "string", "enum", allowed);
+                    case DURATION, SIZE, TEXT -> object("type", "string");
+                };
         };
     }
 
