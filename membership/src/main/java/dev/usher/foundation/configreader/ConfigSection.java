@@ -36,6 +36,7 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 /// reading the last key and before the first [ValueOrReportedMistake#get]. A key without a value counts as absent.
 public final class ConfigSection {
 
+    public static final String COMMAND_EXPECTED = "a program and its arguments";
     public static final String SECRET_EXPECTED = "${file:path} or ${env:NAME}";
 
     private final Map<String, NodeTuple> entries = new LinkedHashMap<>();
@@ -326,15 +327,24 @@ public final class ConfigSection {
     }
 
     /// A program and its arguments; empty if absent. They keep their spaces, and what a shell would expand.
-    public List<String> command(String key, Function<String, String> parser) {
-        var expected = "a program and its arguments";
+    public List<String> command(String key) {
+        Function<String, String> parser = text -> {
+            if (text.indexOf('\0') >= 0) {
+                throw new IllegalArgumentException(text);
+            }
+            return text;
+        };
         Function<String, String> program =
                 text -> parser.apply(text.startsWith("~") ? resolvePath(text).toString() : text);
         return items(
                 key,
-                "a list of " + expected,
+                "a list of " + COMMAND_EXPECTED,
                 (node, at) -> parse(
-                        at, node, expected, secrets::expandArgument, at.path().endsWith("[0]") ? program : parser));
+                        at,
+                        node,
+                        COMMAND_EXPECTED,
+                        secrets::expandArgument,
+                        at.path().endsWith("[0]") ? program : parser));
     }
 
     /// Like [#values], but the mistake is the message of the parser's IllegalArgumentException.

@@ -93,7 +93,7 @@ public final class Key<T> {
         return required(shape instanceof Shape.Scalar scalar ? scalar.expected() : "a value");
     }
 
-    /// A required list needs at least one item.
+    /// A required list needs at least one item. A default only stands in, so that the record is built and checked.
     public Key<T> required(String expected) {
         return with(Trait.REQUIRED).with(Trait.ESSENTIAL).readBy((values, key) -> {
             var value = reader.read(values, key);

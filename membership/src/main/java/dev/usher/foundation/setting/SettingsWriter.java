@@ -28,7 +28,12 @@ public record SettingsWriter(boolean defaults, boolean nulls, boolean secrets) {
     /// The default of a key as a file has it; null if it has none, or an empty one.
     public static @Nullable Object defaultOf(Key<?> key) {
         var written = IN_FORCE.write(key.shape(), key.shaped(key.defaultValue()));
-        return written instanceof Map || "".equals(written) || List.of().equals(written) ? null : written;
+        return key.is(Key.Trait.REQUIRED)
+                        || written instanceof Map
+                        || "".equals(written)
+                        || List.of().equals(written)
+                ? null
+                : written;
     }
 
     public @Nullable Object write(Shape shape, @Nullable Object value) {

@@ -1,10 +1,22 @@
 package dev.usher.membership.config;
 
-import dev.usher.foundation.configreader.ConfigSection;
+import static dev.usher.foundation.setting.Keys.value;
+
+import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Section;
+import dev.usher.foundation.setting.Values;
 import java.util.List;
 
 /// Where the Director's version comes from. *Immutable.*
 public sealed interface DirectorVersionSettings {
+
+    Key<String> VERSION = value("version", "1..64 printable ASCII characters", DirectorVersionSettings::version)
+            .doc("A fixed version. Give either this key or `command`.");
+    Key<List<String>> COMMAND = ArgumentPlaceholders.commandKey("command")
+            .doc(
+                    "A program whose first line of output is the version. It runs at the start, and whenever the Director becomes healthy again. Of a line such as `otelcol version v0.98.0`, rolling updates use the number.");
+    Section<DirectorVersionSettings> KEYS =
+            Section.of(DirectorVersionSettings.class, VERSION, COMMAND).builtBy(DirectorVersionSettings::build);
 
     /// The version is in the configuration file.
     record Literal(String version) implements DirectorVersionSettings {}
@@ -26,32 +38,23 @@ public sealed interface DirectorVersionSettings {
                 : this;
     }
 
-    static DirectorVersionSettings read(ConfigSection section) {
-        var version = section.optional("version", "1..64 printable ASCII characters", DirectorVersionSettings::version);
-        var command = section.command("command", DirectorVersionSettings::argument);
-        section.rejectUnknownKeys();
-        if (version != null && section.hasValue("command")) {
-            section.addMistake(
-                    "version", version + " together with command (expected: only one of version and command)");
+    private static DirectorVersionSettings build(Values values) {
+        var version = values.find(VERSION);
+        var command = values.get(COMMAND);
+        if (version != null && values.has("command")) {
+            values.mistake("version", version + " together with command (expected: only one of version and command)");
         }
         if (version != null) {
             return new Literal(version);
         }
-        if (section.hasValue("command") && command.isEmpty()) {
-            section.addMistake("command", "empty (expected: a program and its arguments)");
+        if (values.has("command") && command.isEmpty()) {
+            values.mistake("command", "empty (expected: a program and its arguments)");
         }
         return command.isEmpty() ? new Unknown() : new Command(command);
     }
 
     private static String version(String text) {
         if (!text.matches("[!-~]([ -~]{0,62}[!-~])?")) {
-            throw new IllegalArgumentException(text);
-        }
-        return text;
-    }
-
-    static String argument(String text) {
-        if (text.indexOf('\0') >= 0) {
             throw new IllegalArgumentException(text);
         }
         return text;

@@ -1,7 +1,19 @@
 package dev.usher.membership.config;
 
+import static dev.usher.foundation.setting.Keys.bool;
+import static dev.usher.foundation.setting.Keys.choice;
+import static dev.usher.foundation.setting.Keys.integer;
+import static dev.usher.foundation.setting.Keys.list;
+import static dev.usher.foundation.setting.Keys.optionalSection;
+import static dev.usher.foundation.setting.Keys.secret;
+import static dev.usher.foundation.setting.Keys.value;
+
 import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.foundation.configreader.SecretText;
+import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Section;
+import dev.usher.foundation.setting.Values;
 import dev.usher.membership.mesh.MeshPem;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
 import dev.usher.membership.protocol.DirectorQuorum;
@@ -10,7 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// A cluster as a sidecar knows it: name, revision, transport security and all Directors. *Immutable.*
 public record SidecarClusterSettings(
@@ -20,27 +32,54 @@ public record SidecarClusterSettings(
         ACCEPTED
     }
 
+    private static final Key<Boolean> ENABLED = bool("enabled", false)
+            .doc("Whether TLS is used. If it is not, the other keys of this section are ignored.");
+    private static final Key<SecretText> CERTIFICATE = pem("certificate", true)
+            .doc(
+                    "The certificate in PEM, required with TLS. Without `ca`, all sidecars and gateways share it. With `ca`, each has its own, with a URI such as `usher://eu-west/director/director-1` among its alternative names.");
+    private static final Key<SecretText> PRIVATE_KEY = pem("private_key", true)
+            .doc(
+                    "The key of the certificate in PEM and PKCS #8, required with TLS. It is an EC key, or an RSA key of at least 2048 bits.");
+    private static final Key<SecretText> CA =
+            pem("ca", false).doc("The authority that has signed the certificates of the cluster, in PEM.");
+    private static final Key<SecretText> ALSO_TRUSTED = pem("also_trusted", false)
+            .doc("While the shared certificate or the authority is being replaced, the other one, in PEM.");
+    private static final Section<SidecarToSidecarEncryption> TLS_KEYS = Section.of(
+                    SidecarToSidecarEncryption.class, ENABLED, CERTIFICATE, PRIVATE_KEY, CA, ALSO_TRUSTED)
+            .builtBy(SidecarClusterSettings::buildTls);
+
+    /// After a mistake in `tls` the file is rejected, but the rest of it is checked all the same.
+    private static final Key<SidecarToSidecarEncryption> TLS = optionalSection("tls", TLS_KEYS)
+            .doc("Mutual TLS 1.3 among the sidecars, and between them and the gateways.");
+
+    private static final Key<Plaintext> PLAINTEXT = choice("plaintext", Plaintext.class)
+            .doc(
+                    "Allows coordination without TLS on addresses other than loopback; without it, such a sidecar does not start. Whoever reaches the coordination ports can then write the roster.");
+    private static final Key<List<SidecarConfigDirectorEntry>> DIRECTORS = list(
+                    "directors", SidecarConfigDirectorEntry.KEYS)
+            .defaultNote("required")
+            .doc("All Directors of the cluster, an odd number from 3 to 15.");
+
+    static final Section<SidecarClusterSettings> KEYS = Section.of(
+                    SidecarClusterSettings.class,
+                    value("name", NameSyntax.EXPECTED, NameSyntax::parse)
+                            .required()
+                            .doc("The name of the cluster, as the gateways know it."),
+                    SidecarConfigDirectorEntry.CLUSTER_PORT,
+                    integer("revision", 0, 0, Integer.MAX_VALUE)
+                            .doc(
+                                    "The revision of the cluster that this file describes. Gateways show a sidecar with another revision than theirs as drift."),
+                    TLS,
+                    PLAINTEXT,
+                    DIRECTORS)
+            .derive(
+                    "security",
+                    values ->
+                            Objects.requireNonNullElseGet(values.find(TLS), SidecarToSidecarEncryption.Plaintext::new))
+            .checkKeys(SidecarClusterSettings::check);
+
     public SidecarClusterSettings {
         directors = List.copyOf(directors);
-    }
-
-    static SidecarClusterSettings read(ConfigSection section) {
-        var name = section.value("name", NameSyntax.EXPECTED, NameSyntax::parse);
-        var port = section.integer("port", 8081, 1, 65_534);
-        var revision = section.integer("revision", 0, 0, Integer.MAX_VALUE);
-        var security = section.section("tls", SidecarClusterSettings::readTls);
-        var plaintext = section.optionalChoice("plaintext", Plaintext.class);
-        var directors = section.list("directors", each -> SidecarConfigDirectorEntry.read(each, port));
-        section.rejectUnknownKeys();
-        checkCountAndNames(section, directors);
-        var usesPlaintext = security.orNull() instanceof SidecarToSidecarEncryption.Plaintext;
-        checkPorts(section, directors, usesPlaintext ? 2 : 1);
-        if (usesPlaintext) {
-            checkPlaintext(section, directors, plaintext != null);
-        }
-        // After a mistake in `tls` the file is rejected, but the rest of it is checked all the same.
-        var validSecurity = Objects.requireNonNullElseGet(security.orNull(), SidecarToSidecarEncryption.Plaintext::new);
-        return new SidecarClusterSettings(name.get(), revision, validSecurity, directors);
     }
 
     /// The Director with that name.
@@ -50,23 +89,36 @@ public record SidecarClusterSettings(
                 .findFirst();
     }
 
-    /// Reads the `tls` section. If TLS is not enabled, its other keys are not checked.
-    private static SidecarToSidecarEncryption readTls(ConfigSection section) {
-        if (!section.bool("enabled", false)) {
-            Stream.of("certificate", "private_key", "ca", "also_trusted").forEach(section::containsKey);
-            section.rejectUnknownKeys();
+    /// If TLS is not enabled, the key is allowed but not read.
+    private static Key<SecretText> pem(String name, boolean required) {
+        var key = secret(name, ConfigSection::optionalPem);
+        return (required ? key.required() : key)
+                .onlyIf(values -> (values.has(name) || required) && values.get(ENABLED), null);
+    }
+
+    private static @Nullable SidecarToSidecarEncryption buildTls(Values values) {
+        if (!values.get(ENABLED)) {
             return new SidecarToSidecarEncryption.Plaintext();
         }
-        var certificate = section.pem("certificate");
-        var key = section.pem("private_key");
-        var ca = section.optionalPem("ca");
-        var alsoTrusted = section.optionalPem("also_trusted");
-        section.rejectUnknownKeys();
-        var pem = MeshPem.read(certificate.get().reveal(), key.get().reveal(), ca == null ? null : ca.reveal())
+        var ca = values.find(CA);
+        var alsoTrusted = values.find(ALSO_TRUSTED);
+        var pem = MeshPem.read(
+                        values.get(CERTIFICATE).reveal(),
+                        values.get(PRIVATE_KEY).reveal(),
+                        ca == null ? null : ca.reveal())
                 .withAlsoTrusted(alsoTrusted == null ? null : alsoTrusted.reveal());
-        pem.mistakes().forEach(mistake -> section.addMistake(mistake.key(), mistake.problem()));
-        return new SidecarToSidecarEncryption.MutualTls(
-                section.asRequired(pem.keys()).get());
+        pem.mistakes().forEach(mistake -> values.mistake(mistake.key(), mistake.problem()));
+        return pem.keys() == null ? null : new SidecarToSidecarEncryption.MutualTls(pem.keys());
+    }
+
+    private static void check(Values values) {
+        var directors = values.get(DIRECTORS);
+        checkCountAndNames(values.source(), directors);
+        var usesPlaintext = !values.has("tls") || values.find(TLS) instanceof SidecarToSidecarEncryption.Plaintext;
+        checkPorts(values.source(), directors, usesPlaintext ? 2 : 1);
+        if (usesPlaintext) {
+            checkPlaintext(values.source(), directors, values.find(PLAINTEXT) != null);
+        }
     }
 
     private static void checkCountAndNames(ConfigSection section, List<SidecarConfigDirectorEntry> directors) {

@@ -1,32 +1,48 @@
 package dev.usher.membership.config;
 
+import static dev.usher.foundation.setting.Keys.integer;
+import static dev.usher.foundation.setting.Keys.map;
+import static dev.usher.foundation.setting.Keys.value;
+
 import dev.usher.foundation.address.HostSyntax;
 import dev.usher.foundation.address.NameSyntax;
-import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.foundation.configreader.TypedText;
+import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Section;
+import dev.usher.foundation.setting.Values;
 import dev.usher.membership.protocol.RosterConstants;
-import java.util.LinkedHashMap;
 import java.util.Map;
 
 /// One Director as sidecars know it. *Immutable.*
-///
-/// @param port coordination port of its sidecar
-/// @param services port of each service
 public record SidecarConfigDirectorEntry(String name, String address, int port, Map<String, Integer> services) {
 
     static final int SERVICES_MAX = 64;
 
+    static final Key<Integer> CLUSTER_PORT = integer("port", 8081, 1, 65_534)
+            .doc("The coordination port of Directors that name none. Without TLS, gateways use the next port too.");
+
+    private static final Key<Map<String, Integer>> SERVICES = map(
+            "services",
+            NameSyntax::parse,
+            "not a service name (expected: " + NameSyntax.EXPECTED + ")",
+            integer("", 1, 65_535).required());
+
+    static final Section<SidecarConfigDirectorEntry> KEYS = Section.of(
+            SidecarConfigDirectorEntry.class,
+            value("name", NameSyntax.EXPECTED, NameSyntax::parse)
+                    .required()
+                    .doc("The name of the Director, unique in the cluster."),
+            value("address", HostSyntax.EXPECTED, TypedText::parseHost)
+                    .required()
+                    .doc("Where gateways and the other sidecars reach the Director's machine."),
+            integer("port", 1, 65_534)
+                    .orElse("`cluster.port`", values -> values.get(CLUSTER_PORT))
+                    .doc("The coordination port of the Director's sidecar."),
+            SERVICES.check(SidecarConfigDirectorEntry::checkCount)
+                    .doc("The Director's data ports, by names that you choose."));
+
     public SidecarConfigDirectorEntry {
         services = Map.copyOf(services);
-    }
-
-    static SidecarConfigDirectorEntry read(ConfigSection section, int clusterPort) {
-        var name = section.value("name", NameSyntax.EXPECTED, NameSyntax::parse);
-        var address = section.value("address", HostSyntax.EXPECTED, TypedText::parseHost);
-        var port = section.integer("port", clusterPort, 1, 65_534);
-        var services = section.section("services", SidecarConfigDirectorEntry::readServices);
-        section.rejectUnknownKeys();
-        return new SidecarConfigDirectorEntry(name.get(), address.get(), port, services.get());
     }
 
     /// The port to which gateways connect to read the roster.
@@ -39,21 +55,9 @@ public record SidecarConfigDirectorEntry(String name, String address, int port, 
         return HostSyntax.isLoopback(address);
     }
 
-    private static Map<String, Integer> readServices(ConfigSection section) {
-        var services = new LinkedHashMap<String, Integer>();
-        for (var key : section.keys()) {
-            if (!NameSyntax.isValid(key)) {
-                section.addMistake(key, "not a service name (expected: " + NameSyntax.EXPECTED + ")");
-            }
-            var port = section.integer(key, 1, 65_535).orNull();
-            if (port != null) {
-                services.put(key, port);
-            }
-        }
+    private static void checkCount(Map<String, Integer> services, Values values) {
         if (services.size() > SERVICES_MAX) {
-            section.addMistake("", services.size() + " services (expected: at most " + SERVICES_MAX + ")");
+            values.mistake("services", services.size() + " services (expected: at most " + SERVICES_MAX + ")");
         }
-        section.rejectUnknownKeys();
-        return services;
     }
 }

@@ -1,5 +1,15 @@
 package dev.usher.membership.config;
 
+import static dev.usher.foundation.setting.Keys.duration;
+import static dev.usher.foundation.setting.Keys.file;
+import static dev.usher.foundation.setting.Keys.integer;
+import static dev.usher.foundation.setting.Keys.list;
+import static dev.usher.foundation.setting.Keys.optionalSection;
+import static dev.usher.foundation.setting.Keys.path;
+import static dev.usher.foundation.setting.Keys.secret;
+import static dev.usher.foundation.setting.Keys.section;
+import static dev.usher.foundation.setting.Keys.value;
+
 import dev.usher.foundation.address.HostAndPort;
 import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.configreader.ConfigException;
@@ -8,6 +18,9 @@ import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.foundation.configreader.LoadedConfig;
 import dev.usher.foundation.configreader.SecretText;
 import dev.usher.foundation.configreader.TypedText;
+import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Section;
+import dev.usher.foundation.setting.Values;
 import dev.usher.membership.channel.ControlChannelClientSettings.GatewayAddress;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
 import java.nio.file.Path;
@@ -21,13 +34,6 @@ import org.jspecify.annotations.Nullable;
 /// A sidecar's whole configuration file. The same file serves all Directors of its cluster;
 /// [#resolveOwnDirector] finds the one beside which this process runs. A file without a cluster makes a
 /// managed sidecar, which gets its cluster from a gateway. *Immutable.*
-///
-/// @param director the name in the file, or null
-/// @param cluster null for a managed sidecar
-/// @param probe null if a gateway sends the health check's settings
-/// @param dataDir folder with one folder for each Director, in which its sidecar keeps its persistent state
-/// @param drainTimeout how long a shutdown waits for gateways to drain the Director; zero for no drain
-/// @param update null if the sidecar cannot update its Director
 public record SidecarSettings(
         @Nullable String director,
         @Nullable SidecarClusterSettings cluster,
@@ -41,36 +47,66 @@ public record SidecarSettings(
 
     private static final int GATEWAYS_MAX = 15;
 
+    private static final Key<HostAndPort> ADDRESS = value(
+                    "address", "host:port, as in gateway-1:8482", SidecarSettings::parseAddress)
+            .required()
+            .doc("The gateway's `control` address.");
+    private static final Section<GatewayAddress> GATEWAY = Section.of(
+                    GatewayAddress.class,
+                    ADDRESS,
+                    file("ca_file")
+                            .required()
+                            .doc(
+                                    "The authority that has signed the certificate of the gateway's `control` address, in PEM."))
+            .derive("host", values -> values.get(ADDRESS).host())
+            .derive("port", values -> values.get(ADDRESS).port());
+    private static final Key<Duration> DRAIN_TIMEOUT = duration("drain_timeout", "0s", "0s", "1h")
+            .doc(
+                    "How long the sidecar waits for the gateways to drain its Director, provided that a majority of the cluster is present. With `0s`, the Director continues to get requests.");
+
+    /// For reading only: the settings do not keep all that the file says. A missing `data_dir` has a stand-in, so that
+    /// the other mistakes are found too.
+    public static final Section<SidecarSettings> KEYS = Section.of(
+                    SidecarSettings.class,
+                    integer("version", 1, 1, 1).required().doc("The version of this file format."),
+                    value("director", NameSyntax.EXPECTED, NameSyntax::parse)
+                            .doc(
+                                    "The Director beside which the sidecar runs. If it is left out, `--director` names it, or it is the only Director of the cluster whose address belongs to this machine."),
+                    optionalSection("cluster", SidecarClusterSettings.KEYS)
+                            .doc(
+                                    "The cluster of a self-managed sidecar. A managed sidecar leaves it out and gets it from a gateway; it then needs `gateways` and the name of its Director."),
+                    optionalSection("probe", ProbeSettings.KEYS)
+                            .defaultNote("required with `cluster`")
+                            .doc(
+                                    "How the sidecar checks the health of its Director, at the Director's own address. A managed sidecar gets these settings from a gateway if they are left out."),
+                    section("version_of_director", DirectorVersionSettings.KEYS)
+                            .in("directorVersionSource")
+                            .doc(
+                                    "How the sidecar learns which version its Director runs. Without it, the version is unknown."),
+                    list("gateways", GATEWAY)
+                            .doc(
+                                    "The gateways that the sidecar connects to, at most 15. They send directives such as a drain, and the configuration of a managed sidecar."),
+                    secret("enrolment_key", ConfigSection::oneTimeSecret)
+                            .doc(
+                                    "The single-use key from `usher enrolment-key DIRECTOR`. The sidecar exchanges it once for a certificate, which it stores in `data_dir`; the key's file or variable may then be removed."),
+                    path("data_dir", ".")
+                            .required()
+                            .doc(
+                                    "The folder for the sidecar's state, in which each sidecar has a folder named like its Director. Keep it over restarts and upgrades, as it holds the enrolment."),
+                    section("shutdown", Section.around(DRAIN_TIMEOUT))
+                            .in("drainTimeout")
+                            .doc("What the sidecar does on SIGTERM."),
+                    optionalSection("update", UpdateDriverSettings.KEYS)
+                            .doc(
+                                    "How the sidecar changes its Director's version in a rolling update. Without it, the Director cannot be updated."))
+            .check(SidecarSettings::check);
+
     public SidecarSettings {
         gateways = List.copyOf(gateways);
     }
 
     public static LoadedConfig<SidecarSettings> read(Path file) {
-        return ConfigReader.read(file, SidecarSettings::read);
-    }
-
-    static SidecarSettings read(ConfigSection section) {
-        section.integer("version", 1, 1);
-        var director = section.optional("director", NameSyntax.EXPECTED, NameSyntax::parse);
-        var managed = !section.containsKey("cluster");
-        var cluster = section.optionalSection("cluster", SidecarClusterSettings::read);
-        var probe = section.optionalSection("probe", ProbeSettings::read);
-        var version = section.section("version_of_director", DirectorVersionSettings::read);
-        var gateways = section.list("gateways", SidecarSettings::readGateway);
-        var key = section.oneTimeSecret("enrolment_key");
-        var dataDir = section.path("data_dir");
-        var drainTimeout = section.section("shutdown", SidecarSettings::readShutdown);
-        var update = section.optionalSection("update", UpdateDriverSettings::read);
-        section.rejectUnknownKeys();
-        checkGateways(section, gateways, managed, key != null);
-        if (managed) {
-            checkManaged(section, probe);
-        } else {
-            checkCluster(section, director, cluster, probe);
-        }
-        checkVersionSource(section, update, version.get());
-        return new SidecarSettings(
-                director, cluster, probe, version.get(), gateways, key, dataDir.get(), drainTimeout.get(), update);
+        return ConfigReader.read(file, KEYS::read);
     }
 
     public boolean managed() {
@@ -117,13 +153,6 @@ public record SidecarSettings(
         return ownDirector;
     }
 
-    private static GatewayAddress readGateway(ConfigSection section) {
-        var address = section.value("address", "host:port, as in gateway-1:8482", SidecarSettings::parseAddress);
-        var ca = section.file("ca_file");
-        section.rejectUnknownKeys();
-        return new GatewayAddress(address.get().host(), address.get().port(), ca.get());
-    }
-
     private static HostAndPort parseAddress(String text) {
         var address = TypedText.parseHostAndPort(text);
         if (address.port() == 0) {
@@ -132,21 +161,26 @@ public record SidecarSettings(
         return address;
     }
 
-    private static Duration readShutdown(ConfigSection section) {
-        var drainTimeout = section.duration("drain_timeout", Duration.ZERO, Duration.ZERO, Duration.ofHours(1));
-        section.rejectUnknownKeys();
-        return drainTimeout;
+    private void check(Values values) {
+        var section = values.source();
+        var managed = !section.containsKey("cluster");
+        checkGateways(section, managed);
+        if (managed) {
+            checkManaged(section);
+        } else {
+            checkCluster(section);
+        }
+        checkVersionSource(section, directorVersionSource);
     }
 
-    private static void checkGateways(
-            ConfigSection section, List<GatewayAddress> gateways, boolean managed, boolean hasKey) {
+    private void checkGateways(ConfigSection section, boolean managed) {
         if (gateways.size() > GATEWAYS_MAX) {
             section.addMistake("gateways", gateways.size() + " gateways (expected: at most " + GATEWAYS_MAX + ")");
         }
         if (managed && section.count("gateways") == 0) {
             section.addMistake("gateways", "missing (expected: at least one gateway, or a cluster)");
         }
-        if (hasKey && section.count("gateways") == 0) {
+        if (enrolmentKey != null && section.count("gateways") == 0) {
             section.addMistake(
                     "enrolment_key", "has no effect without gateways (expected: gateways, or no enrolment_key)");
         }
@@ -157,8 +191,7 @@ public record SidecarSettings(
                         section.addMistake("gateways", each.address() + " twice (expected: each gateway once)"));
     }
 
-    private static void checkVersionSource(
-            ConfigSection section, @Nullable UpdateDriverSettings update, DirectorVersionSettings version) {
+    private void checkVersionSource(ConfigSection section, DirectorVersionSettings version) {
         if (update instanceof UpdateDriverSettings.Command && !(version instanceof DirectorVersionSettings.Command)) {
             section.addMistake(
                     "version_of_director", "no command (expected: one, to verify what update.command has installed)");
@@ -170,7 +203,7 @@ public record SidecarSettings(
         }
     }
 
-    private static void checkManaged(ConfigSection section, @Nullable ProbeSettings probe) {
+    private void checkManaged(ConfigSection section) {
         if (probe != null && probe.service() != null) {
             section.addMistake(
                     "probe",
@@ -178,11 +211,7 @@ public record SidecarSettings(
         }
     }
 
-    private static void checkCluster(
-            ConfigSection section,
-            @Nullable String director,
-            @Nullable SidecarClusterSettings cluster,
-            @Nullable ProbeSettings probe) {
+    private void checkCluster(ConfigSection section) {
         if (!section.containsKey("probe")) {
             section.addMistake("probe", "missing (expected: the settings of the Director's health check)");
         }

@@ -1,6 +1,13 @@
 package dev.usher.membership.config;
 
-import dev.usher.foundation.configreader.ConfigSection;
+import static dev.usher.foundation.configreader.ConfigSection.COMMAND_EXPECTED;
+import static dev.usher.foundation.setting.Keys.choice;
+import static dev.usher.foundation.setting.Keys.duration;
+import static dev.usher.foundation.setting.Keys.path;
+import static dev.usher.membership.config.ArgumentPlaceholders.commandKey;
+
+import dev.usher.foundation.setting.Section;
+import dev.usher.foundation.setting.Values;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -9,8 +16,6 @@ import java.util.List;
 public sealed interface UpdateDriverSettings {
 
     /// A program of the operator installs the version and restarts the Director.
-    ///
-    /// @param rollback empty if `command` is also the way back
     record Command(List<String> command, List<String> rollback, Duration timeout) implements UpdateDriverSettings {
         public Command {
             command = List.copyOf(command);
@@ -37,40 +42,49 @@ public sealed interface UpdateDriverSettings {
         NEVER
     }
 
-    static UpdateDriverSettings read(ConfigSection section) {
-        var driver = section.choice("driver", Driver.COMMAND);
-        return switch (driver) {
-            case COMMAND -> readCommand(section);
-            case RELEASE_DIR -> readReleaseDirectory(section);
-        };
-    }
+    Section<Command> COMMAND_KEYS = Section.of(
+            Command.class,
+            commandKey("command")
+                    .required(COMMAND_EXPECTED)
+                    .check(UpdateDriverSettings::checkNamesVersion)
+                    .doc(
+                            "The program that installs `{version}`, restarts the Director and exits with 0. It runs again if the sidecar ends meanwhile. It needs `version_of_director.command`. No shell reads the arguments. In them, `{director}` stands for the Director's name."),
+            commandKey("rollback")
+                    .doc(
+                            "The program that goes back from `{version}` to `{previous_version}`. If it is empty, `command` runs with the old version as `{version}`. Its arguments are read like those of `command`."),
+            duration("timeout", "5m", "100ms", "1h")
+                    .doc(
+                            "How long the program may run. Then it and all that it started get SIGTERM, and SIGKILL 5 seconds later."));
 
-    private static Command readCommand(ConfigSection section) {
-        var command = readArguments(section, "command", true);
-        var rollback = readArguments(section, "rollback", false);
-        var timeout = section.duration("timeout", Duration.ofMinutes(5), Duration.ofMillis(100), Duration.ofHours(1));
-        section.rejectUnknownKeys();
+    Section<ReleaseDirectory> RELEASE_KEYS = Section.of(
+            ReleaseDirectory.class,
+            path("directory")
+                    .required()
+                    .doc(
+                            "The folder that has a folder for each version, and the symbolic link `current` to one of them. The Director's version is the name of its release's folder. Here and in `run`, `{director}` stands for the Director's name."),
+            commandKey("run")
+                    .required(COMMAND_EXPECTED)
+                    .doc(
+                            "The Director's program, which is started in the folder of its release and must stay in the foreground."),
+            duration("stop_timeout", "30s", "0s", "1h")
+                    .doc("How long the Director may take to end after SIGTERM, before it gets SIGKILL."),
+            choice("restart", Restart.ALWAYS)
+                    .doc(
+                            "With `always`, a Director that has ended is started again, after pauses of up to 30 seconds. With `never`, it is started only with the sidecar or by an update."));
+
+    Section<UpdateDriverSettings> KEYS = Section.selectedBy(
+                    UpdateDriverSettings.class,
+                    choice("driver", Driver.COMMAND)
+                            .doc(
+                                    "With `command`, a program of yours installs a version and restarts the Director. With `release_dir`, the sidecar runs the Director itself."),
+                    update -> update instanceof Command ? Driver.COMMAND : Driver.RELEASE_DIR)
+            .variant(Driver.COMMAND, COMMAND_KEYS)
+            .variant(Driver.RELEASE_DIR, RELEASE_KEYS);
+
+    private static void checkNamesVersion(List<String> command, Values values) {
         if (!command.isEmpty()
                 && command.stream().noneMatch(argument -> argument.contains(ArgumentPlaceholders.VERSION))) {
-            section.addMistake("command", command + " (expected: {version} in an argument)");
+            values.mistake("command", command + " (expected: {version} in an argument)");
         }
-        return new Command(command, rollback, timeout);
-    }
-
-    private static ReleaseDirectory readReleaseDirectory(ConfigSection section) {
-        var directory = section.path("directory");
-        var run = readArguments(section, "run", true);
-        var stopTimeout = section.duration("stop_timeout", Duration.ofSeconds(30), Duration.ZERO, Duration.ofHours(1));
-        var restart = section.choice("restart", Restart.ALWAYS);
-        section.rejectUnknownKeys();
-        return new ReleaseDirectory(directory.get(), run, stopTimeout, restart);
-    }
-
-    private static List<String> readArguments(ConfigSection section, String key, boolean required) {
-        var arguments = section.command(key, DirectorVersionSettings::argument);
-        if (required && section.count(key) == 0) {
-            section.addMistake(key, "missing (expected: a program and its arguments)");
-        }
-        return arguments;
     }
 }

@@ -328,6 +328,6 @@ class SidecarSettingsTest {
     }
 
     private static LoadedConfig<SidecarSettings> parse(Path folder, String text) {
-        return ConfigReader.parseYaml("sidecar.yaml", text, folder, _ -> null, SidecarSettings::read);
+        return ConfigReader.parseYaml("sidecar.yaml", text, folder, _ -> null, SidecarSettings.KEYS::read);
     }
 }
