@@ -147,7 +147,7 @@ class YamlNodeParserTest {
 
     private static List<String> command(String text) {
         return ConfigReader.parseYaml("a.yaml", text, Path.of(""), _ -> "/home/ada", section -> {
-                    var command = section.command("command", argument -> argument);
+                    var command = section.command("command");
                     section.rejectUnknownKeys();
                     return command;
                 })
