@@ -1,6 +1,9 @@
 package dev.usher.benchmarks.micro;
 
-import dev.usher.gateway.core.config.cluster.ClusterPolicies.BalancingPolicy;
+import dev.usher.gateway.core.config.cluster.BalancingPolicy;
+import dev.usher.gateway.core.config.cluster.BalancingSettings;
+import dev.usher.gateway.core.config.cluster.ClusterPolicies;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.config.cluster.HealthSettings;
 import dev.usher.gateway.core.config.cluster.RetrySettings;
 import dev.usher.gateway.core.exchange.HashKeys;
@@ -126,19 +129,19 @@ public class PickBenchmark {
         var directors = IntStream.range(0, DIRECTORS)
                 .mapToObj(index -> new Director(
                         name,
-                        new DirectorName("director-" + index),
-                        "127.0.0.1",
-                        Map.of(SERVICE, 8080),
+                        DirectorSettings.of(
+                                        new DirectorName("director-" + index), "127.0.0.1", 8081, Map.of(SERVICE, 8080))
+                                .withBalancing(withWeights ? 100 + 3 * index : 100, ""),
                         Eligibility.ELIGIBLE,
                         0,
-                        withWeights ? 100 + 3 * index : 100,
                         false))
                 .toList();
         var oneSecond = Duration.ofSeconds(1);
         var healthCheck = new HealthSettings(
                 HealthSettings.CheckKind.TCP, SERVICE, "/", oneSecond, oneSecond, Duration.ofSeconds(10), 2, 2);
-        var cluster = new Cluster(
-                name, true, directors, null, false, TokenDigestIndex.EMPTY, policy, healthCheck, RetrySettings.DEFAULT);
+        var balancing = BalancingSettings.KEYS.fixed("policy", policy).defaults();
+        var policies = new ClusterPolicies(balancing, healthCheck, RetrySettings.DEFAULT, Map.of(), null);
+        var cluster = new Cluster(name, true, directors, null, false, TokenDigestIndex.EMPTY, policies, Map.of());
         var directorStates = new DirectorStateRegistry();
         directors.forEach(director ->
                 directorStates.of(director).updateHealthCheckStatus(new HealthStatus(DirectorHealth.UP, "checked", 0)));

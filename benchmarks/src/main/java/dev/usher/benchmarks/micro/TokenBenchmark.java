@@ -1,8 +1,6 @@
 package dev.usher.benchmarks.micro;
 
-import dev.usher.gateway.core.config.cluster.ClusterPolicies.BalancingPolicy;
-import dev.usher.gateway.core.config.cluster.HealthSettings;
-import dev.usher.gateway.core.config.cluster.RetrySettings;
+import dev.usher.gateway.core.config.cluster.ClusterPolicies;
 import dev.usher.gateway.core.config.listener.ListenerSettings.TokenRequirement;
 import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.model.ClusterName;
@@ -20,7 +18,6 @@ import dev.usher.gateway.data.auth.TokenAuthenticationStage;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -117,19 +114,8 @@ public class TokenBenchmark {
     private static RoutedExchange exchangeFor(TokenDigestIndex tokens) {
         var name = new ClusterName("benchmark");
         var service = new ServiceName("http");
-        var oneSecond = Duration.ofSeconds(1);
-        var healthCheck = new HealthSettings(
-                HealthSettings.CheckKind.TCP, service, "/", oneSecond, oneSecond, Duration.ofSeconds(10), 2, 2);
-        var cluster = new Cluster(
-                name,
-                true,
-                List.of(),
-                null,
-                true,
-                tokens,
-                BalancingPolicy.LEAST_REQUESTS,
-                healthCheck,
-                RetrySettings.DEFAULT);
+
+        var cluster = new Cluster(name, true, List.of(), null, true, tokens, ClusterPolicies.DEFAULTS, Map.of());
         var listenerName = new ListenerName("agents");
         var listener = new ListenerPolicy(
                 listenerName, List.of(), null, IpAllowList.of(List.of()), TokenRequirement.AS_CLUSTER);

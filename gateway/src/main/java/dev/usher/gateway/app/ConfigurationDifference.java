@@ -144,7 +144,9 @@ record ConfigurationDifference(List<String> restartRequired, List<String> reload
                     .compare("directors", ClusterSettings::directors)
                     .compare("access", ClusterSettings::access)
                     .compare("balancing", each -> each.policies().balancing())
-                    .compare("balancing.rebalance", each -> each.policies().rebalance())
+                    .compare(
+                            "balancing.rebalance",
+                            each -> each.policies().balancing().rebalance())
                     .compare("health", each -> each.policies().health())
                     .compare("retry", each -> each.policies().retry())
                     .compare("services", each -> each.policies().services())

@@ -1,9 +1,10 @@
 package dev.usher.gateway.testkit;
 
 import dev.usher.foundation.address.HostAndPort;
-import dev.usher.gateway.core.config.cluster.ClusterPolicies;
+import dev.usher.gateway.core.config.cluster.BalancingPolicy;
 import dev.usher.gateway.core.config.cluster.HealthSettings;
 import dev.usher.gateway.core.config.cluster.RetrySettings;
+import dev.usher.gateway.core.config.cluster.SampleSettings;
 import dev.usher.gateway.core.config.listener.HttpListenerSettings;
 import dev.usher.gateway.core.config.listener.ListenerLimits;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
@@ -75,7 +76,15 @@ public final class SampleExchanges {
                 Duration.ofSeconds(10),
                 2,
                 2);
-        return new Cluster(new ClusterName(name), enabled, List.of(), allowList, tokensRequired, tokens, SampleSettings.policies(ClusterPolicies.BalancingPolicy.LEAST_REQUESTS, healthCheck, RetrySettings.DEFAULT), Map.of());
+        return new Cluster(
+                new ClusterName(name),
+                enabled,
+                List.of(),
+                allowList,
+                tokensRequired,
+                tokens,
+                SampleSettings.policies(BalancingPolicy.LEAST_REQUESTS, healthCheck, RetrySettings.DEFAULT),
+                Map.of());
     }
 
     /// Settings of a TLS listener that forwards no credentials, on a port that the system chooses.

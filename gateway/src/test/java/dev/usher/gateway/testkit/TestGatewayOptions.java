@@ -2,10 +2,11 @@ package dev.usher.gateway.testkit;
 
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.core.config.cluster.BalancingPolicy;
 import dev.usher.gateway.core.config.cluster.BalancingSettings;
-import dev.usher.gateway.core.config.cluster.ClusterPolicies.BalancingPolicy;
 import dev.usher.gateway.core.config.cluster.RebalanceSettings;
 import dev.usher.gateway.core.config.cluster.RetrySettings;
+import dev.usher.gateway.core.config.cluster.SampleSettings;
 import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.config.listener.HttpListenerSettings;
 import dev.usher.gateway.core.config.listener.HttpListenerSettings.ForwardedHeader;
@@ -81,7 +82,7 @@ public final class TestGatewayOptions {
     private ForwardedHeader forwardedHeader = ForwardedHeader.X_FORWARDED_FOR;
     private boolean forwardCredentials;
     private @Nullable ListenerSettings configured;
-    private BalancingSettings balancing = BalancingSettings.of(BalancingPolicy.ROUND_ROBIN);
+    private BalancingSettings balancing = SampleSettings.balancing(BalancingPolicy.ROUND_ROBIN);
     private RebalanceSettings rebalance = new RebalanceSettings(false, 100, Duration.ZERO, Duration.ZERO);
     private RetrySettings retries = RetrySettings.DEFAULT;
     private @Nullable IpAllowList clusterAllowList;
@@ -235,7 +236,7 @@ public final class TestGatewayOptions {
     }
 
     public TestGatewayOptions policy(BalancingPolicy balancingPolicy) {
-        balancing = BalancingSettings.of(balancingPolicy);
+        balancing = SampleSettings.balancing(balancingPolicy);
         return this;
     }
 
@@ -344,7 +345,15 @@ public final class TestGatewayOptions {
                         trustedProxies,
                         configured.tokenRequirement());
         var check = SampleClusters.healthCheck(Duration.ofMillis(500), Duration.ofMillis(400));
-        var cluster = new Cluster(SampleClusters.EU_WEST, true, directors, clusterAllowList, configured != null && !tokens.isEmpty(), TokenDigestIndex.of(tokens), SampleSettings.policies(balancing, rebalance, check, retries), Map.of(SampleClusters.HTTP, service));
+        var cluster = new Cluster(
+                SampleClusters.EU_WEST,
+                true,
+                directors,
+                clusterAllowList,
+                configured != null && !tokens.isEmpty(),
+                TokenDigestIndex.of(tokens),
+                SampleSettings.policies(balancing, rebalance, check, retries),
+                Map.of(SampleClusters.HTTP, service));
         return new ConfigurationSnapshot(
                 1, Map.of(listener, policyOfListener), Map.of(SampleClusters.EU_WEST, cluster));
     }

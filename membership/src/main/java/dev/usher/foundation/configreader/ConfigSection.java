@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -368,6 +369,15 @@ public final class ConfigSection {
         mistakes.add(
                 valuePosition(key),
                 references.isEmpty() ? problem : ConfigMistakeWording.withoutValue(problem, references));
+    }
+
+    /// Runs `check` on a section that was read before, to add mistakes that depend on keys outside it.
+    public void revisit(String key, Consumer<ConfigSection> check) {
+        section(key, child -> {
+            check.accept(child);
+            child.unknownKeysRejected = true;
+            return child;
+        });
     }
 
     /// Adds a warning about a value that is valid but dangerous.

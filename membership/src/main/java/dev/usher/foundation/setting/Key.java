@@ -4,6 +4,7 @@ import dev.usher.foundation.configreader.ConfigSection;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -26,6 +27,7 @@ public final class Key<T> {
         /// Without a valid value, the record is not built.
         ESSENTIAL,
         SECRET,
+        REMOVABLE,
         NEEDS_RESTART,
         ALWAYS_WRITTEN,
         MERGED
@@ -130,6 +132,11 @@ public final class Key<T> {
         return copy;
     }
 
+    /// Over a base value, `null` resets this key to its default. For other keys it counts as absent.
+    public Key<T> removable() {
+        return with(Trait.REMOVABLE);
+    }
+
     /// Differences pair the items of this list by their key `key`.
     public Key<T> itemsNamedBy(String key) {
         var copy = readBy(reader);
@@ -231,6 +238,11 @@ public final class Key<T> {
     T read(Values values, String key) {
         var value = reader.read(values, key);
         return value == null ? fallback : value;
+    }
+
+    /// The given value; `kept` if it is invalid.
+    Object readOr(Object kept, Values values) {
+        return Objects.requireNonNullElse(reader.read(values, name), kept);
     }
 
     /// The value as [#shape] describes it, that is before any [#map].

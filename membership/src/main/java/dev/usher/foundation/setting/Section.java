@@ -76,6 +76,13 @@ public final class Section<R> {
         return copy(List.copyOf(byName.values()));
     }
 
+    /// Without these keys, for reading over a base that has their values.
+    public Section<R> without(String... names) {
+        return copy(keys.stream()
+                .filter(key -> !List.of(names).contains(key.name()))
+                .toList());
+    }
+
     /// Gives a component that is no key its value.
     public Section<R> fixed(String component, @Nullable Object value) {
         return derive(component, _ -> value);
@@ -123,7 +130,7 @@ public final class Section<R> {
         return readOver(null, source, context);
     }
 
-    /// Like [#read], but an absent key keeps its value of `base`, and `null` resets it to its default.
+    /// Like [#read], but absent and invalid keys, and components without a key, keep their values of `base`.
     public R readOver(@Nullable R base, ConfigSection source, Object... context) {
         return readAll(new Values(source, true, context), base);
     }
@@ -180,14 +187,15 @@ public final class Section<R> {
     private @Nullable Object readKey(Key<?> key, Values values, @Nullable Object base) {
         var kept = base == null ? null : valueOf(key, base);
         boolean flat = key.shape() instanceof Shape.Flat;
-        if (kept != null && !flat && !values.source().containsKey(key.name())) {
-            return kept;
+        if (kept != null && !flat && !values.has(key.name())) {
+            boolean removed = key.is(Key.Trait.REMOVABLE) && values.source().containsKey(key.name());
+            return removed ? key.read(values, key.name()) : kept;
         }
         var shaped = key.shaped(kept);
-        if (shaped != null && (flat || (key.is(Key.Trait.MERGED) && values.has(key.name())))) {
+        if (shaped != null && (flat || key.is(Key.Trait.MERGED))) {
             values.mergedBases().put(key.name(), shaped);
         }
-        return key.read(values, key.name());
+        return kept == null ? key.read(values, key.name()) : key.readOr(kept, values);
     }
 
     private @Nullable R build(Values values, @Nullable Object base) {
@@ -196,10 +204,10 @@ public final class Section<R> {
             boolean sameVariant = base != null && selected.equals(valueOf(keys.getFirst(), base));
             return Objects.requireNonNull(variants.get(selected)).readKeys(values, sameVariant ? base : null);
         }
-        return builder == null ? type.build(component -> valueFor(component, values)) : builder.apply(values);
+        return builder == null ? type.build(component -> valueFor(component, values, base)) : builder.apply(values);
     }
 
-    private @Nullable Object valueFor(String component, Values values) {
+    private @Nullable Object valueFor(String component, Values values, @Nullable Object base) {
         var derivation = derived.get(component);
         if (derivation != null) {
             return derivation.apply(values);
@@ -208,6 +216,9 @@ public final class Section<R> {
             if (key.isHeldBy(component)) {
                 return values.find(key);
             }
+        }
+        if (base != null) {
+            return RecordAccess.get(Objects.requireNonNull(type.find(component::equals)), base);
         }
         throw new IllegalStateException(type + "." + component + " has no key (expected: Key.in or Section.derive)");
     }

@@ -52,7 +52,7 @@ final class ExportCommand extends ApiCommand {
                     : reader.named(kind, names).stream();
             manifest.put(
                     kind.plural(),
-                    new JsonArray(objects.map(object -> ResourceSettings.exported(kind, object))
+                    new JsonArray(objects.map(object -> ResourceSettings.portable(kind, object))
                             .toList()));
         }
         return print(manifest, JsonToYaml::convert);

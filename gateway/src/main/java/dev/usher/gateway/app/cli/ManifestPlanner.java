@@ -111,7 +111,7 @@ final class ManifestPlanner {
         for (var member : AdminApiClient.objects(body, "directors")) {
             var director = entries.get("director " + member.getValue("name"));
             if (director != null) {
-                ResourceSettings.pick(director.settings(), "address", "port", "services")
+                ResourceSettings.pick(director.settings(), ResourceSettings.INHERITED)
                         .getMap()
                         .forEach(member.getMap()::putIfAbsent);
                 var type = Objects.toString(body.getValue("type"), "self_managed");
@@ -147,6 +147,9 @@ final class ManifestPlanner {
                     "/name", entry.name() + " has expired (expected: a new name, or usher delete token first)"));
         }
         if (kind == ResourceKind.TOKEN || (kind == ResourceKind.DIRECTOR && current.getValue("cluster") != null)) {
+            if (kind == ResourceKind.DIRECTOR) {
+                before.mergeIn(ResourceSettings.pick(current, ResourceSettings.INHERITED));
+            }
             checkUnchanged(
                     entry, before.mergeIn(ResourceSettings.pick(current, "enabled")), current.getString("cluster"));
             return new PlannedChange(entry, current, null, List.of(), List.of());

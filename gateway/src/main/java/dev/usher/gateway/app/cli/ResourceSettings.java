@@ -1,19 +1,32 @@
 package dev.usher.gateway.app.cli;
 
 import dev.usher.foundation.configreader.YamlDocument;
+import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Section;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.gateway.control.store.DeviceRow;
+import dev.usher.gateway.control.token.AccessTokenRequestBody;
+import dev.usher.gateway.core.config.cluster.BalancingSettings;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ClusterTls;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
+import dev.usher.gateway.core.config.cluster.Since;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
 /// Separates what an operator can set from what the gateway reports, and merges concurrent changes of it.
 final class ResourceSettings {
+
+    /// The keys of a standalone Director that a new cluster takes from it.
+    static final Section<DirectorSettings> INHERITED = DirectorSettings.STANDALONE_KEYS.without("name", "enabled");
 
     private ResourceSettings() {}
 
@@ -21,26 +34,26 @@ final class ResourceSettings {
     static JsonObject of(ResourceKind kind, JsonObject object) {
         return switch (kind) {
             case DIRECTOR -> {
-                var director = pick(object, "name", "type", "address", "port", "services");
+                var director = pick(object, "name", "type").mergeIn(pick(object, INHERITED));
                 director.getMap()
                         .values()
                         .removeIf(value -> value == null || JsonObject.of().equals(value));
                 // A cluster enables and disables its Directors.
                 yield object.getValue("cluster") == null ? director.mergeIn(pick(object, "enabled")) : director;
             }
-            case CLUSTER ->
-                pick(object, "name", "type", "enabled", "port", "plaintext")
-                        .put("tls", pick(object.getJsonObject("tls"), "enabled", "certificate", "ca", "also_trusted"))
-                        .put(
-                                "directors",
-                                new JsonArray(AdminApiClient.objects(object, "directors").stream()
-                                        .map(director ->
-                                                pick(director, "name", "address", "port", "weight", "zone", "services"))
-                                        .toList()))
-                        .mergeIn(pick(object, "access", "balancing", "health", "retry", "services", "update"));
-            case DEVICE -> pick(object, "name", "type", "address", "cluster", "director");
+            case CLUSTER -> {
+                var directors = AdminApiClient.objects(object, "directors").stream()
+                        .map(director -> pick(director, DirectorSettings.KEYS));
+                yield pick(object, "name", "type", "enabled")
+                        .mergeIn(pick(object, ClusterSettings.API_KEYS))
+                        .put("tls", pick(object.getJsonObject("tls"), ClusterTls.API_KEYS))
+                        .put("directors", new JsonArray(directors.toList()));
+            }
+            case DEVICE -> pick(object, DeviceRow.KEYS);
             case TOKEN ->
-                pick(object, "name", "cluster", "listeners", "sources").put("expires", validity(object));
+                pick(object, "name", "cluster")
+                        .mergeIn(pick(object, AccessTokenRequestBody.KEYS))
+                        .put("expires", validity(object));
             case ACTIVITY, STATUS -> throw new IllegalArgumentException("kind: " + kind + " (expected: an object)");
         };
     }
@@ -60,6 +73,19 @@ final class ResourceSettings {
     static JsonObject exported(ResourceKind kind, JsonObject object) {
         return new JsonObject(
                 YamlDocument.escapeReferences(editable(kind, object).encode()));
+    }
+
+    /// The same without the defaults of newer keys, so that an older gateway accepts it too.
+    static JsonObject portable(ResourceKind kind, JsonObject object) {
+        var entry = exported(kind, object);
+        if (kind != ResourceKind.CLUSTER) {
+            return entry;
+        }
+        var values = Since.withoutNewDefaults(ClusterSettings.API_KEYS, entry.getMap(), Since.LAST_RELEASE);
+        if (values.get("balancing") instanceof Map<?, ?> balancing) {
+            values.put("balancing", Since.withoutNewDefaults(BalancingSettings.KEYS, balancing, Since.FIRST_RELEASE));
+        }
+        return new JsonObject(values);
     }
 
     /// JSON pointers to the values that `after` leaves out, and that the API would therefore keep.
@@ -127,6 +153,10 @@ final class ResourceSettings {
         AdminApiClient.objects(cluster, "directors")
                 .forEach(director -> byName.put(String.valueOf(director.getValue("name")), director));
         return byName;
+    }
+
+    static JsonObject pick(JsonObject object, Section<?> keys) {
+        return pick(object, keys.keys().stream().map(Key::name).toArray(String[]::new));
     }
 
     static JsonObject pick(JsonObject object, String... keys) {

@@ -1,39 +1,43 @@
 package dev.usher.gateway.control.api;
 
+import dev.usher.foundation.setting.Section;
+import dev.usher.foundation.setting.SettingsWriter;
 import dev.usher.gateway.control.cluster.DirectorInventory.InventoryCluster;
+import dev.usher.gateway.control.store.DirectorRow;
 import dev.usher.gateway.core.config.cluster.ClusterAccessSettings;
+import dev.usher.gateway.core.config.cluster.ClusterPolicies;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.ClusterTls;
-import dev.usher.gateway.core.net.IpRange;
-import io.vertx.core.json.JsonArray;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Renders the configuration of a cluster as JSON, in the form that the API accepts too; never with a
 /// private key.
 final class ClusterConfigurationJsonWriter {
 
+    private static final SettingsWriter WITH_NULLS = new SettingsWriter(true, true, false);
+
+    /// Without the keys that stand beside the cluster's status, and the policies, whose sections have no nulls.
+    private static final Section<ClusterSettings> KEYS =
+            ClusterSettings.API_KEYS.without("name", "type", "port", "enabled", "directors", "policies");
+
     private ClusterConfigurationJsonWriter() {}
 
     static JsonObject of(InventoryCluster cluster) {
         var settings = cluster.row().settings();
-        var json = new JsonObject().put("services", new JsonObject()).putNull("update");
-        settings.policies().sections().forEach((name, values) -> json.put(name, new JsonObject(values)));
-        var access = settings.access();
+        var json = new JsonObject();
+        ClusterPolicies.KEYS.keys().forEach(key -> json.putNull(key.name()));
+        SettingsWriter.IN_FORCE.write(ClusterPolicies.KEYS, settings.policies()).forEach(json::put);
+        WITH_NULLS.write(KEYS, settings).forEach(json::put);
         return json.put("tls", tls(settings.tls(), cluster.declared()))
-                .put("plaintext", settings.plaintextAccepted() ? "accepted" : null)
-                .put(
-                        "access",
-                        new JsonObject()
-                                .put("restriction", restriction(access.restriction()))
-                                .put(
-                                        "tokens",
-                                        new JsonObject()
-                                                .put("enabled", access.tokens().enabled())))
                 .put(
                         "created_at",
                         cluster.declared()
@@ -42,22 +46,26 @@ final class ClusterConfigurationJsonWriter {
     }
 
     static JsonObject restriction(ClusterAccessSettings.Restriction restriction) {
-        return new JsonObject()
-                .put("enabled", restriction.enabled())
-                .put(
-                        "sources",
-                        new JsonArray(restriction.sources().stream()
-                                .map(IpRange::text)
-                                .toList()));
+        return new JsonObject(WITH_NULLS.write(ClusterAccessSettings.Restriction.KEYS, restriction));
+    }
+
+    /// Each key of a Director in a cluster, with the value in force.
+    static Map<String, @Nullable Object> director(DirectorSettings settings) {
+        return WITH_NULLS.write(DirectorSettings.KEYS, settings);
+    }
+
+    /// The same keys for a standalone Director; those that it cannot have are null.
+    static Map<String, @Nullable Object> standalone(DirectorRow row) {
+        var own = WITH_NULLS.write(DirectorSettings.STANDALONE_KEYS, row.settings());
+        var values = new LinkedHashMap<String, @Nullable Object>();
+        DirectorSettings.KEYS.keys().forEach(key -> values.put(key.name(), own.get(key.name())));
+        return values;
     }
 
     /// Certificates of a declared cluster are not shown: they stay in their files.
     private static JsonObject tls(ClusterTls tls, boolean declared) {
-        return new JsonObject()
+        return new JsonObject(WITH_NULLS.write(ClusterTls.API_KEYS, declared ? ClusterTls.OFF : tls))
                 .put("enabled", tls.enabled())
-                .put("certificate", declared ? null : ClusterTls.nullIfEmpty(tls.certificate()))
-                .put("ca", declared ? null : ClusterTls.nullIfEmpty(tls.authorityCertificate()))
-                .put("also_trusted", declared ? null : ClusterTls.nullIfEmpty(tls.otherTrustedCertificates()))
                 .put("not_after", notAfter(tls.certificate()))
                 .put(
                         "private_key_set",

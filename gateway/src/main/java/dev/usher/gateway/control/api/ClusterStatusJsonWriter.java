@@ -7,7 +7,6 @@ import dev.usher.gateway.control.cluster.DirectorWithCurrentState;
 import dev.usher.gateway.control.cluster.rules.ValidationContext;
 import dev.usher.gateway.control.condition.Condition;
 import dev.usher.gateway.control.condition.InventoryConditions;
-import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.core.status.DirectorRosterEntry;
 import dev.usher.gateway.core.status.DirectorRotationStatus;
@@ -16,9 +15,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Renders clusters and Directors with their current status as JSON.
@@ -117,13 +114,7 @@ final class ClusterStatusJsonWriter {
     private JsonObject standalone(InventoryDirector director) {
         var row = Objects.requireNonNull(director.row());
         var report = director.sidecarReport();
-        return new JsonObject()
-                .put("name", row.name().value())
-                .put("address", row.address().isEmpty() ? null : row.address())
-                .put("port", row.port() == 0 ? null : row.port())
-                .putNull("weight")
-                .putNull("zone")
-                .put("services", services(row.services()))
+        return new JsonObject(ClusterConfigurationJsonWriter.standalone(row))
                 .put("connection", director.connected() ? "connected" : "not_connected")
                 .put("state", state(director))
                 .put("condition", condition(conditions.of(row.name())))
@@ -160,13 +151,7 @@ final class ClusterStatusJsonWriter {
         var spec = view.settings();
         var rosterEntry = view.rosterEntry();
         var drain = view.drain();
-        return new JsonObject()
-                .put("name", spec.name().value())
-                .put("address", spec.address())
-                .put("port", spec.coordinationPort())
-                .put("weight", spec.weight())
-                .put("zone", spec.zone().isEmpty() ? null : spec.zone())
-                .put("services", services(spec.services()))
+        return new JsonObject(ClusterConfigurationJsonWriter.director(spec))
                 .put("connection", view.connected() ? "connected" : "not_connected")
                 .put("state", statuses.state(view))
                 .put("condition", condition(conditions.of(spec.name())))
@@ -182,12 +167,6 @@ final class ClusterStatusJsonWriter {
                 .put("health", health(statuses.status(spec.name())))
                 .put("rotation", rotation(statuses.status(spec.name())))
                 .put("sidecar", sidecar(view, rosterEntry));
-    }
-
-    private static JsonObject services(Map<ServiceName, Integer> ports) {
-        var services = new JsonObject();
-        new TreeMap<>(ports).forEach((service, port) -> services.put(service.value(), port));
-        return services;
     }
 
     static JsonObject configuration(ConfigurationLoadStatus loadStatus) {

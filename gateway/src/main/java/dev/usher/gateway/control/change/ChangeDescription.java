@@ -31,7 +31,7 @@ public final class ChangeDescription {
     }
 
     /// Adds which items were added to a list (`+`) and removed from it (`-`).
-    public ChangeDescription addListChange(String field, List<String> from, List<String> to) {
+    public ChangeDescription addListChange(String field, List<?> from, List<?> to) {
         var changes = new ArrayList<String>();
         to.stream().filter(item -> !from.contains(item)).forEach(item -> changes.add("+" + item));
         from.stream().filter(item -> !to.contains(item)).forEach(item -> changes.add("-" + item));

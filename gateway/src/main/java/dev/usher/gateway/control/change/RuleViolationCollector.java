@@ -1,11 +1,15 @@
 package dev.usher.gateway.control.change;
 
 import dev.usher.foundation.configreader.ConfigMistake;
+import dev.usher.foundation.configreader.ConfigReader;
+import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.foundation.configreader.ParsedJsonBody;
 import dev.usher.gateway.control.change.RuleViolation.Code;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Collects all errors and warnings about one requested change. *Confined to one thread.*
 public final class RuleViolationCollector {
@@ -24,12 +28,24 @@ public final class RuleViolationCollector {
         errors.add(new RuleViolation(pointer(path), code, detail));
     }
 
+    /// Adds an error whose detail is `problem` after its path.
+    public void addAt(String path, Code code, String problem) {
+        add(path, code, path + ": " + problem);
+    }
+
     public void addAll(List<RuleViolation> violations) {
         errors.addAll(violations);
     }
 
     public void addWarning(String path, Code code, String detail) {
         warnings.add(new RuleViolation(pointer(path), code, detail));
+    }
+
+    /// Reads a JSON request body, and adds its mistakes; null if they leave no value.
+    public <T> @Nullable T read(String json, Function<ConfigSection, T> reader) {
+        var body = ConfigReader.parseJson(json, reader);
+        addMistakes(body);
+        return body.value();
     }
 
     /// Adds the mistakes found while reading a JSON request body.

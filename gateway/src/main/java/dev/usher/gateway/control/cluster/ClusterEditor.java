@@ -1,6 +1,5 @@
 package dev.usher.gateway.control.cluster;
 
-import dev.usher.foundation.configreader.ConfigReader;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.change.ChangeDescription;
@@ -9,6 +8,7 @@ import dev.usher.gateway.control.change.ChangeResult;
 import dev.usher.gateway.control.change.RuleViolation;
 import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolationCollector;
+import dev.usher.gateway.control.cluster.rules.ClusterRequestBody;
 import dev.usher.gateway.control.cluster.rules.ClusterRules;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.control.cluster.rules.OlderGatewayRule;
@@ -22,9 +22,8 @@ import dev.usher.gateway.control.store.RowNotUnderstoodException;
 import dev.usher.gateway.control.store.RunningGateway;
 import dev.usher.gateway.control.store.SecretEncryptor;
 import dev.usher.gateway.control.store.Store;
-import dev.usher.gateway.core.config.ClusterRequestBody;
+import dev.usher.gateway.core.config.cluster.ClusterAccessSettings;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
-import dev.usher.gateway.core.config.cluster.ClusterTls;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
@@ -71,18 +70,15 @@ public final class ClusterEditor {
         long now = ticker.epochMillis();
         return ChangePlan.execute(store, dryRun, records -> {
             var violations = new RuleViolationCollector();
-            var parsed = ConfigReader.parseJson(json, ClusterRequestBody::create);
-            violations.addMistakes(parsed);
-            var body = parsed.value();
+            var context = validationContext(records);
+            var body = violations.read(json, section -> ClusterRequestBody.create(section, context::director));
             if (body == null) {
                 return ChangePlan.rejected(violations.errors());
             }
-            var tls =
-                    tlsValidator.validate(body.name(), ClusterRules.type(body), ClusterTls.OFF, body.tls(), violations);
-            var context = validationContext(records);
+            var tls = tlsValidator.validate(body, body.settings().type(), violations);
             var row = ClusterRules.create(context, body, tls, now, violations);
             if (row != null) {
-                OlderGatewayRule.check(records.runningGateways(), null, row.settings(), violations);
+                OlderGatewayRule.check(records.runningGateways(), ClusterSettings.BLANK, row.settings(), violations);
             }
             return row == null || !violations.hasNoErrors()
                     ? ChangePlan.rejected(violations.errors())
@@ -118,14 +114,11 @@ public final class ClusterEditor {
         return change(name, expectedRevision, dryRun, (context, row, gateways) -> {
             var violations = new RuleViolationCollector();
             var settings = row.settings();
-            var parsed =
-                    ConfigReader.parseJson(json, section -> ClusterRequestBody.update(section, settings.policies()));
-            violations.addMistakes(parsed);
-            var body = parsed.value();
+            var body = violations.read(json, section -> ClusterRequestBody.update(section, settings));
             if (body == null) {
                 return ChangePlan.rejected(violations.errors());
             }
-            var tls = tlsValidator.validate(row.name(), settings.type(), settings.tls(), body.tls(), violations);
+            var tls = tlsValidator.validate(body, settings.type(), violations);
             var directors = ClusterRules.directorsToEnable(context, row, body, violations);
             var after = ClusterRules.update(context, row, body, tls, violations);
             if (after != null) {
@@ -142,10 +135,10 @@ public final class ClusterEditor {
             ChangeAuthor author, ClusterName name, @Nullable Long expectedRevision, String json, boolean dryRun) {
         return change(name, expectedRevision, dryRun, (_, row, gateways) -> {
             var violations = new RuleViolationCollector();
-            var parsed = ConfigReader.parseJson(json, ClusterRequestBody.Restriction::read);
-            violations.addMistakes(parsed);
+            var before = row.settings().access().restriction();
+            var body =
+                    violations.read(json, section -> ClusterAccessSettings.Restriction.KEYS.readOver(before, section));
             OlderGatewayRule.check(gateways, row.settings(), row.settings(), violations);
-            var body = parsed.value();
             return body == null || !violations.hasNoErrors()
                     ? ChangePlan.rejected(violations.errors())
                     : updatePlan(

@@ -3,8 +3,8 @@ package dev.usher.gateway.control.cluster;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolationCollector;
+import dev.usher.gateway.control.cluster.rules.ClusterRequestBody;
 import dev.usher.gateway.control.store.SecretEncryptor;
-import dev.usher.gateway.core.config.ClusterRequestBody;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.ClusterTls;
 import dev.usher.gateway.core.model.ClusterName;
@@ -36,50 +36,36 @@ public final class ClusterTlsValidator {
         return "cluster/" + cluster + "/private_key";
     }
 
-    /// The settings `before` with the changes of `body`; to be used only if no violation was added.
-    ///
-    /// @param cluster null if its name is invalid
-    ClusterTls validate(
-            @Nullable ClusterName cluster,
-            ManagementMode type,
-            ClusterTls before,
-            ClusterRequestBody.@Nullable Tls body,
-            RuleViolationCollector violations) {
-        if (body == null) {
-            return before;
+    /// The requested settings with their key encrypted; to be used only if no violation was added.
+    ClusterTls validate(ClusterRequestBody body, ManagementMode type, RuleViolationCollector violations) {
+        var tls = body.settings().tls();
+        if (!body.tlsGiven()) {
+            return tls;
         }
-        boolean enabled = Objects.requireNonNullElse(body.enabled(), before.enabled());
         if (type == ManagementMode.MANAGED) {
-            rejectIfGiven("certificate", body.certificate(), violations);
-            rejectIfGiven("private_key", body.privateKey(), violations);
-            rejectIfGiven("ca", ClusterTls.nullIfEmpty(body.certificateAuthority()), violations);
-            rejectIfGiven("also_trusted", ClusterTls.nullIfEmpty(body.alsoTrusted()), violations);
-            return enabled ? ClusterTls.ISSUED : ClusterTls.OFF;
+            ClusterTls.API_KEYS.without("enabled").entries(tls).forEach((name, entry) -> {
+                if (entry.key().shaped(entry.value()) != null) {
+                    violations.addAt("tls." + name, Code.CERTIFICATE_REFUSED, ClusterTls.NOT_WITH_MANAGED);
+                }
+            });
+            return tls.enabled() ? ClusterTls.ISSUED : ClusterTls.OFF;
         }
-        var certificate = Objects.requireNonNullElse(body.certificate(), before.certificate());
-        var authority = Objects.requireNonNullElse(body.certificateAuthority(), before.authorityCertificate());
-        var oldKey = before.storedKey().isEmpty() || cluster == null ? "" : decrypt(cluster, before.storedKey());
-        var key = body.privateKey() == null ? oldKey : body.privateKey().reveal();
-        var alsoTrusted = Objects.requireNonNullElse(body.alsoTrusted(), before.otherTrustedCertificates());
-        checkCertificates(enabled, certificate, key, authority, alsoTrusted, violations);
+        var cluster = body.name();
+        var oldKey = tls.storedKey().isEmpty() || cluster == null ? "" : decrypt(encryptor, cluster, tls.storedKey());
+        var key = tls.declaredKey() == null ? oldKey : tls.declaredKey().reveal();
+        checkCertificates(tls, key, violations);
         return new ClusterTls(
-                enabled,
-                certificate,
-                authority,
+                tls.enabled(),
+                tls.certificate(),
+                tls.authorityCertificate(),
                 null,
-                key.equals(oldKey) || cluster == null ? before.storedKey() : encrypt(cluster, key),
-                alsoTrusted);
+                key.equals(oldKey) || cluster == null ? tls.storedKey() : encrypt(cluster, key),
+                tls.otherTrustedCertificates());
     }
 
-    private void checkCertificates(
-            boolean enabled,
-            String certificate,
-            String key,
-            String authority,
-            String alsoTrusted,
-            RuleViolationCollector violations) {
-        boolean anyGiven = !certificate.isEmpty() || !key.isEmpty() || !authority.isEmpty() || !alsoTrusted.isEmpty();
-        if (!enabled && !anyGiven) {
+    private void checkCertificates(ClusterTls tls, String key, RuleViolationCollector violations) {
+        var certificate = tls.certificate();
+        if (tls.equals(ClusterTls.OFF)) {
             return;
         }
         if (certificate.isEmpty()) {
@@ -89,27 +75,16 @@ public final class ClusterTlsValidator {
             addMissing("private_key", violations);
         }
         if (!certificate.isEmpty() && !key.isEmpty()) {
-            MeshPem.read(certificate, key, ClusterTls.nullIfEmpty(authority), ticker)
-                    .withAlsoTrusted(ClusterTls.nullIfEmpty(alsoTrusted))
+            MeshPem.read(certificate, key, ClusterTls.nullIfEmpty(tls.authorityCertificate()), ticker)
+                    .withAlsoTrusted(ClusterTls.nullIfEmpty(tls.otherTrustedCertificates()))
                     .mistakes()
-                    .forEach(mistake -> violations.add(
-                            "tls." + mistake.key(),
-                            Code.CERTIFICATE_REFUSED,
-                            "tls." + mistake.key() + ": " + mistake.problem()));
+                    .forEach(mistake ->
+                            violations.addAt("tls." + mistake.key(), Code.CERTIFICATE_REFUSED, mistake.problem()));
         }
     }
 
     private static void addMissing(String key, RuleViolationCollector violations) {
         violations.add("tls." + key, Code.MISSING, "tls." + key + ": missing (expected: " + EXPECTED_PEM + ")");
-    }
-
-    private static void rejectIfGiven(String key, @Nullable Object given, RuleViolationCollector violations) {
-        if (given != null) {
-            violations.add(
-                    "tls." + key,
-                    Code.CERTIFICATE_REFUSED,
-                    "tls." + key + ": given (expected: none with type: managed, whose certificates the gateway makes)");
-        }
     }
 
     private EncryptedSecret encrypt(ClusterName cluster, String key) {
@@ -130,10 +105,6 @@ public final class ClusterTlsValidator {
                 tls.declaredKey() != null
                         ? tls.declaredKey().reveal()
                         : decrypt(Objects.requireNonNull(encryptor), cluster.name(), tls.storedKey()));
-    }
-
-    private String decrypt(ClusterName cluster, EncryptedSecret encrypted) {
-        return decrypt(encryptor, cluster, encrypted);
     }
 
     private static String decrypt(SecretEncryptor encryptor, ClusterName cluster, EncryptedSecret encrypted) {

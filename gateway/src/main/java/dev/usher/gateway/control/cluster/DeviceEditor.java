@@ -1,6 +1,5 @@
 package dev.usher.gateway.control.cluster;
 
-import dev.usher.foundation.configreader.ConfigReader;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.change.ChangeDescription;
@@ -13,7 +12,6 @@ import dev.usher.gateway.control.cluster.rules.ValidationContext;
 import dev.usher.gateway.control.store.DeviceRow;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.Store;
-import dev.usher.gateway.core.config.DeviceRequestBody;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -39,10 +37,7 @@ public final class DeviceEditor {
         long now = ticker.epochMillis();
         return ChangePlan.execute(store, dryRun, records -> {
             var violations = new RuleViolationCollector();
-            var parsed = ConfigReader.parseJson(json, DeviceRequestBody::create);
-            violations.addMistakes(parsed);
-            var body = parsed.value();
-            var row = body == null ? null : DeviceRules.create(validationContext(records), body, now, violations);
+            var row = DeviceRules.create(validationContext(records), json, now, violations);
             if (row == null) {
                 return ChangePlan.rejected(violations.errors());
             }
@@ -76,10 +71,7 @@ public final class DeviceEditor {
     private static ChangePlan<DeviceRow> updatePlan(
             ValidationContext context, ChangeAuthor author, DeviceRow before, String json) {
         var violations = new RuleViolationCollector();
-        var parsed = ConfigReader.parseJson(json, DeviceRequestBody::update);
-        violations.addMistakes(parsed);
-        var body = parsed.value();
-        var row = body == null ? null : DeviceRules.update(context, before, body, violations);
+        var row = DeviceRules.update(context, before, json, violations);
         if (row == null) {
             return ChangePlan.rejected(violations.errors());
         }
@@ -87,14 +79,7 @@ public final class DeviceEditor {
         if (description.isEmpty()) {
             return ChangePlan.unchanged(before, List.of());
         }
-        var after = new DeviceRow(
-                row.name(),
-                row.type(),
-                row.address(),
-                row.director(),
-                row.cluster(),
-                before.revision() + 1,
-                row.createdEpochMillis());
+        var after = row.nextRevision();
         return ChangePlan.changed(
                 after,
                 List.of(),

@@ -1,6 +1,5 @@
 package dev.usher.gateway.control.cluster;
 
-import dev.usher.foundation.configreader.ConfigReader;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.change.ChangePlan;
@@ -8,12 +7,13 @@ import dev.usher.gateway.control.change.ChangeResult;
 import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.control.cluster.rules.DirectorRules;
+import dev.usher.gateway.control.cluster.rules.OlderGatewayRule;
 import dev.usher.gateway.control.cluster.rules.ValidationContext;
 import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows;
 import dev.usher.gateway.control.store.DirectorRow;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.Store;
-import dev.usher.gateway.core.config.DirectorRequestBody;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.EnrolmentKeyGenerator;
 import java.util.List;
@@ -68,11 +68,12 @@ public final class DirectorEditor {
         long now = ticker.epochMillis();
         return ChangePlan.execute(store, dryRun, records -> {
             var violations = new RuleViolationCollector();
-            var parsed = ConfigReader.parseJson(json, DirectorRequestBody::create);
-            violations.addMistakes(parsed);
-            var body = parsed.value();
-            var row = body == null ? null : DirectorRules.create(validationContext(records), body, now, violations);
-            if (row == null) {
+            var row = DirectorRules.create(validationContext(records), json, now, violations);
+            if (row != null) {
+                OlderGatewayRule.check(
+                        records.runningGateways(), DirectorSettings.blank(row.name()), row.settings(), violations);
+            }
+            if (row == null || !violations.hasNoErrors()) {
                 return ChangePlan.rejected(violations.errors());
             }
             var description = "type: " + row.type().label() + (row.enabled() ? "" : "; disabled");
@@ -124,13 +125,13 @@ public final class DirectorEditor {
     /// @param expectedRevision the revision that the caller has seen; null for any
     public CompletableFuture<ChangeResult<DirectorRow>> update(
             ChangeAuthor author, DirectorName name, @Nullable Long expectedRevision, String json, boolean dryRun) {
-        return change(name, expectedRevision, dryRun, (context, row) -> {
+        return change(name, expectedRevision, dryRun, (context, row, records) -> {
             var violations = new RuleViolationCollector();
-            var parsed = ConfigReader.parseJson(json, DirectorRequestBody::update);
-            violations.addMistakes(parsed);
-            var body = parsed.value();
-            var after = body == null ? null : DirectorRules.update(context, row, body, violations);
-            return after == null
+            var after = DirectorRules.update(context, row, json, violations);
+            if (after != null) {
+                OlderGatewayRule.check(records.runningGateways(), row.settings(), after.settings(), violations);
+            }
+            return after == null || !violations.hasNoErrors()
                     ? ChangePlan.rejected(violations.errors())
                     : updatePlan(author, "UpdatedDirector", row, after);
         });
@@ -142,7 +143,7 @@ public final class DirectorEditor {
                 name,
                 expectedRevision,
                 dryRun,
-                (context, row) -> setEnabledPlan(context, author, "EnabledDirector", row, true));
+                (context, row, _) -> setEnabledPlan(context, author, "EnabledDirector", row, true));
     }
 
     public CompletableFuture<ChangeResult<DirectorRow>> disable(
@@ -151,12 +152,12 @@ public final class DirectorEditor {
                 name,
                 expectedRevision,
                 dryRun,
-                (context, row) -> setEnabledPlan(context, author, "DisabledDirector", row, false));
+                (context, row, _) -> setEnabledPlan(context, author, "DisabledDirector", row, false));
     }
 
     public CompletableFuture<ChangeResult<DirectorRow>> delete(
             ChangeAuthor author, DirectorName name, @Nullable Long expectedRevision, boolean dryRun) {
-        return change(name, expectedRevision, dryRun, (context, row) -> {
+        return change(name, expectedRevision, dryRun, (context, row, _) -> {
             var violations = DirectorRules.checkDelete(context, name);
             return violations.isEmpty()
                     ? ChangePlan.changed(
@@ -196,7 +197,7 @@ public final class DirectorEditor {
     }
 
     private interface Change {
-        ChangePlan<DirectorRow> plan(ValidationContext context, DirectorRow row);
+        ChangePlan<DirectorRow> plan(ValidationContext context, DirectorRow row, ReadTransaction records);
     }
 
     private CompletableFuture<ChangeResult<DirectorRow>> change(
@@ -210,7 +211,7 @@ public final class DirectorEditor {
             }
             return expectedRevision != null && expectedRevision != row.revision()
                     ? ChangePlan.stale(row.revision())
-                    : change.plan(context, row);
+                    : change.plan(context, row, records);
         };
         return ChangePlan.execute(store, dryRun, decide);
     }

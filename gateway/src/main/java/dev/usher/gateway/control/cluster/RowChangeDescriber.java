@@ -1,141 +1,77 @@
 package dev.usher.gateway.control.cluster;
 
+import dev.usher.foundation.setting.Difference;
+import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Keys;
+import dev.usher.foundation.setting.Section;
 import dev.usher.gateway.control.change.ChangeDescription;
 import dev.usher.gateway.control.store.DeviceRow;
 import dev.usher.gateway.control.store.DirectorRow;
-import dev.usher.gateway.core.config.cluster.ClusterAccessSettings;
+import dev.usher.gateway.core.config.cluster.ClusterPolicies;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ClusterTls;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
-import dev.usher.gateway.core.net.IpRange;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Describes what changed between two versions of a row, for the activity log.
 final class RowChangeDescriber {
 
+    /// The log shows all ports of a Director as one value.
+    private static final Key<Map<?, ?>> PORTS =
+            Keys.value("services", "", _ -> Map.of(), ports -> ports.isEmpty() ? "" : new TreeMap<>(ports).toString());
+
+    private static final Section<ClusterSettings> CLUSTER = ClusterSettings.API_KEYS
+            .without("policies")
+            .with(
+                    Keys.section("tls", ClusterTls.API_KEYS.getter("private_key", ClusterTls::storedKey)),
+                    Keys.list("directors", DirectorSettings.KEYS.with(PORTS)).itemsNamedBy("name"));
+
     private RowChangeDescriber() {}
 
     static ChangeDescription between(DirectorRow from, DirectorRow to) {
-        return new ChangeDescription()
-                .addChange("address", from.address(), to.address())
-                .addChange("port", nullIfZero(from.port()), nullIfZero(to.port()))
-                .addChange("services", sortedText(from.services()), sortedText(to.services()))
-                .addChange("enabled", from.enabled(), to.enabled());
-    }
-
-    private static void addCertificateChange(String key, String from, String to, ChangeDescription description) {
-        if (!from.equals(to)) {
-            description.addText(key + ": " + (to.isEmpty() ? "removed" : "replaced"));
-        }
+        return describe(
+                Difference.between(DirectorSettings.STANDALONE_KEYS.with(PORTS), from.settings(), to.settings()));
     }
 
     static ChangeDescription between(ClusterSettings from, ClusterSettings to) {
-        var oldTls = from.tls();
-        var newTls = to.tls();
-        var description = new ChangeDescription()
-                .addChange("port", from.coordinationPort(), to.coordinationPort())
-                .addChange("plaintext", plaintextText(from), plaintextText(to))
-                .addChange("tls.enabled", oldTls.enabled(), newTls.enabled());
-        addCertificateChange("tls.certificate", oldTls.certificate(), newTls.certificate(), description);
-        addCertificateChange("tls.ca", oldTls.authorityCertificate(), newTls.authorityCertificate(), description);
-        addCertificateChange(
-                "tls.also_trusted", oldTls.otherTrustedCertificates(), newTls.otherTrustedCertificates(), description);
-        description.addSecretChange("tls.private_key", !oldTls.storedKey().equals(newTls.storedKey()));
-        addDirectorChanges(from.directors(), to.directors(), description);
-        var before = from.access();
-        var after = to.access();
-        description
-                .addChange(
-                        "access.restriction.enabled",
-                        before.restriction().enabled(),
-                        after.restriction().enabled())
-                .addListChange(
-                        "access.restriction.sources", sources(before.restriction()), sources(after.restriction()))
-                .addChange(
-                        "access.tokens.enabled",
-                        before.tokens().enabled(),
-                        after.tokens().enabled());
-        addPolicyChanges(policyValues(from), policyValues(to), description);
-        return description.addChange("enabled", from.enabled(), to.enabled());
-    }
-
-    private static List<String> sources(ClusterAccessSettings.Restriction restriction) {
-        return restriction.sources().stream().map(IpRange::text).toList();
+        var differences = new ArrayList<>(Difference.between(CLUSTER, from, to));
+        Difference.between(ClusterPolicies.KEYS, from.policies(), to.policies()).stream()
+                .sorted(Comparator.comparing(Difference::key))
+                .forEach(differences::add);
+        return describe(differences);
     }
 
     static ChangeDescription between(DeviceRow from, DeviceRow to) {
-        return new ChangeDescription()
-                .addChange("type", from.type(), to.type())
-                .addChange("address", from.address(), to.address())
-                .addChange("director", from.director(), to.director())
-                .addChange("cluster", from.cluster(), to.cluster());
+        return describe(Difference.between(DeviceRow.KEYS, from, to));
     }
 
-    private static void addDirectorChanges(
-            List<DirectorSettings> from, List<DirectorSettings> to, ChangeDescription description) {
-        for (int i = 0; i < from.size(); i++) {
-            var before = from.get(i);
-            var after = to.get(i);
-            var key = "directors." + before.name();
-            description
-                    .addChange(key + ".address", before.address(), after.address())
-                    .addChange(key + ".port", before.coordinationPort(), after.coordinationPort())
-                    .addChange(key + ".weight", before.weight(), after.weight())
-                    .addChange(key + ".zone", before.zone(), after.zone())
-                    .addChange(key + ".services", sortedText(before.services()), sortedText(after.services()));
+    private static ChangeDescription describe(List<Difference> differences) {
+        var description = new ChangeDescription();
+        for (var difference : differences) {
+            description.addSecretChange(difference.key(), difference.secret());
+            add(difference.key(), difference.before(), difference.after(), description);
         }
+        return description;
     }
 
-    private static void addPolicyChanges(
-            Map<String, Object> from, Map<String, Object> to, ChangeDescription description) {
-        var keys = new TreeSet<>(from.keySet());
-        keys.addAll(to.keySet());
-        for (var key : keys) {
-            if (key.endsWith(".tls.ca")) {
-                addCertificateChange(
-                        key,
-                        from.getOrDefault(key, "").toString(),
-                        to.getOrDefault(key, "").toString(),
-                        description);
-            } else {
-                description.addChange(key, from.get(key), to.get(key));
-            }
+    /// A section that was added or removed is shown key by key, and certificates are not shown.
+    private static void add(String key, @Nullable Object from, @Nullable Object to, ChangeDescription description) {
+        if (from == null && to instanceof Map<?, ?> added) {
+            new TreeMap<>(added).forEach((name, value) -> add(key + "." + name, null, value, description));
+        } else if (to == null && from instanceof Map<?, ?> removed) {
+            new TreeMap<>(removed).forEach((name, value) -> add(key + "." + name, value, null, description));
+        } else if (from instanceof List<?> before && to instanceof List<?> after) {
+            description.addListChange(key, before, after);
+        } else if (Stream.of(from, to).anyMatch(value -> value instanceof String text && text.contains("-----BEGIN"))) {
+            description.addText(key + ": " + (to == null ? "removed" : "replaced"));
+        } else {
+            description.addChange(key, from, to);
         }
-    }
-
-    /// Each value by its key path, as in `health.path`.
-    private static Map<String, Object> policyValues(ClusterSettings settings) {
-        var values = new LinkedHashMap<String, Object>();
-        addValues("", settings.policies().sections(), values);
-        return values;
-    }
-
-    private static void addValues(String parentPath, Map<?, ?> section, Map<String, Object> values) {
-        section.forEach((key, value) -> {
-            var path = parentPath + key;
-            if (value instanceof Map<?, ?> child) {
-                addValues(path + ".", child, values);
-            } else {
-                values.put(path, value);
-            }
-        });
-    }
-
-    private static String plaintextText(ClusterSettings settings) {
-        return settings.plaintextAccepted() ? "accepted" : "";
-    }
-
-    private static @Nullable Integer nullIfZero(int port) {
-        return port == 0 ? null : port;
-    }
-
-    private static String sortedText(Map<?, ?> services) {
-        var sorted = new TreeMap<String, Object>();
-        services.forEach((name, port) -> sorted.put(name.toString(), port));
-        return sorted.isEmpty() ? "" : sorted.toString();
     }
 }

@@ -1,6 +1,5 @@
 package dev.usher.gateway.control.rollout;
 
-import dev.usher.foundation.configreader.ConfigReader;
 import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.change.ChangeAuthor;
@@ -103,10 +102,8 @@ public final class RolloutEditor {
 
     private static <T> ChangeResult<ClusterUpdateRecord> withBody(
             String body, Function<ConfigSection, T> reader, Function<T, ChangeResult<ClusterUpdateRecord>> command) {
-        var parsed = ConfigReader.parseJson(body, reader);
         var violations = new RuleViolationCollector();
-        violations.addMistakes(parsed);
-        var value = parsed.value();
+        var value = violations.read(body, reader);
         return value != null && violations.hasNoErrors()
                 ? command.apply(value)
                 : new ChangeResult.Rejected<>(violations.errors());

@@ -5,6 +5,7 @@ import dev.usher.gateway.core.config.cluster.ClusterAccessSettings;
 import dev.usher.gateway.core.config.cluster.ClusterPolicies;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.ClusterTls;
+import dev.usher.gateway.core.config.cluster.Since;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.EncryptedSecret;
 import dev.usher.gateway.core.net.IpRange;
@@ -45,7 +46,7 @@ final class ClusterColumns implements RowFormat.Columns {
         var tls = settings.tls();
         var restriction = settings.access().restriction();
         var policies = new JsonObject().put(SIDECAR_REVISION, settings.revision());
-        settings.policies().storedSections().forEach((name, values) -> policies.put(name, new JsonObject(values)));
+        Since.stored(ClusterPolicies.KEYS, settings.policies()).forEach(policies::put);
         return RowFormat.columns(
                 "name", row.name(),
                 "type", settings.type(),

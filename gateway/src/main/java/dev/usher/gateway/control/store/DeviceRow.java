@@ -1,7 +1,13 @@
 package dev.usher.gateway.control.store;
 
+import dev.usher.foundation.address.NameSyntax;
+import dev.usher.foundation.setting.Keys;
+import dev.usher.foundation.setting.Section;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.net.IpRange;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// A Device: an appliance that sends telemetry, such as a firewall or a switch.
@@ -18,4 +24,56 @@ public record DeviceRow(
         @Nullable DirectorName director,
         @Nullable ClusterName cluster,
         long revision,
-        long createdEpochMillis) {}
+        long createdEpochMillis) {
+
+    private static final Pattern TYPE = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N} ._/+-]{0,63}");
+    private static final Pattern ADDRESS = Pattern.compile("[0-9A-Fa-f.:]{2,45}");
+    private static final IpAddress BROADCAST = IpAddress.v4(0xffff_ffff);
+    private static final String TYPE_EXPECTED =
+            "1 to 64 letters, digits, spaces, '.', '_', '/', '+' or '-', the first one a letter or digit";
+
+    public static final Section<DeviceRow> KEYS = Section.of(
+            DeviceRow.class,
+            Keys.value("name", NameSyntax.EXPECTED, NameSyntax::parse)
+                    .required()
+                    .doc("It must be unique."),
+            Keys.value("type", TYPE_EXPECTED, DeviceRow::parseType)
+                    .required()
+                    .doc("Free text of at most 64 characters, such as `firewall`."),
+            Keys.value("address", "one IP address that a Device can send from", DeviceRow::parseAddress)
+                    .removable()
+                    .doc("The IP address that it sends from, by which its accounts get its name; unique."),
+            Keys.value("director", NameSyntax.EXPECTED, DirectorName::new)
+                    .removable()
+                    .doc("The standalone Director that it is assigned to."),
+            Keys.value("cluster", NameSyntax.EXPECTED, ClusterName::new)
+                    .removable()
+                    .doc("The cluster that it is assigned to."));
+
+    public DeviceRow unassigned() {
+        return new DeviceRow(name, type, address, null, null, revision, createdEpochMillis);
+    }
+
+    public DeviceRow nextRevision() {
+        return new DeviceRow(name, type, address, director, cluster, revision + 1, createdEpochMillis);
+    }
+
+    private static String parseAddress(String text) {
+        if (!ADDRESS.matcher(text).matches()) {
+            throw new IllegalArgumentException("not one address");
+        }
+        var address = IpRange.parse(text).first();
+        var inet = address.toInetAddress();
+        if (inet.isAnyLocalAddress() || inet.isMulticastAddress() || address.equals(BROADCAST)) {
+            throw new IllegalArgumentException("not a source address");
+        }
+        return address.toString();
+    }
+
+    private static String parseType(String text) {
+        if (!TYPE.matcher(text).matches()) {
+            throw new IllegalArgumentException("not a type");
+        }
+        return text;
+    }
+}

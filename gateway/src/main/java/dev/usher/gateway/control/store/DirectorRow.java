@@ -1,5 +1,9 @@
 package dev.usher.gateway.control.store;
 
+import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Keys;
+import dev.usher.foundation.setting.Section;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;
 import dev.usher.gateway.core.model.ServiceName;
@@ -8,25 +12,44 @@ import org.jspecify.annotations.Nullable;
 
 /// A Director created through the API.
 ///
-/// @param address IP address or host name; empty if not given
-/// @param port coordination port; 0 if not given
+/// @param settings its own; in a cluster, those of the cluster's entry for it are in force
 /// @param enabledBeforeClusterDisabled whether it was enabled before its cluster was disabled; null unless
 /// its cluster is disabled
 /// @param configurationDelivered whether its sidecar runs a configuration that a gateway delivered
 /// @param revision increases by one with each change
 public record DirectorRow(
-        DirectorName name,
+        DirectorSettings settings,
         ManagementMode type,
-        String address,
-        int port,
-        Map<ServiceName, Integer> services,
-        boolean enabled,
         @Nullable Boolean enabledBeforeClusterDisabled,
         boolean configurationDelivered,
         long revision,
         long createdEpochMillis) {
 
-    public DirectorRow {
-        services = Map.copyOf(services);
+    public static final Key<ManagementMode> TYPE =
+            Keys.choice("type", ManagementMode.class).required();
+
+    public static final Section<DirectorRow> KEYS =
+            Section.of(DirectorRow.class, TYPE, Keys.flat("settings", DirectorSettings.STANDALONE_KEYS));
+
+    public DirectorName name() {
+        return settings.name();
+    }
+
+    /// Empty if not given.
+    public String address() {
+        return settings.address();
+    }
+
+    /// The coordination port; 0 if not given.
+    public int port() {
+        return settings.coordinationPort();
+    }
+
+    public Map<ServiceName, Integer> services() {
+        return settings.services();
+    }
+
+    public boolean enabled() {
+        return settings.enabled();
     }
 }

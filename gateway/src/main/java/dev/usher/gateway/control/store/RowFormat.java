@@ -1,6 +1,9 @@
 package dev.usher.gateway.control.store;
 
+import dev.usher.foundation.configreader.ConfigReader;
+import dev.usher.foundation.setting.Section;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
+import dev.usher.gateway.core.config.cluster.Since;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.EncryptedSecret;
@@ -87,6 +90,19 @@ public record RowFormat<T>(
             return text == null ? null : parser.apply(text);
         }
 
+        /// The settings that the tables `director` and `member` both have.
+        private DirectorSettings director(String nameColumn) {
+            var base = DirectorSettings.of(
+                    new DirectorName(text(nameColumn)), text("address"), intNumber("port"), services());
+            var json = textOrNull("settings");
+            if (json == null) {
+                return base;
+            }
+            var parsed = ConfigReader.parseStoredJson(json, section -> DIRECTOR_JSON.readOver(base, section));
+            parsed.mistakes().forEach(mistake -> report("settings." + mistake.path() + ": " + mistake.problem()));
+            return Objects.requireNonNullElse(parsed.value(), base);
+        }
+
         private Map<ServiceName, Integer> services() {
             var services = new HashMap<ServiceName, Integer>();
             understood("services", JsonObject::new).stream()
@@ -156,27 +172,39 @@ public record RowFormat<T>(
     /// A Director's place in a cluster.
     public record MemberRow(ClusterName cluster, int position, DirectorSettings director) {}
 
+    /// The keys in a Director's column `settings`: all but those that released gateways read from other columns.
+    private static final Section<DirectorSettings> DIRECTOR_JSON =
+            DirectorSettings.KEYS.without("name", "address", "port", "weight", "zone", "services");
+
     public static final RowFormat<DirectorRow> DIRECTOR = new RowFormat<>(
             "director",
             "name",
             row -> columns(
-                    "name", row.name(),
-                    "type", row.type(),
-                    "address", row.address(),
-                    "port", row.port(),
-                    "services", row.services(),
-                    "enabled", row.enabled(),
-                    "enabled_before", row.enabledBeforeClusterDisabled(),
-                    "delivered", row.configurationDelivered(),
-                    "revision", row.revision(),
-                    "created", row.createdEpochMillis()),
+                    "name",
+                    row.name(),
+                    "type",
+                    row.type(),
+                    "address",
+                    row.address(),
+                    "port",
+                    row.port(),
+                    "services",
+                    row.services(),
+                    "enabled",
+                    row.enabled(),
+                    "enabled_before",
+                    row.enabledBeforeClusterDisabled(),
+                    "delivered",
+                    row.configurationDelivered(),
+                    "revision",
+                    row.revision(),
+                    "created",
+                    row.createdEpochMillis(),
+                    "settings",
+                    directorJson(row.settings())),
             columns -> new DirectorRow(
-                    new DirectorName(columns.text("name")),
+                    columns.director("name").withEnabled(columns.flag("enabled")),
                     columns.managementMode(),
-                    columns.text("address"),
-                    columns.intNumber("port"),
-                    columns.services(),
-                    columns.flag("enabled"),
                     columns.value("enabled_before") == null ? null : columns.flag("enabled_before"),
                     columns.flag("delivered"),
                     columns.number("revision"),
@@ -190,26 +218,30 @@ public record RowFormat<T>(
             "member",
             "cluster, position",
             row -> columns(
-                    "cluster", row.cluster,
-                    "position", row.position,
-                    "director", row.director.name(),
-                    "address", row.director.address(),
-                    "port", row.director.coordinationPort(),
-                    "weight", row.director.weight(),
-                    "services", row.director.services(),
-                    "zone", row.director.zone()),
+                    "cluster",
+                    row.cluster,
+                    "position",
+                    row.position,
+                    "director",
+                    row.director.name(),
+                    "address",
+                    row.director.address(),
+                    "port",
+                    row.director.coordinationPort(),
+                    "weight",
+                    row.director.weight(),
+                    "services",
+                    row.director.services(),
+                    "zone",
+                    row.director.zone(),
+                    "settings",
+                    directorJson(row.director)),
             columns -> new MemberRow(
                     new ClusterName(columns.text("cluster")),
                     columns.intNumber("position"),
-                    new DirectorSettings(
-                            new DirectorName(columns.text("director")),
-                            columns.text("address"),
-                            columns.intNumber("port"),
-                            columns.intNumber("weight"),
-                            // A store copy from before there were zones has no such column.
-                            Objects.requireNonNullElse(columns.textOrNull("zone"), ""),
-                            columns.services(),
-                            true)));
+                    // A store copy from before there were zones has no such column.
+                    columns.director("director")
+                            .withBalancing(columns.intNumber("weight"), Objects.toString(columns.value("zone"), ""))));
 
     public static final RowFormat<ClusterOverrideRow> OVERRIDE = new RowFormat<>(
             "cluster_override",
@@ -354,6 +386,12 @@ public record RowFormat<T>(
                                 : columns.understoodItems("listeners", ListenerName::new)),
                 sources,
                 columns.numberOrNull("last_used"));
+    }
+
+    /// Null if all keys have their defaults, as in a row that an older gateway wrote.
+    private static @Nullable String directorJson(DirectorSettings director) {
+        var values = Since.stored(DIRECTOR_JSON, director);
+        return values.isEmpty() ? null : new JsonObject(values).encode();
     }
 
     /// The rows of [#MEMBER] for the Directors of a cluster.

@@ -1,6 +1,5 @@
 package dev.usher.gateway.control.token;
 
-import dev.usher.foundation.configreader.ConfigReader;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.change.ChangePlan;
@@ -91,9 +90,7 @@ public final class AccessTokenLifecycle {
             }
             var violations = new RuleViolationCollector();
             var existing = transaction.tokens(cluster);
-            var parsed = ConfigReader.parseJson(json, AccessTokenRequestBody::read);
-            violations.addMistakes(parsed);
-            var body = parsed.value();
+            var body = violations.read(json, AccessTokenRequestBody::read);
             if (body != null) {
                 AccessTokenRules.check(body, existing, configuration.listeners(), violations);
             }
@@ -200,7 +197,7 @@ public final class AccessTokenLifecycle {
                         AccessTokenRules.expiry(now, body.validity()),
                         null,
                         Set.copyOf(body.listeners()),
-                        body.sources(),
+                        body.sources().stream().map(IpRange::text).toList(),
                         null);
     }
 

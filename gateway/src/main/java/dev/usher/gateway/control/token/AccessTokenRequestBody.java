@@ -1,24 +1,25 @@
 package dev.usher.gateway.control.token;
 
-import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.foundation.configreader.TypedText;
-import dev.usher.gateway.core.config.shared.IpRangeListReader;
+import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Section;
+import dev.usher.foundation.setting.Shape;
+import dev.usher.gateway.core.config.cluster.AccessTokenSettings;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.net.IpRange;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Parsed body of an API request that creates an access token.
 ///
 /// @param name null when it is missing or invalid
 /// @param listeners the listeners at which the token is valid; empty for all
-/// @param sources the source addresses from which it is valid, as the operator wrote them; empty for all
+/// @param sources the source addresses from which it is valid; empty for all
 public record AccessTokenRequestBody(
-        @Nullable TokenName name, Validity validity, List<ListenerName> listeners, List<String> sources) {
+        @Nullable TokenName name, Validity validity, List<ListenerName> listeners, List<IpRange> sources) {
 
     /// How long a new token is valid.
     public enum Validity {
@@ -31,10 +32,6 @@ public record AccessTokenRequestBody(
 
         Validity(String text) {
             this.text = text;
-        }
-
-        private static String expected() {
-            return Arrays.stream(values()).map(Validity::toString).collect(Collectors.joining(", "));
         }
 
         private static Validity parse(String requested) {
@@ -50,21 +47,32 @@ public record AccessTokenRequestBody(
         }
     }
 
+    private static final List<String> VALIDITIES =
+            Arrays.stream(Validity.values()).map(Validity::toString).toList();
+    private static final Shape.Scalar EXPIRES =
+            new Shape.Scalar(Shape.Kind.CHOICE, String.join(", ", VALIDITIES), VALIDITIES, Object::toString);
+
+    public static final Section<AccessTokenRequestBody> KEYS = Section.of(
+            AccessTokenRequestBody.class,
+            AccessTokenSettings.NAME,
+            new Key<Validity>(
+                            "expires",
+                            EXPIRES,
+                            (values, key) -> values.source().optional(key, EXPIRES.expected(), Validity::parse))
+                    .orElse(Validity.THREE_MONTHS)
+                    .in("validity")
+                    .doc("How long it is valid."),
+            AccessTokenSettings.LISTENERS,
+            AccessTokenSettings.SOURCES);
+
     public AccessTokenRequestBody {
         listeners = List.copyOf(listeners);
         sources = List.copyOf(sources);
     }
 
+    /// Gives a body also without a name, so that its other mistakes are found.
     public static AccessTokenRequestBody read(ConfigSection section) {
-        var name = section.value("name", NameSyntax.EXPECTED, TokenName::new);
-        var validity = section.value("expires", Validity.expected(), Validity::parse, Validity.THREE_MONTHS);
-        var listeners = section.values("listeners", NameSyntax.EXPECTED, ListenerName::new);
-        var sources = IpRangeListReader.read(section, "sources");
-        section.rejectUnknownKeys();
-        return new AccessTokenRequestBody(
-                name.orNull(),
-                validity,
-                listeners,
-                sources.stream().map(IpRange::text).toList());
+        AccessTokenSettings.NAME.required().read(section);
+        return KEYS.read(section);
     }
 }

@@ -86,7 +86,7 @@ public record GatewayConfiguration(
             tokenChecks.add(new ListenerTokenCheck(section, listener));
             return listener;
         });
-        var clusters = root.list("clusters", section -> ClusterSettings.read(section, registry));
+        var clusters = root.list("clusters", section -> ClusterSettings.KEYS.read(section, registry));
         var byName = new HashMap<ClusterName, ClusterSettings>();
         clusters.forEach(cluster -> byName.putIfAbsent(cluster.name(), cluster));
         for (var reference : registry.serviceReferences()) {

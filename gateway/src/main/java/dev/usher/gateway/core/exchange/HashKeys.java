@@ -1,6 +1,6 @@
 package dev.usher.gateway.core.exchange;
 
-import dev.usher.gateway.core.config.cluster.ClusterPolicies.BalancingPolicy;
+import dev.usher.gateway.core.config.cluster.BalancingPolicy;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.net.UrlPathNormaliser;
 

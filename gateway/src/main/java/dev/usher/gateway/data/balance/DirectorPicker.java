@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.balance;
 
+import dev.usher.gateway.core.config.cluster.BalancingPolicy;
 import dev.usher.gateway.core.config.cluster.BalancingSettings;
-import dev.usher.gateway.core.config.cluster.ClusterPolicies.BalancingPolicy;
 import dev.usher.gateway.core.status.ExclusionReason;
 import dev.usher.gateway.data.state.DirectorChoice;
 import dev.usher.gateway.data.state.EndpointHealth;

@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.pipeline;
 
 import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.core.config.cluster.ClusterPolicies.BalancingPolicy;
+import dev.usher.gateway.core.config.cluster.BalancingPolicy;
 import dev.usher.gateway.core.config.listener.HttpListenerSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.TcpListenerSettings;

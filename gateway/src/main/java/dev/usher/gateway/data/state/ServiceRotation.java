@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.state;
 
+import dev.usher.gateway.core.config.cluster.BalancingPolicy;
 import dev.usher.gateway.core.config.cluster.BalancingSettings;
-import dev.usher.gateway.core.config.cluster.ClusterPolicies.BalancingPolicy;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.Director;

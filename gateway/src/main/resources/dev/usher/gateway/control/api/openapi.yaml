@@ -1423,6 +1423,7 @@ components:
     NoRevision: {description: "If-Match is missing", content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}}
     Patience: {description: "Too many attempts; Retry-After says how long to wait", content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}}
     Unavailable: {description: "The store is unreachable, or this gateway is overloaded", content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}}
+  # The gateway adds the keys of settings from their declarations when it serves this document.
   schemas:
     Name: {type: string, minLength: 1, maxLength: 64, pattern: "^[A-Za-z0-9][A-Za-z0-9._-]*$"}
     NewName:
@@ -1608,7 +1609,6 @@ components:
         address: {type: [string, "null"]}
         port: {type: [integer, "null"]}
         weight: {type: [integer, "null"], description: As configured}
-        zone: {type: [string, "null"]}
         rotation:
           type: [object, "null"]
           description: Whether this gateway gives it new exchanges now; null for a standalone Director
@@ -1630,6 +1630,7 @@ components:
         deadline: {$ref: "#/components/schemas/OptionalTime"}
         health: {type: [object, "null"]}
         sidecar: {type: [object, "null"]}
+        # keys of cluster.directors
     Director:
       allOf:
         - $ref: "#/components/schemas/Item"
@@ -1679,10 +1680,9 @@ components:
       properties:
         name: {$ref: "#/components/schemas/Name"}
         type: {$ref: "#/components/schemas/Type"}
-        address: {type: string}
         port: {$ref: "#/components/schemas/Port"}
         services: {$ref: "#/components/schemas/Services"}
-        enabled: {type: boolean}
+        # keys of director
     DirectorCreate:
       allOf:
         - $ref: "#/components/schemas/DirectorUpdate"
@@ -1722,37 +1722,46 @@ components:
       type: object
       additionalProperties: false
       properties:
-        enabled: {type: boolean}
-        sources:
-          type: array
-          description: "Addresses, ranges such as 10.0.0.1-10.0.0.9, and CIDR blocks; IPv4 and IPv6"
-          items: {type: string}
         dry_run: {type: boolean, readOnly: true}
         changed: {type: boolean, readOnly: true}
         warnings: {type: array, items: {$ref: "#/components/schemas/Fault"}, readOnly: true}
+        # keys of cluster.access.restriction
     Access:
       type: object
       additionalProperties: false
       properties:
         restriction: {$ref: "#/components/schemas/Restriction"}
-        tokens: {type: object, additionalProperties: false, properties: {enabled: {type: boolean}}}
+        tokens:
+          type: object
+          additionalProperties: false
+          properties:
+            # keys of cluster.access.tokens
+        # keys of cluster.access
+    Balancing:
+      type: object
+      description: A response has every key with the value in force; a request replaces the whole section
+      additionalProperties: false
+      properties:
+        # keys and defaults of cluster.balancing
+    Health:
+      type: object
+      description: A response has every key with the value in force; a request replaces the whole section
+      additionalProperties: false
+      properties:
+        # keys and defaults of cluster.health
+    Retry:
+      type: object
+      description: A response has every key with the value in force; a request replaces the whole section
+      additionalProperties: false
+      properties:
+        # keys and defaults of cluster.retry
     Update:
       type: [object, "null"]
       description: Rolling updates, which bring one Director at a time to `version`
       additionalProperties: false
       required: [mode, method, version]
       properties:
-        mode: {const: auto}
-        method: {enum: [immediate, schedule]}
-        version: {type: string}
-        cron: {type: string, description: "With method schedule: five fields, or six with seconds in front; due at least 30 s apart"}
-        time_zone: {type: string, default: UTC, description: "Of `cron`, such as Europe/Berlin. A fixed time that summer time skips or repeats fires once"}
-        interval: {type: string, default: 30s, description: "Without `cron`: how often the Directors' versions are compared with `version`. Method immediate also compares them at each change; method schedule needs `cron` or `interval`"}
-        drain_timeout: {type: string, default: 60s, description: How long exchanges in flight may take before their Director is updated}
-        health_timeout: {type: string, default: 5m, description: A Director that is not healthy at the new version by then is rolled back}
-        soak: {type: string, default: 30s, description: How long an updated Director must be healthy before the next one is updated}
-        canary: {type: integer, minimum: 0, maximum: 14, default: 0, description: The rollout pauses after this many Directors until it is resumed; 0 for no pause}
-        allow_version_skip: {type: boolean, default: false, description: Allows versions that are further apart than adjacent minor versions}
+        # keys and defaults of cluster.update
     ServiceSettings:
       type: [object, "null"]
       description: How gateways speak to the services of the Directors, by the names of the services. The defaults apply to those that are not listed.
@@ -1760,14 +1769,12 @@ components:
         type: object
         additionalProperties: false
         properties:
-          protocol: {enum: [auto, http1, h2c, h2], default: auto, description: "auto: HTTP/2 for gRPC, HTTP/1.1 for everything else; h2c: HTTP/2 without TLS; h2: HTTP/2 with TLS"}
           tls:
             type: object
             additionalProperties: false
             properties:
-              enabled: {type: boolean, description: "Default: true with protocol h2, else false. Required with ca or server_name, unless the protocol is h2"}
-              ca: {type: [string, "null"], description: "PEM of at most 10 authorities that signed the Directors' certificates. Default: those that the gateway's Java trusts"}
-              server_name: {type: [string, "null"], description: "The name that each Director's certificate must have. Default: the Director's address"}
+              # keys and defaults of cluster.services.tls
+          # keys and defaults of cluster.services
     Cluster:
       type: object
       required: [name, type, port, enabled, source, revision, drift, directors, directors_up, directors_down, quorum, tls, access, services, update, condition]
@@ -1776,7 +1783,6 @@ components:
         name: {$ref: "#/components/schemas/Name"}
         type: {$ref: "#/components/schemas/Type"}
         port: {$ref: "#/components/schemas/Port"}
-        enabled: {type: boolean}
         source: {enum: [api, yaml]}
         revision: {type: integer}
         config_revision: {type: [integer, "null"], description: Revision of the configuration that its sidecars should run}
@@ -1803,15 +1809,15 @@ components:
             also_trusted: {type: [string, "null"]}
             not_after: {$ref: "#/components/schemas/OptionalTime"}
             private_key_set: {type: boolean}
-        plaintext: {enum: [accepted, null]}
         access: {$ref: "#/components/schemas/Access"}
-        balancing: {type: object, description: "As in the configuration file; keys with their defaults are left out, except policy"}
-        health: {type: object}
-        retry: {type: object}
         services: {$ref: "#/components/schemas/ServiceSettings"}
         update: {$ref: "#/components/schemas/Update"}
         cluster_update_status: {enum: [idle, scheduled, running, waiting, paused, rolling_back, completed, failed, aborted, undone], description: "The state of the latest rollout; scheduled if none runs and one is going to start"}
         created_at: {$ref: "#/components/schemas/OptionalTime"}
+        balancing: {$ref: "#/components/schemas/Balancing"}
+        health: {$ref: "#/components/schemas/Health"}
+        retry: {$ref: "#/components/schemas/Retry"}
+        # keys of cluster
     ClusterUpdate:
       type: object
       additionalProperties: false
@@ -1819,19 +1825,14 @@ components:
         name: {$ref: "#/components/schemas/Name"}
         type: {$ref: "#/components/schemas/Type"}
         port: {$ref: "#/components/schemas/Port"}
-        enabled: {type: boolean}
-        plaintext: {enum: [accepted, null]}
         tls:
           type: object
           additionalProperties: false
           properties:
-            enabled: {type: boolean}
-            certificate: {type: string, description: PEM}
-            private_key: {type: string, description: "PEM, PKCS #8; never shown again", writeOnly: true}
-            ca: {type: [string, "null"], description: PEM}
             also_trusted:
               type: [string, "null"]
               description: PEM of other certificates or CAs that peers may use too. To change a running cluster's key, trust the new one first, then use it and trust the old one, then trust only the new one; after each step wait until all Directors have the configuration.
+            # keys of cluster.tls
         directors:
           type: array
           items:
@@ -1840,18 +1841,17 @@ components:
             required: [name]
             properties:
               name: {$ref: "#/components/schemas/Name"}
-              address: {type: string}
               port: {$ref: "#/components/schemas/Port"}
-              weight: {type: integer, minimum: 0, maximum: 1000}
-              zone: {type: [string, "null"], description: Null removes it}
               services: {$ref: "#/components/schemas/Services"}
               enabled: {type: boolean, description: "Only for an existing cluster: true enables a Director that was disabled when it joined"}
+              # keys of cluster.directors
         access: {$ref: "#/components/schemas/Access"}
-        balancing: {type: object, description: "As in the configuration file; keys with their defaults are left out, except policy"}
-        health: {type: object}
-        retry: {type: object}
         services: {$ref: "#/components/schemas/ServiceSettings"}
         update: {$ref: "#/components/schemas/Update"}
+        balancing: {$ref: "#/components/schemas/Balancing"}
+        health: {$ref: "#/components/schemas/Health"}
+        retry: {$ref: "#/components/schemas/Retry"}
+        # keys of cluster
     ClusterCreate:
       allOf:
         - $ref: "#/components/schemas/ClusterUpdate"
@@ -1862,9 +1862,7 @@ components:
       required: [name]
       properties:
         name: {$ref: "#/components/schemas/Name"}
-        expires: {enum: [1_month, 3_months, 1_year, unlimited], default: 3_months}
-        listeners: {type: array, items: {type: string}, description: Listeners where the token is valid; all if empty}
-        sources: {type: array, items: {type: string}, description: Client addresses for which the token is valid; all if empty}
+        # keys and defaults of token
     Token:
       type: object
       required: [id, name, created_at, expires_at]
@@ -1929,12 +1927,7 @@ components:
       type: object
       additionalProperties: false
       properties:
-        version: {type: string, description: Required unless the cluster has update settings}
-        drain_timeout: {type: string}
-        health_timeout: {type: string}
-        soak: {type: string}
-        canary: {type: integer, minimum: 0, maximum: 14}
-        allow_version_skip: {type: boolean}
+        # keys of rollout
     RolloutSkip:
       type: object
       additionalProperties: false
@@ -2021,10 +2014,7 @@ components:
       additionalProperties: false
       properties:
         name: {$ref: "#/components/schemas/Name"}
-        type: {type: string, maxLength: 64, description: "Free text"}
-        address: {type: [string, "null"], description: "The IP address that it sends from, by which its accounts get its name; unique"}
-        director: {type: [string, "null"]}
-        cluster: {type: [string, "null"]}
+        # keys of device
     DeviceCreate:
       allOf:
         - $ref: "#/components/schemas/DeviceUpdate"
@@ -2034,12 +2024,9 @@ components:
       required: [name, type, director, cluster, revision, created_at]
       properties:
         name: {$ref: "#/components/schemas/Name"}
-        type: {type: string}
-        address: {type: [string, "null"]}
-        director: {type: [string, "null"]}
-        cluster: {type: [string, "null"]}
         revision: {type: integer}
         created_at: {$ref: "#/components/schemas/Time"}
+        # keys of device
     DeviceAccount:
       type: object
       description: The keys of a Device, which are null or absent for a source that is not registered, and its account at one listener

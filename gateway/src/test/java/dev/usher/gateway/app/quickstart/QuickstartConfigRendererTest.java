@@ -4,8 +4,11 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.configreader.ConfigReader;
-import dev.usher.gateway.core.config.ClusterRequestBody;
-import dev.usher.gateway.core.config.DirectorRequestBody;
+import dev.usher.gateway.control.change.RuleViolationCollector;
+import dev.usher.gateway.control.cluster.rules.ClusterRequestBody;
+import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
+import dev.usher.gateway.control.cluster.rules.DirectorRules;
+import dev.usher.gateway.control.cluster.rules.ValidationContext;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.TokenValue;
@@ -13,6 +16,7 @@ import dev.usher.membership.config.SidecarSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,12 +78,16 @@ class QuickstartConfigRendererTest {
     void theApiRequestBodiesAreValid() throws Exception {
         var renderer = new QuickstartConfigRenderer(newDirectory(), new QuickstartPorts(1000), true, API_TOKEN, USER);
 
-        var cluster = ConfigReader.parseJson(renderer.clusterJson().encode(), ClusterRequestBody::create);
-        var director = ConfigReader.parseJson(renderer.directorJson(2).encode(), DirectorRequestBody::create);
+        var cluster = ConfigReader.parseJson(
+                renderer.clusterJson().encode(), section -> ClusterRequestBody.create(section, _ -> null));
+        var violations = new RuleViolationCollector();
+        var context =
+                new ValidationContext(List.of(), List.of(), List.of(), DeclaredClustersAndListeners.NONE, _ -> false);
+        var director = DirectorRules.create(context, renderer.directorJson(2).encode(), 0, violations);
 
         assertThat(cluster.mistakes()).isEmpty();
-        assertThat(director.mistakes()).isEmpty();
-        assertThat(requireNonNull(director.value()).coordinationPort()).isEqualTo(9083);
+        assertThat(violations.errors()).isEmpty();
+        assertThat(requireNonNull(director).port()).isEqualTo(9083);
     }
 
     private QuickstartDirectory newDirectory() throws Exception {

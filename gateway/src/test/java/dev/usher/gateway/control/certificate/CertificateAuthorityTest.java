@@ -14,6 +14,7 @@ import dev.usher.gateway.control.store.SecretDecryptionException;
 import dev.usher.gateway.control.store.SecretEncryptor;
 import dev.usher.gateway.control.store.SidecarAssignmentRow;
 import dev.usher.gateway.control.store.sql.SqlStore;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation.Sqlite;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
@@ -241,12 +242,18 @@ class CertificateAuthorityTest {
         var stored = new ClusterName("stored");
         var other = new DirectorName("director-2");
         store.change(changes -> {
-                    changes.put(new DirectorRow(SampleSettings.director(DIRECTOR, "127.0.0.1", 9001, Map.of()), ManagementMode.MANAGED, null, true, 1, 1));
+                    changes.put(new DirectorRow(
+                            DirectorSettings.of(DIRECTOR, "127.0.0.1", 9001, Map.of()),
+                            ManagementMode.MANAGED,
+                            null,
+                            true,
+                            1,
+                            1));
                     changes.put(new ClusterRow(
                             ClusterFixtures.settings(
                                     stored,
                                     ManagementMode.MANAGED,
-                                    List.of(SampleSettings.director(DIRECTOR, "127.0.0.1", 9001, Map.of()))),
+                                    List.of(DirectorSettings.of(DIRECTOR, "127.0.0.1", 9001, Map.of()))),
                             1,
                             1));
                     changes.logActivity(

@@ -10,6 +10,7 @@ import dev.usher.gateway.control.change.ChangeResult;
 import dev.usher.gateway.control.change.ChangeResult.Done;
 import dev.usher.gateway.control.change.RuleViolation;
 import dev.usher.gateway.control.store.ClusterRow;
+import dev.usher.gateway.core.config.cluster.SampleSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.net.IpRange;
 import java.util.List;
@@ -114,7 +115,9 @@ class ClusterSettingsEditTest {
         var row = done(update(
                 "\"mode\": \"auto\", \"method\": \"schedule\", \"version\": \"2.5.0\", \"cron\": \"0 2 * * 0\""));
 
-        assertThat(row.settings().policies().sections().get("update"))
+        assertThat(SampleSettings.stored(row.settings().policies())
+                        .getJsonObject("update")
+                        .getMap())
                 .containsEntry("cron", "0 2 * * 0")
                 .containsEntry("interval", "30s")
                 .containsEntry("soak", "30s");

@@ -6,6 +6,7 @@ import static dev.usher.gateway.control.cluster.TestClusterEditing.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.control.change.ChangeResult;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.membership.config.SidecarSettings;
 import dev.usher.membership.mesh.MeshCredentials;
@@ -151,8 +152,8 @@ class SidecarConfigWriterTest {
 
     @Test
     void storedAddressesAreWrittenWithoutOctalOctets() {
-        var director =
-                SampleSettings.director(ClusterFixtures.director(1), "010.000.100.010", 8081, Map.of(), Map.of("weight", 1));
+        var director = DirectorSettings.of(ClusterFixtures.director(1), "010.000.100.010", 8081, Map.of())
+                .withBalancing(1, "");
         var cluster = ClusterFixtures.cluster(3).withDirectors(List.of(director));
 
         assertThat(SidecarConfigWriter.write(cluster, List.of("[::ffff:10.0.0.011]:1", "a.010.example:1")))

@@ -3,48 +3,105 @@ package dev.usher.gateway.control.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.control.cluster.ClusterFixtures;
-import dev.usher.gateway.core.config.cluster.ClusterPolicies;
-import dev.usher.gateway.core.config.cluster.HealthSettings;
-import dev.usher.gateway.core.config.cluster.RollingUpdateSettings;
-import dev.usher.gateway.core.config.cluster.ServiceSettings;
+import dev.usher.gateway.core.config.cluster.SampleSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ManagementMode;
 import io.vertx.core.json.JsonObject;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Objects;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class SettingsLevelsTest {
 
-    private static final Map<String, Enum<?>[]> CHOICES = Map.of(
-            "type", ManagementMode.values(),
-            "balancing.policy", ClusterPolicies.BalancingPolicy.values(),
-            "health.check", HealthSettings.CheckKind.values(),
-            "services.*.protocol", ServiceSettings.Protocol.values(),
-            "update.method", RollingUpdateSettings.Method.values());
-
-    private static final String UNKNOWN = "qqqqqqqqqqqqqqqq";
+    /// What existing gateways read, level 1 first. These lists never change.
+    private static final List<Set<String>> CLOSED_LEVELS = List.of(
+            Set.of(
+                    "name",
+                    "port",
+                    "enabled",
+                    "plaintext: accepted",
+                    "tls.enabled",
+                    "tls.certificate",
+                    "tls.private_key",
+                    "tls.ca",
+                    "tls.also_trusted",
+                    "directors.name",
+                    "directors.address",
+                    "directors.port",
+                    "directors.services.*",
+                    "access.restriction.enabled",
+                    "access.restriction.sources",
+                    "access.tokens.enabled",
+                    "type: managed",
+                    "type: self_managed",
+                    "balancing.policy: least_requests",
+                    "balancing.policy: round_robin",
+                    "health.check: http",
+                    "health.check: tcp",
+                    "health.check: grpc",
+                    "health.service",
+                    "health.path",
+                    "health.interval",
+                    "health.timeout",
+                    "health.healthy_after",
+                    "health.unhealthy_after",
+                    "retry.budget_percent",
+                    "retry.minimum_per_second",
+                    "update.mode: auto",
+                    "update.method: immediate",
+                    "update.method: schedule",
+                    "update.version",
+                    "update.cron",
+                    "update.interval",
+                    "update.drain_timeout",
+                    "update.health_timeout",
+                    "update.soak"),
+            Set.of(
+                    "directors.weight",
+                    "directors.zone",
+                    "services.*",
+                    "balancing.policy: weighted",
+                    "balancing.policy: consistent_hash",
+                    "balancing.hash_on",
+                    "balancing.hash_load_limit",
+                    "balancing.slow_start",
+                    "balancing.prefer_local_zone",
+                    "balancing.local_zone_min_percent",
+                    "balancing.circuit_breaker.max_in_flight",
+                    "balancing.circuit_breaker.failures",
+                    "balancing.rebalance.automatic",
+                    "balancing.rebalance.percent_per_second",
+                    "balancing.rebalance.delay",
+                    "balancing.rebalance.grace",
+                    "services.*.protocol: auto",
+                    "services.*.protocol: http1",
+                    "services.*.protocol: h2c",
+                    "services.*.protocol: h2",
+                    "services.*.tls.enabled",
+                    "services.*.tls.ca",
+                    "services.*.tls.server_name",
+                    "update.time_zone",
+                    "update.canary",
+                    "update.allow_version_skip"),
+            Set.of("balancing.panic_threshold", "health.silence_timeout", "update.method: schedule without cron"));
 
     @Test
-    void everyKeyAndEveryChoiceHasALevel() {
-        var entries = new ArrayList<>(keysBelow(""));
-        entries.removeAll(CHOICES.keySet());
-        CHOICES.forEach((key, values) -> Stream.of(values)
-                .forEach(value -> entries.add(key + ": " + value.name().toLowerCase(Locale.ROOT))));
+    void everyNewKeyAndEveryNewChoiceHasANewLevel() {
+        for (int level = 1; level <= CLOSED_LEVELS.size(); level++) {
+            var declared = new HashMap<>(SettingsLevels.LEVELS);
+            declared.values().retainAll(Set.of(level));
 
-        assertThat(entries).contains("services.*.tls.ca", "balancing.rebalance.grace");
-        assertThat(entries)
-                .as("settings that need a new level in SettingsLevels")
-                .filteredOn(entry -> SettingsLevels.level(entry) == SettingsLevels.UNLISTED)
-                .isEmpty();
+            assertThat(declared.keySet())
+                    .as("level %d; a new setting needs Since with a higher one", level)
+                    .containsExactlyInAnyOrderElementsOf(CLOSED_LEVELS.get(level - 1));
+        }
     }
 
     @Test
     void defaultsNeedOnlyTheFirstLevel() {
-        var policies = ClusterPolicies.parse("""
+        var policies = SampleSettings.parse("""
                 {"update": {"mode": "auto", "method": "immediate", "version": "1.0.0"}}""");
         var cluster = ClusterFixtures.settings(new ClusterName("eu-west"), ManagementMode.MANAGED, List.of());
 
@@ -54,7 +111,7 @@ class SettingsLevelsTest {
 
     @Test
     void aScheduleWithoutCronIsBeyondTheReleasedLevels() {
-        var policies = ClusterPolicies.parse("""
+        var policies = SampleSettings.parse("""
                 {"update": {"mode": "auto", "method": "schedule", "version": "1.0.0", "interval": "1h"}}""");
         var cluster = ClusterFixtures.settings(new ClusterName("eu-west"), ManagementMode.MANAGED, List.of());
 
@@ -62,26 +119,22 @@ class SettingsLevelsTest {
                 .containsEntry("update.method: schedule without cron", 3);
     }
 
-    /// The reader names the keys of a section when it meets an unknown one.
-    private static List<String> keysBelow(String path) {
-        if (path.equals("services")) {
-            return keysBelow("services.*");
-        }
-        var json = JsonObject.of(UNKNOWN, 1);
-        for (var key : path.isEmpty()
-                ? List.<String>of()
-                : List.of(path.split("\\.", -1)).reversed()) {
-            json = JsonObject.of(key.replace("*", "http"), json);
-        }
-        var known = ClusterPolicies.parseWithMistakes(json.encode()).mistakes().stream()
-                .filter(mistake -> mistake.path().endsWith(UNKNOWN))
-                .flatMap(mistake -> Stream.of(
-                        mistake.problem().replaceAll(".*expected: |\\)$", "").split(", ", -1)))
-                .toList();
-        return known.isEmpty()
-                ? List.of(path)
-                : known.stream()
-                        .flatMap(key -> keysBelow(path.isEmpty() ? key : path + "." + key).stream())
-                        .toList();
+    @Test
+    void policiesAreStoredAndComparedInTheReleasedForm() {
+        var policies = SampleSettings.parse("""
+                {"balancing": {"slow_start": "0s", "circuit_breaker": {"failures": 3}}, "services": {"http": {}},
+                 "update": {"mode": "auto", "method": "immediate", "version": "1"}}""");
+
+        assertThat(SampleSettings.stored(policies)).isEqualTo(new JsonObject("""
+                {"balancing": {"policy": "least_requests", "circuit_breaker": {"failures": 3, "max_in_flight": 0}},
+                 "health": {"check": "http", "service": "http", "path": "/health", "interval": "500ms",
+                            "timeout": "400ms", "healthy_after": 2, "unhealthy_after": 2},
+                 "retry": {"budget_percent": 20, "minimum_per_second": 10},
+                 "services": {"http": {"protocol": "auto", "tls": {"enabled": false}}},
+                 "update": {"mode": "auto", "method": "immediate", "version": "1", "interval": "30s",
+                            "drain_timeout": "1m", "health_timeout": "5m", "soak": "30s"}}"""));
+        assertThat(Objects.requireNonNull(policies.update()).values())
+                .hasToString("{mode=auto, method=immediate, version=1, interval=30s, time_zone=UTC, drain_timeout=1m,"
+                        + " health_timeout=5m, soak=30s, canary=0, allow_version_skip=false}");
     }
 }

@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.usher.foundation.configreader.ConfigException;
 import dev.usher.foundation.configreader.ConfigReader;
 import dev.usher.foundation.configreader.ParsedJsonBody;
-import dev.usher.gateway.core.config.cluster.ClusterPolicies;
+import dev.usher.gateway.control.cluster.rules.ClusterRequestBody;
+import dev.usher.gateway.core.config.cluster.SampleSettings;
 import dev.usher.gateway.core.net.IpRange;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -238,11 +239,13 @@ class TypedInputTest {
                             "soak": "1h30m", "time_zone": "europe/berlin"}}""");
 
         assertThat(typed.mistakes()).isEmpty();
-        var body = Objects.requireNonNull(typed.value());
+        var body = Objects.requireNonNull(typed.value()).settings();
         assertThat(body.access().restriction().sources())
                 .extracting(IpRange::text)
                 .containsExactly("10.0.0.0/8");
-        assertThat(body.policies().storedSections().get("update"))
+        assertThat(SampleSettings.stored(body.policies())
+                        .getJsonObject("update")
+                        .getMap())
                 .containsAllEntriesOf(
                         Map.of("version", "v2.5.0", "cron", "0 0 * * *", "soak", "90m", "time_zone", "Europe/Berlin"));
     }
@@ -256,7 +259,7 @@ class TypedInputTest {
                 .singleElement()
                 .asString()
                 .contains("the value itself");
-        assertThat(ClusterPolicies.parse("{" + health).health().path()).isEqualTo(path);
+        assertThat(SampleSettings.parse("{" + health).health().path()).isEqualTo(path);
     }
 
     @Test
@@ -272,7 +275,7 @@ class TypedInputTest {
     }
 
     private static ParsedJsonBody<ClusterRequestBody> request(String json) {
-        return ConfigReader.parseJson(json, ClusterRequestBody::create);
+        return ConfigReader.parseJson(json, section -> ClusterRequestBody.create(section, _ -> null));
     }
 
     private static GatewayConfiguration parse(String place, String value) {

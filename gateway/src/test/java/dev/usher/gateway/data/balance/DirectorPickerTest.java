@@ -3,7 +3,7 @@ package dev.usher.gateway.data.balance;
 import static dev.usher.gateway.testkit.SeededRuns.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.core.config.cluster.ClusterPolicies.BalancingPolicy;
+import dev.usher.gateway.core.config.cluster.BalancingPolicy;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;

@@ -8,6 +8,7 @@ import dev.usher.gateway.core.config.cluster.HealthSettings;
 import dev.usher.gateway.core.config.cluster.HealthSettings.CheckKind;
 import dev.usher.gateway.core.config.cluster.RebalanceSettings;
 import dev.usher.gateway.core.config.cluster.RetrySettings;
+import dev.usher.gateway.core.config.cluster.SampleSettings;
 import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.config.cluster.ServiceSettings.Protocol;
 import dev.usher.gateway.core.model.ServiceName;
@@ -64,7 +65,16 @@ class HealthCheckTargetAndScheduleTest {
                 2,
                 2);
         var director = SampleClusters.director("director-1", 1);
-        var cluster = new Cluster(SampleClusters.EU_WEST, true, List.of(director), null, false, TokenDigestIndex.EMPTY, SampleSettings.policies(BalancingSettings.DEFAULT, RebalanceSettings.DEFAULT, health, RetrySettings.DEFAULT), Map.of(new ServiceName(service), new Cluster.Service(Protocol.AUTO, tls)));
+        var cluster = new Cluster(
+                SampleClusters.EU_WEST,
+                true,
+                List.of(director),
+                null,
+                false,
+                TokenDigestIndex.EMPTY,
+                SampleSettings.policies(
+                        BalancingSettings.DEFAULT, RebalanceSettings.DEFAULT, health, RetrySettings.DEFAULT),
+                Map.of(new ServiceName(service), new Cluster.Service(Protocol.AUTO, tls)));
         return Objects.requireNonNull(HealthCheckTargetAndSchedule.checkFor(cluster, director, null))
                 .target();
     }

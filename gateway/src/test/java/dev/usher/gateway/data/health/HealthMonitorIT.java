@@ -6,7 +6,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.usher.foundation.time.FreePorts;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
-import dev.usher.gateway.core.config.cluster.ClusterPolicies.BalancingPolicy;
+import dev.usher.gateway.core.config.cluster.BalancingPolicy;
 import dev.usher.gateway.core.config.cluster.HealthSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.Director;

@@ -2,7 +2,7 @@ package dev.usher.gateway.data.observability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.core.config.cluster.ClusterPolicies.BalancingPolicy;
+import dev.usher.gateway.core.config.cluster.BalancingPolicy;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.snapshot.Director;

@@ -3,7 +3,7 @@ package dev.usher.gateway.data.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.core.config.cluster.ClusterPolicies.BalancingPolicy;
+import dev.usher.gateway.core.config.cluster.BalancingPolicy;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.data.state.DirectorHealth;
@@ -405,11 +405,27 @@ class DirectorSelectionIT {
     }
 
     private static Cluster restricted(Cluster cluster, String sources) {
-        return new Cluster(cluster.name(), true, cluster.directors(), SampleExchanges.sources(sources), cluster.tokensRequired(), cluster.tokens(), cluster.policies(), Map.of());
+        return new Cluster(
+                cluster.name(),
+                true,
+                cluster.directors(),
+                SampleExchanges.sources(sources),
+                cluster.tokensRequired(),
+                cluster.tokens(),
+                cluster.policies(),
+                Map.of());
     }
 
     private static Cluster changed(Cluster cluster, boolean enabled, Cluster like) {
-        return new Cluster(cluster.name(), enabled, like.directors(), like.allowList(), like.tokensRequired(), like.tokens(), like.policies(), Map.of());
+        return new Cluster(
+                cluster.name(),
+                enabled,
+                like.directors(),
+                like.allowList(),
+                like.tokensRequired(),
+                like.tokens(),
+                like.policies(),
+                Map.of());
     }
 
     private static StubDirector unresponsive() {

@@ -2,7 +2,7 @@ package dev.usher.gateway.data.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.core.config.cluster.ClusterPolicies.BalancingPolicy;
+import dev.usher.gateway.core.config.cluster.BalancingPolicy;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.StubDirectorConnection;

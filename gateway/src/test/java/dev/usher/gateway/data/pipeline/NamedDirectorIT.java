@@ -9,6 +9,7 @@ import dev.usher.foundation.probe.ProbeTarget;
 import dev.usher.foundation.time.Eventually;
 import dev.usher.foundation.time.FreePorts;
 import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.config.cluster.ServiceSettings.Protocol;
 import dev.usher.gateway.core.snapshot.Director;
@@ -227,7 +228,12 @@ class NamedDirectorIT {
         var gateway = options.start();
         gateway.changeDirector(
                 "d",
-                one -> new Director(one.cluster(), SampleSettings.director(one.name(), host.toString(), 8081, one.services()), one.eligibility(), 0, false));
+                one -> new Director(
+                        one.cluster(),
+                        DirectorSettings.of(one.name(), host.toString(), 8081, one.services()),
+                        one.eligibility(),
+                        0,
+                        false));
         return gateway;
     }
 

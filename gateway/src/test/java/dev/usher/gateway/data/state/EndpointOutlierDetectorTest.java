@@ -2,7 +2,7 @@ package dev.usher.gateway.data.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.core.config.cluster.ClusterPolicies.BalancingPolicy;
+import dev.usher.gateway.core.config.cluster.BalancingPolicy;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.data.state.DirectorRuntimeState.HealthStatus;

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.app.Usher;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.testkit.JavaProcess;
 import dev.usher.gateway.testkit.TestGateway;
@@ -180,7 +181,13 @@ class UdpSourceAddressIT {
                 .listener("protocol: udp, address: '0.0.0.0:514', " + yaml);
         var gateway = in("gw", options::start);
         gateway.changeDirector(
-                "a", one -> new Director(one.cluster(), SampleSettings.director(one.name(), DIRECTOR, 8081, one.services()), one.eligibility(), 0, false));
+                "a",
+                one -> new Director(
+                        one.cluster(),
+                        DirectorSettings.of(one.name(), DIRECTOR, 8081, one.services()),
+                        one.eligibility(),
+                        0,
+                        false));
         return gateway;
     }
 

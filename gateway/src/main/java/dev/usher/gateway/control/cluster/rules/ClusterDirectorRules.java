@@ -3,19 +3,15 @@ package dev.usher.gateway.control.cluster.rules;
 import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.control.store.ClusterRow;
-import dev.usher.gateway.core.config.ClusterRequestBody;
-import dev.usher.gateway.core.config.SidecarListenAddress;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +20,7 @@ final class ClusterDirectorRules {
 
     private ClusterDirectorRules() {}
 
-    /// Checks that each Director can join a new cluster and is listed once.
+    /// Checks that each Director can join a new cluster, is listed once and has an address.
     static void checkSelectable(
             ValidationContext context,
             List<ClusterRequestBody.DirectorEntry> entries,
@@ -40,37 +36,14 @@ final class ClusterDirectorRules {
                         .forEach(reason -> violations.add(path, reason.code(), reason.detail()));
             }
         }
-    }
-
-    /// Completes the entries of a new cluster: missing values come from the Director's row, a port that is
-    /// missing there too from the cluster.
-    static List<DirectorSettings> withDefaults(
-            ValidationContext context,
-            List<ClusterRequestBody.DirectorEntry> entries,
-            int clusterPort,
-            RuleViolationCollector violations) {
-        var directors = new ArrayList<DirectorSettings>();
         for (var entry : entries) {
-            var row = context.director(entry.name());
-            var address = entry.address() != null ? entry.address() : row == null ? "" : row.address();
-            if (address.isEmpty() && row != null) {
-                violations.add(
+            if (entry.settings().address().isEmpty() && context.director(entry.name()) != null) {
+                violations.addAt(
                         entry.path() + ".address",
                         Code.ADDRESS_MISSING,
-                        entry.path() + ".address: missing (expected: an IP address or a host name, as Director "
-                                + entry.name() + " has none)");
+                        "missing (expected: an IP address or a host name, as Director " + entry.name() + " has none)");
             }
-            int defaultPort = row == null || row.port() == 0 ? clusterPort : row.port();
-            directors.add(new DirectorSettings(
-                    entry.name(),
-                    address,
-                    Objects.requireNonNullElse(entry.coordinationPort(), defaultPort),
-                    Objects.requireNonNullElse(entry.weight(), DirectorSettings.DEFAULT_WEIGHT),
-                    Objects.requireNonNullElse(entry.zone(), ""),
-                    entry.services() != null ? entry.services() : row == null ? Map.of() : row.services(),
-                    true));
         }
-        return directors;
     }
 
     /// Applies the changes in `body` to the Directors of a cluster, of which none can be added or removed.
@@ -89,63 +62,45 @@ final class ClusterDirectorRules {
                         entry.name() + " is not in the cluster (expected: the same Directors; none can be added)");
             }
         }
-        boolean allEntriesValid =
-                Objects.equals(body.directorCount(), body.directors().size());
+
         return before.stream()
                 .map(director -> {
                     var edit = edits.get(director.name());
-                    if (edit == null && allEntriesValid) {
+                    if (edit == null && body.allEntriesValid()) {
                         violations.add(
                                 "directors",
                                 Code.MEMBERS_FIXED,
                                 "directors: without " + director.name()
                                         + " (expected: the same Directors; only deleting the cluster releases them)");
                     }
-                    return edit == null ? director : applyChanges(director, edit);
+                    return edit == null ? director : edit.settings();
                 })
                 .toList();
-    }
-
-    private static DirectorSettings applyChanges(DirectorSettings before, ClusterRequestBody.DirectorEntry edit) {
-        return new DirectorSettings(
-                before.name(),
-                Objects.requireNonNullElse(edit.address(), before.address()),
-                Objects.requireNonNullElse(edit.coordinationPort(), before.coordinationPort()),
-                Objects.requireNonNullElse(edit.weight(), before.weight()),
-                Objects.requireNonNullElse(edit.zone(), before.zone()),
-                Objects.requireNonNullElse(edit.services(), before.services()),
-                before.enabled());
     }
 
     /// Checks that coordination addresses are unique, that missing encryption was accepted where it
     /// matters, that every Director has the service of the health check, and that each service with settings
     /// exists.
-    ///
-    /// @param allEntriesValid whether no Director was left out because of a mistake in its entry
     static void check(
             ValidationContext context,
             ClusterSettings settings,
-            boolean allEntriesValid,
+            ClusterRequestBody body,
             RuleViolationCollector violations) {
-        if (allEntriesValid) {
-            checkAddresses(context, settings, violations);
+        if (body.allEntriesValid()) {
+            checkAddresses(context, body.name(), settings, violations);
         }
-        if (!settings.tls().enabled() && !settings.plaintextAccepted()) {
-            settings.directors().stream()
-                    .filter(director ->
-                            !director.address().isEmpty() && !SidecarListenAddress.isLoopback(director.address()))
-                    .findFirst()
-                    .ifPresent(director -> violations.add(
-                            "plaintext",
-                            Code.PLAINTEXT_NOT_ACCEPTED,
-                            "plaintext: missing, and " + director.name() + " has " + director.address()
-                                    + " (expected: tls, loopback addresses, or plaintext: accepted)"));
-        }
+
+        settings.directors().stream()
+                .filter(director -> !director.address().isEmpty()
+                        && !settings.coordination().allows(director.address()))
+                .findFirst()
+                .ifPresent(director -> violations.add(
+                        "plaintext",
+                        Code.PLAINTEXT_NOT_ACCEPTED,
+                        "plaintext: missing, and " + director.name() + " has " + director.address()
+                                + " (expected: tls, loopback addresses, or plaintext: accepted)"));
         var service = settings.policies().health().service();
-        var lacking = settings.directors().stream()
-                .filter(director -> !director.services().containsKey(service))
-                .map(DirectorSettings::name)
-                .toList();
+        var lacking = settings.directorsWithout(service);
         if (!lacking.isEmpty()) {
             violations.add(
                     "health.service",
@@ -153,20 +108,22 @@ final class ClusterDirectorRules {
                     "health.service: " + service + " (expected: a service of every Director; "
                             + NameListFormatter.format(lacking) + " without it)");
         }
-        if (allEntriesValid) {
-            settings.unknownServices().forEach((unknown, problem) -> {
-                var path = "services." + unknown;
-                violations.add(path, Code.SERVICE_MISSING, path + ": " + problem);
-            });
+        if (body.allEntriesValid()) {
+            settings.unknownServices()
+                    .forEach((unknown, problem) ->
+                            violations.addAt("services." + unknown, Code.SERVICE_MISSING, problem));
         }
     }
 
     /// Ignores addresses that the same Director has in another cluster, which [#checkSelectable] reports.
     private static void checkAddresses(
-            ValidationContext context, ClusterSettings settings, RuleViolationCollector violations) {
-        var users = new HashMap<SidecarListenAddress, AddressUser>();
+            ValidationContext context,
+            @Nullable ClusterName name,
+            ClusterSettings settings,
+            RuleViolationCollector violations) {
+        var users = new HashMap<String, AddressUser>();
         Stream.concat(context.clusters().stream().map(ClusterRow::settings), context.declared().clusters().stream())
-                .filter(cluster -> !cluster.name().equals(settings.name()))
+                .filter(cluster -> !cluster.name().equals(name))
                 .forEach(cluster -> cluster.directors().forEach(director -> register(cluster, director, users)));
         for (int i = 0; i < settings.directors().size(); i++) {
             var director = settings.directors().get(i);
@@ -186,13 +143,10 @@ final class ClusterDirectorRules {
     ///
     /// @return the Director that uses one of them already, or null
     private static @Nullable AddressUser register(
-            ClusterSettings cluster, DirectorSettings director, Map<SidecarListenAddress, AddressUser> users) {
+            ClusterSettings cluster, DirectorSettings director, Map<String, AddressUser> users) {
         AddressUser user = null;
         if (!director.address().isEmpty()) {
-            for (var each : SidecarListenAddress.usedBySidecar(
-                    director.address(),
-                    director.coordinationPort(),
-                    cluster.tls().enabled())) {
+            for (var each : cluster.coordination().addressesTaken(director.address(), director.coordinationPort())) {
                 var before = users.putIfAbsent(each, new AddressUser(director.name(), cluster.name()));
                 user = user == null ? before : user;
             }

@@ -6,13 +6,11 @@ import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.control.store.ClusterRow;
 import dev.usher.gateway.control.store.DeviceRow;
 import dev.usher.gateway.control.store.DirectorRow;
-import dev.usher.gateway.core.config.ClusterRequestBody;
 import dev.usher.gateway.core.config.cluster.ClusterAccessSettings;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.ClusterTls;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
-import dev.usher.gateway.core.model.ManagementMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -35,94 +33,21 @@ public final class ClusterRules {
             RuleViolationCollector violations) {
         var name = body.name();
         if (name != null) {
-            checkNewName(context, name, violations);
+            var stored = context.clusters().stream().map(ClusterRow::name);
+            var declared = context.declared().clusters().stream().map(ClusterSettings::name);
+            CommonRules.checkNewName(name.value(), "cluster", stored, declared, violations);
         }
-        if (context.clusters().size() >= COUNT_MAX) {
-            violations.add("", Code.LIMIT_REACHED, COUNT_MAX + " clusters (expected: at most " + COUNT_MAX + ")");
-        }
-        var type = type(body);
+        CommonRules.checkLimit(context.clusters(), COUNT_MAX, "clusters", violations);
         checkDirectorCount(Objects.requireNonNullElse(body.directorCount(), 0), violations);
-        ClusterDirectorRules.checkSelectable(context, body.directors(), type, violations);
-        int port = Objects.requireNonNullElse(body.coordinationPort(), ClusterSettings.DEFAULT_PORT);
-        var defaults = new ClusterSettings(
-                name == null ? new ClusterName("unnamed") : name,
-                type,
-                port,
-                true,
-                1,
-                false,
-                tls,
-                ClusterDirectorRules.withDefaults(context, body.directors(), port, violations),
-                ClusterAccessSettings.OPEN,
-                body.policies());
-        var settings = apply(body, defaults);
-        check(context, body, settings, violations);
-        return violations.hasNoErrors() ? new ClusterRow(settings, 1, now) : null;
-    }
-
-    /// The type of a new cluster; the default is self-managed.
-    public static ManagementMode type(ClusterRequestBody body) {
-        return Objects.requireNonNullElse(body.type(), ManagementMode.SELF_MANAGED);
-    }
-
-    /// The settings `base` with those that `body` contains, except for Directors and certificates.
-    private static ClusterSettings apply(ClusterRequestBody body, ClusterSettings base) {
-        var access = base.access();
-        var tokens = access.tokens();
-        return new ClusterSettings(
-                base.name(),
-                base.type(),
-                base.coordinationPort(),
-                Objects.requireNonNullElse(body.enabled(), base.enabled()),
-                base.revision(),
-                Objects.requireNonNullElse(body.plaintextAccepted(), base.plaintextAccepted()),
-                base.tls(),
-                base.directors(),
-                new ClusterAccessSettings(
-                        restriction(body.access().restriction(), access.restriction()),
-                        new ClusterAccessSettings.Tokens(
-                                Objects.requireNonNullElse(body.access().tokensRequired(), tokens.enabled()),
-                                tokens.list())),
-                body.policies());
-    }
-
-    private static void check(
-            ValidationContext context,
-            ClusterRequestBody body,
-            ClusterSettings settings,
-            RuleViolationCollector violations) {
-        ClusterDirectorRules.check(context, settings, allEntriesValid(body), violations);
+        ClusterDirectorRules.checkSelectable(
+                context, body.directors(), body.settings().type(), violations);
+        var directors = body.directors().stream()
+                .map(ClusterRequestBody.DirectorEntry::settings)
+                .toList();
+        var settings = body.settings().withCoordination(body.settings().coordinationPort(), tls, directors);
+        ClusterDirectorRules.check(context, settings, body, violations);
         addWarnings(settings, violations);
-    }
-
-    /// Whether no Director was left out of `body` because of a mistake in its entry.
-    private static boolean allEntriesValid(ClusterRequestBody body) {
-        return body.directorCount() == null
-                || body.directorCount() == body.directors().size();
-    }
-
-    private static void checkNewName(ValidationContext context, ClusterName name, RuleViolationCollector violations) {
-        if (name.value().length() < DirectorRules.NAME_MIN) {
-            violations.add(
-                    "name", Code.NAME_TOO_SHORT, "name: " + name + " (expected: " + DirectorRules.NAME_EXPECTED + ")");
-        }
-        context.clusters().stream()
-                .map(ClusterRow::name)
-                .filter(name::equalsIgnoreCase)
-                .forEach(other ->
-                        violations.add("name", Code.NAME_TAKEN, nameTakenMessage(name, "there is a cluster " + other)));
-        var declared = context.declared().clusterIgnoreCase(name);
-        if (declared != null) {
-            violations.add(
-                    "name",
-                    Code.NAME_TAKEN,
-                    nameTakenMessage(name, "cluster " + declared.name() + " of the configuration has it"));
-        }
-    }
-
-    /// @param owner says who has the name
-    static String nameTakenMessage(Object name, String owner) {
-        return "name: " + name + " (expected: a unique name, whatever its case; " + owner + ")";
+        return violations.hasNoErrors() ? new ClusterRow(settings, 1, now) : null;
     }
 
     private static void checkDirectorCount(int count, RuleViolationCollector violations) {
@@ -134,82 +59,43 @@ public final class ClusterRules {
         }
     }
 
-    /// The cluster `before` with the changes of `body`, or null if there are errors. When the cluster's
-    /// port changes, the port of each Director that had the same one changes too.
+    /// The cluster `before` with the changes of `body`, or null if there are errors.
     public static @Nullable ClusterRow update(
             ValidationContext context,
             ClusterRow before,
             ClusterRequestBody body,
             ClusterTls tls,
             RuleViolationCollector violations) {
-        checkFixed(before.settings(), body, violations);
-        int oldPort = before.settings().coordinationPort();
-        int port = Objects.requireNonNullElse(body.coordinationPort(), oldPort);
-        var directors = before.directors().stream()
-                .map(director -> director.coordinationPort() == oldPort ? director.withPort(port) : director)
-                .toList();
-        var settings = apply(
-                body,
-                before.settings()
-                        .withCoordination(
-                                port,
-                                tls,
-                                body.directorCount() == null
-                                        ? directors
-                                        : ClusterDirectorRules.applyChanges(directors, body, violations)));
-        check(context, body, settings, violations);
+        var given = body.settings();
+        CommonRules.checkSameName(before.name(), given.name(), "", violations);
+        CommonRules.checkSameType(before.settings().type(), given.type(), violations);
+        CommonRules.checkSameEnabled(before.settings().enabled(), given.enabled(), violations);
+        var directors = body.directorCount() == null
+                ? given.directors()
+                : ClusterDirectorRules.applyChanges(given.directors(), body, violations);
+        var settings = given.withCoordination(given.coordinationPort(), tls, directors);
+        ClusterDirectorRules.check(context, settings, body, violations);
+        addWarnings(settings, violations);
         return violations.hasNoErrors() ? before.withSettings(settings) : null;
     }
 
-    private static void checkFixed(ClusterSettings before, ClusterRequestBody body, RuleViolationCollector violations) {
-        if (body.name() != null && !body.name().equals(before.name())) {
-            violations.add(
-                    "name",
-                    Code.NAME_FIXED,
-                    "name: " + body.name() + " (expected: " + before.name() + "; delete it and create another)");
-        }
-        if (body.type() != null && body.type() != before.type()) {
-            violations.add(
-                    "type",
-                    Code.TYPE_FIXED,
-                    "type: " + body.type().label() + " (expected: "
-                            + before.type().label() + "; delete it and create another)");
-        }
-        if (body.enabled() != null && body.enabled() != before.enabled()) {
-            violations.add(
-                    "enabled",
-                    Code.ENABLED_ELSEWHERE,
-                    "enabled: " + body.enabled() + " (expected: " + before.enabled()
-                            + "; use the operations enable and disable)");
-        }
-    }
-
-    /// The cluster with a changed restriction; settings missing from `body` stay.
     public static ClusterRow withRestriction(
-            ClusterRow before, ClusterRequestBody.Restriction body, RuleViolationCollector violations) {
-        var access = before.settings().access();
-        var settings = before.settings()
-                .withAccess(new ClusterAccessSettings(restriction(body, access.restriction()), access.tokens()));
+            ClusterRow before, ClusterAccessSettings.Restriction restriction, RuleViolationCollector violations) {
+        var tokens = before.settings().access().tokens();
+        var settings = before.settings().withAccess(new ClusterAccessSettings(restriction, tokens));
         addWarnings(settings, violations);
         return before.withSettings(settings);
     }
 
-    private static ClusterAccessSettings.Restriction restriction(
-            ClusterRequestBody.Restriction body, ClusterAccessSettings.Restriction before) {
-        return new ClusterAccessSettings.Restriction(
-                Objects.requireNonNullElse(body.enabled(), before.enabled()),
-                Objects.requireNonNullElse(body.sources(), before.sources()));
-    }
-
     private static void addWarnings(ClusterSettings settings, RuleViolationCollector violations) {
         var restriction = settings.access().restriction();
-        if (restriction.enabled() && restriction.sources().isEmpty()) {
+        if (restriction.admitsNobody()) {
             violations.addWarning(
                     "access.restriction.enabled",
                     Code.NOBODY_ADMITTED,
                     "access.restriction.enabled: true without sources: all clients are rejected");
         }
-        if (!restriction.enabled() && !restriction.sources().isEmpty()) {
+        if (restriction.ignoresSources()) {
             violations.addWarning(
                     "access.restriction.sources",
                     Code.SOURCES_WITHOUT_EFFECT,
@@ -226,13 +112,7 @@ public final class ClusterRules {
     /// Why a cluster cannot be deleted: Devices are assigned to it or its Directors. Empty if it can.
     public static List<RuleViolation> checkDelete(ValidationContext context, ClusterRow row) {
         var devices = context.assignedDevices(row).stream().map(DeviceRow::name).toList();
-        return devices.isEmpty()
-                ? List.of()
-                : List.of(new RuleViolation(
-                        "",
-                        Code.DEVICES_ASSIGNED,
-                        row.name() + " has Devices " + NameListFormatter.format(devices)
-                                + " (expected: none; reassign or remove them first)"));
+        return CommonRules.checkNoDevices(row.name(), devices);
     }
 
     /// The Directors to disable with their cluster; each row keeps its state from before.
@@ -311,7 +191,10 @@ public final class ClusterRules {
                 settings.coordinationPort(),
                 settings.plaintextAccepted(),
                 settings.tls(),
-                settings.directors(),
+                settings.directors().stream()
+                        .map(each -> List.of(
+                                each.address(), each.coordinationPort(), each.weight(), each.zone(), each.services()))
+                        .toList(),
                 settings.policies().health(),
                 settings.policies().healthCheckUsesTls());
     }

@@ -3,7 +3,6 @@ package dev.usher.gateway.control.cluster.rules;
 import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.control.store.DeviceRow;
-import dev.usher.gateway.core.config.DeviceRequestBody;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import java.util.Objects;
@@ -18,55 +17,45 @@ public final class DeviceRules {
 
     /// The new Device, or null if there are errors.
     public static @Nullable DeviceRow create(
-            ValidationContext context, DeviceRequestBody body, long now, RuleViolationCollector violations) {
-        var name = body.name();
-        if (name != null
-                && context.devices().stream().anyMatch(device -> device.name().equals(name))) {
-            violations.add(
-                    "name", Code.NAME_TAKEN, "name: " + name + " (expected: a unique name; another Device has it)");
-        }
-        if (context.devices().size() >= COUNT_MAX) {
-            violations.add("", Code.LIMIT_REACHED, COUNT_MAX + " Devices (expected: at most " + COUNT_MAX + ")");
-        }
-        checkAddress(context, body.address(), violations);
-        checkAssignment(context, body, violations);
-        var type = body.type();
-        if (name == null || type == null || !violations.hasNoErrors()) {
+            ValidationContext context, String json, long now, RuleViolationCollector violations) {
+        var row = violations.read(json, section -> {
+            // Reports missing keys, which the base would hide.
+            DeviceRow.KEYS.keys().forEach(key -> key.read(section));
+            return DeviceRow.KEYS.readOver(new DeviceRow("", "", null, null, null, 1, now), section);
+        });
+        if (row == null) {
             return null;
         }
-        return new DeviceRow(name, type, body.address(), body.director(), body.cluster(), 1, now);
+        if (context.devices().stream().anyMatch(device -> device.name().equals(row.name()))) {
+            violations.addAt("name", Code.NAME_TAKEN, row.name() + " (expected: a unique name; another Device has it)");
+        }
+        CommonRules.checkLimit(context.devices(), COUNT_MAX, "Devices", violations);
+        checkAddress(context, row.address(), violations);
+        checkAssignment(context, row, violations);
+        return violations.hasNoErrors() ? row : null;
     }
 
-    /// The Device `before` with the changes of `body`, or null if there are errors. A new assignment, to a
+    /// The Device `before` with the changes of `json`, or null if there are errors. A new assignment, to a
     /// Director or a cluster, replaces the old one.
     public static @Nullable DeviceRow update(
-            ValidationContext context, DeviceRow before, DeviceRequestBody body, RuleViolationCollector violations) {
-        if (body.name() != null && !body.name().equals(before.name())) {
-            violations.add(
-                    "name",
-                    Code.NAME_FIXED,
-                    "name: " + body.name() + " (expected: " + before.name() + "; delete it and create another)");
-        }
-        if (!Objects.equals(body.address(), before.address())) {
-            checkAddress(context, body.address(), violations);
-        }
-        boolean assignmentChanges = body.assignmentGiven()
-                && !(Objects.equals(body.director(), before.director())
-                        && Objects.equals(body.cluster(), before.cluster()));
-        if (assignmentChanges) {
-            checkAssignment(context, body, violations);
-        }
-        if (!violations.hasNoErrors()) {
+            ValidationContext context, DeviceRow before, String json, RuleViolationCollector violations) {
+        var after = violations.read(json, section -> {
+            boolean assigns =
+                    section.keys().contains("director") || section.keys().contains("cluster");
+            return DeviceRow.KEYS.readOver(assigns ? before.unassigned() : before, section);
+        });
+        if (after == null) {
             return null;
         }
-        return new DeviceRow(
-                before.name(),
-                Objects.requireNonNullElse(body.type(), before.type()),
-                body.addressGiven() ? body.address() : before.address(),
-                body.assignmentGiven() ? body.director() : before.director(),
-                body.assignmentGiven() ? body.cluster() : before.cluster(),
-                before.revision(),
-                before.createdEpochMillis());
+        CommonRules.checkSameName(before.name(), after.name(), "", violations);
+        if (!Objects.equals(after.address(), before.address())) {
+            checkAddress(context, after.address(), violations);
+        }
+        if (!Objects.equals(after.director(), before.director())
+                || !Objects.equals(after.cluster(), before.cluster())) {
+            checkAssignment(context, after, violations);
+        }
+        return violations.hasNoErrors() ? after : null;
     }
 
     private static void checkAddress(
@@ -80,23 +69,21 @@ public final class DeviceRules {
                         "address: " + address + " (expected: a unique address; Device " + other.name() + " has it)"));
     }
 
-    private static void checkAssignment(
-            ValidationContext context, DeviceRequestBody body, RuleViolationCollector violations) {
-        if (body.director() != null && body.cluster() != null) {
+    private static void checkAssignment(ValidationContext context, DeviceRow row, RuleViolationCollector violations) {
+        if (row.director() != null && row.cluster() != null) {
             violations.add(
                     "",
                     Code.ASSIGNED_TWICE,
-                    "director: " + body.director() + " and cluster: " + body.cluster()
-                            + " (expected: only one of them)");
+                    "director: " + row.director() + " and cluster: " + row.cluster() + " (expected: only one of them)");
         }
-        if (body.director() != null) {
-            checkDirector(context, body.director(), violations);
+        if (row.director() != null) {
+            checkDirector(context, row.director(), violations);
         }
-        if (body.cluster() != null && !clusterExists(context, body.cluster())) {
+        if (row.cluster() != null && !clusterExists(context, row.cluster())) {
             violations.add(
                     "cluster",
                     Code.CLUSTER_UNKNOWN,
-                    "cluster: " + body.cluster() + " (expected: the name of a cluster)");
+                    "cluster: " + row.cluster() + " (expected: the name of a cluster)");
         }
     }
 

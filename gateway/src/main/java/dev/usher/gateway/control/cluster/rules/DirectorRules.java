@@ -1,14 +1,14 @@
 package dev.usher.gateway.control.cluster.rules;
 
+import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.gateway.control.change.RuleViolation;
 import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.control.store.DirectorRow;
-import dev.usher.gateway.core.config.DirectorRequestBody;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.model.ManagementMode;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -18,102 +18,49 @@ public final class DirectorRules {
     /// As many as can connect to one gateway.
     static final int COUNT_MAX = 1000;
 
-    static final int NAME_MIN = 3;
-    static final String NAME_EXPECTED = "3 to 64 characters";
-
     private DirectorRules() {}
 
     /// The new Director, or null if there are errors.
     public static @Nullable DirectorRow create(
-            ValidationContext context, DirectorRequestBody body, long now, RuleViolationCollector violations) {
-        var name = body.name();
-        if (name != null) {
-            checkNewName(context, name, violations);
-        }
-        if (context.directors().size() >= COUNT_MAX) {
-            violations.add("", Code.LIMIT_REACHED, COUNT_MAX + " Directors (expected: at most " + COUNT_MAX + ")");
-        }
-        var type = body.type();
-        if (name == null || type == null || !violations.hasNoErrors()) {
+            ValidationContext context, String json, long now, RuleViolationCollector violations) {
+        var body = violations.read(json, section -> readNew(section, now));
+        if (body == null) {
             return null;
         }
-        return new DirectorRow(
-                name,
-                type,
-                Objects.requireNonNullElse(body.address(), ""),
-                Objects.requireNonNullElse(body.coordinationPort(), 0),
-                Objects.requireNonNullElse(body.services(), Map.of()),
-                Objects.requireNonNullElse(body.enabled(), true),
-                null,
-                false,
-                1,
-                now);
-    }
-
-    private static void checkNewName(ValidationContext context, DirectorName name, RuleViolationCollector violations) {
-        if (name.value().length() < NAME_MIN) {
-            violations.add("name", Code.NAME_TOO_SHORT, "name: " + name + " (expected: " + NAME_EXPECTED + ")");
+        if (body.named) {
+            var stored = context.directors().stream().map(DirectorRow::name);
+            var declared = context.declared().clusters().stream().flatMap(cluster -> cluster.directorNames().stream());
+            CommonRules.checkNewName(body.row.name().value(), "Director", stored, declared, violations);
         }
-        context.directors().stream()
-                .map(DirectorRow::name)
-                .filter(name::equalsIgnoreCase)
-                .forEach(other -> violations.add(
-                        "name", Code.NAME_TAKEN, ClusterRules.nameTakenMessage(name, "there is a Director " + other)));
-        context.declared().clusters().stream()
-                .flatMap(cluster -> cluster.directors().stream())
-                .map(DirectorSettings::name)
-                .filter(name::equalsIgnoreCase)
-                .forEach(other -> violations.add(
-                        "name",
-                        Code.NAME_TAKEN,
-                        ClusterRules.nameTakenMessage(name, "Director " + other + " of the configuration has it")));
+        CommonRules.checkLimit(context.directors(), COUNT_MAX, "Directors", violations);
+        return violations.hasNoErrors() ? body.row : null;
     }
 
-    /// The Director `before` with the changes of `body`, or null if there are errors.
+    /// @param named whether the request has a valid name
+    private record NewDirector(DirectorRow row, boolean named) {}
+
+    private static NewDirector readNew(ConfigSection section, long now) {
+        var name = DirectorSettings.NAME.read(section);
+        var type = Objects.requireNonNullElse(DirectorRow.TYPE.read(section), ManagementMode.SELF_MANAGED);
+        var blank = new DirectorRow(DirectorSettings.blank(name), type, null, false, 1, now);
+        return new NewDirector(DirectorRow.KEYS.readOver(blank, section), name != null);
+    }
+
+    /// The Director `before` with the changes of `json`, or null if there are errors.
     public static @Nullable DirectorRow update(
-            ValidationContext context,
-            DirectorRow before,
-            DirectorRequestBody body,
-            RuleViolationCollector violations) {
+            ValidationContext context, DirectorRow before, String json, RuleViolationCollector violations) {
+        var after = violations.read(json, section -> DirectorRow.KEYS.readOver(before, section));
+        if (after == null) {
+            return null;
+        }
         violations.addAll(checkStandalone(
                 context,
                 before.name(),
                 "change its address, port and services by editing cluster " + context.clusterOf(before.name())));
-        if (body.name() != null && !body.name().equals(before.name())) {
-            violations.add(
-                    "name",
-                    Code.NAME_FIXED,
-                    "name: " + body.name() + " (expected: " + before.name()
-                            + ", as its certificates contain it; delete it and create another)");
-        }
-        if (body.type() != null && body.type() != before.type()) {
-            violations.add(
-                    "type",
-                    Code.TYPE_FIXED,
-                    "type: " + body.type().label() + " (expected: "
-                            + before.type().label() + "; delete it and create another)");
-        }
-        if (body.enabled() != null && body.enabled() != before.enabled()) {
-            violations.add(
-                    "enabled",
-                    Code.ENABLED_ELSEWHERE,
-                    "enabled: " + body.enabled() + " (expected: " + before.enabled()
-                            + "; use the operations enable and disable)");
-        }
-        if (!violations.hasNoErrors()) {
-            return null;
-        }
-        return new DirectorRow(
-                before.name(),
-                before.type(),
-                Objects.requireNonNullElse(body.address(), before.address()),
-                Objects.requireNonNullElse(body.coordinationPort(), before.port()),
-                Objects.requireNonNullElse(body.services(), before.services()),
-                before.enabled(),
-                before.enabledBeforeClusterDisabled(),
-                before.configurationDelivered(),
-                before.revision(),
-                before.createdEpochMillis());
+        CommonRules.checkSameName(before.name(), after.name(), ", as its certificates contain it", violations);
+        CommonRules.checkSameType(before.type(), after.type(), violations);
+        CommonRules.checkSameEnabled(before.enabled(), after.enabled(), violations);
+        return violations.hasNoErrors() ? after : null;
     }
 
     /// Why a Director cannot be changed individually: it is in a cluster. Empty if it can.
@@ -153,14 +100,7 @@ public final class DirectorRules {
     public static List<RuleViolation> checkDelete(ValidationContext context, DirectorName name) {
         var violations = new RuleViolationCollector();
         violations.addAll(checkStandalone(context, name));
-        var devices = context.assignedDevices(name);
-        if (!devices.isEmpty()) {
-            violations.add(
-                    "",
-                    Code.DEVICES_ASSIGNED,
-                    name + " has Devices " + NameListFormatter.format(devices)
-                            + " (expected: none; reassign or remove them first)");
-        }
+        violations.addAll(CommonRules.checkNoDevices(name, context.assignedDevices(name)));
         return violations.errors();
     }
 
@@ -182,12 +122,8 @@ public final class DirectorRules {
     private static DirectorRow nextRevisionWith(
             DirectorRow row, boolean enabled, @Nullable Boolean enabledBefore, boolean delivered) {
         return new DirectorRow(
-                row.name(),
+                row.settings().withEnabled(enabled),
                 row.type(),
-                row.address(),
-                row.port(),
-                row.services(),
-                enabled,
                 enabledBefore,
                 delivered,
                 row.revision() + 1,

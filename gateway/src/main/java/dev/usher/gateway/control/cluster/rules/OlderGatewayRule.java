@@ -5,9 +5,9 @@ import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.control.store.RunningGateway;
 import dev.usher.gateway.control.store.SettingsLevels;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import java.util.List;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
 
 /// Refuses a setting that a running gateway of an older version cannot read. The released versions ignore the whole
 /// cluster's row then, with all later changes of its allow-list and its tokens.
@@ -16,15 +16,29 @@ public final class OlderGatewayRule {
     private OlderGatewayRule() {}
 
     /// A setting that the cluster has already only gives a warning: the change may well be one of its access rules.
-    ///
-    /// @param before null for a new cluster
     public static void check(
             List<RunningGateway> gateways,
-            @Nullable ClusterSettings before,
+            ClusterSettings before,
             ClusterSettings after,
             RuleViolationCollector violations) {
-        var stored = before == null ? Set.of() : SettingsLevels.needed(before).keySet();
-        SettingsLevels.needed(after).forEach((setting, level) -> {
+        check(gateways, SettingsLevels.needed(before), SettingsLevels.needed(after), violations);
+    }
+
+    /// The same for a standalone Director, whose newer settings an older gateway would not take into a cluster.
+    public static void check(
+            List<RunningGateway> gateways,
+            DirectorSettings before,
+            DirectorSettings after,
+            RuleViolationCollector violations) {
+        check(gateways, SettingsLevels.needed(before), SettingsLevels.needed(after), violations);
+    }
+
+    private static void check(
+            List<RunningGateway> gateways,
+            Map<String, Integer> stored,
+            Map<String, Integer> needed,
+            RuleViolationCollector violations) {
+        needed.forEach((setting, level) -> {
             var older = gateways.stream()
                     .filter(gateway -> gateway.settingsLevel() < level)
                     .map(RunningGateway::name)
@@ -36,7 +50,7 @@ public final class OlderGatewayRule {
             var key = setting.split(":|\\.\\*|(?<=^directors)\\.", 2)[0];
             var problem = setting + " cannot be read by the older version of gateway" + (older.size() == 1 ? " " : "s ")
                     + String.join(", ", older);
-            if (stored.contains(setting)) {
+            if (stored.containsKey(setting)) {
                 violations.addWarning(
                         key,
                         Code.OLDER_GATEWAY,

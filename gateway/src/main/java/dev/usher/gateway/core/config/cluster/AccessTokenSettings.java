@@ -1,10 +1,12 @@
 package dev.usher.gateway.core.config.cluster;
 
 import dev.usher.foundation.address.NameSyntax;
-import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.foundation.configreader.DurationAndSizeFormat;
+import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Keys;
+import dev.usher.foundation.setting.Section;
+import dev.usher.foundation.setting.Values;
 import dev.usher.gateway.core.config.shared.ConfigUniquenessChecker;
-import dev.usher.gateway.core.config.shared.IpRangeListReader;
 import dev.usher.gateway.core.config.shared.SettingSyntax;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.TokenDigest;
@@ -12,6 +14,8 @@ import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.net.IpRange;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -29,45 +33,82 @@ public record AccessTokenSettings(
 
     private static final String EXPIRES_EXPECTED = "a date and time such as 2027-02-22T00:00:00Z, or unlimited";
 
-    /// Wraps an instant that may be null, as a parser must not return null.
-    private record Expiry(@Nullable Instant instant) {}
+    public static final Key<TokenName> NAME = Keys.value("name", NameSyntax.EXPECTED, TokenName::new)
+            .doc("The name of the token in logs and metrics. It must be unique in the cluster.");
+
+    public static final Key<List<IpRange>> SOURCES = ClusterKeys.sources()
+            .doc("Where it may be used from: IP addresses, ranges, CIDR blocks; empty for everywhere.");
+
+    public static final Key<List<ListenerName>> LISTENERS = Keys.values(
+                    "listeners", NameSyntax.EXPECTED, ListenerName::new)
+            .doc("The listeners that accept it; empty for all.");
+
+    private static final Key<Optional<Instant>> EXPIRES = Keys.value(
+                    "expires",
+                    EXPIRES_EXPECTED,
+                    AccessTokenSettings::parseExpiry,
+                    end -> end.map(Instant::toString).orElse("unlimited"))
+            .required()
+            .readBy(AccessTokenSettings::readExpiry)
+            .doc("When it expires, or unlimited.");
+
+    static final Section<AccessTokenSettings> KEYS = Section.of(
+                    AccessTokenSettings.class,
+                    uniqueInCluster(NAME),
+                    uniqueInCluster(new Key<>(
+                                    "digest",
+                                    Keys.text(SettingSyntax.DIGEST_EXPECTED),
+                                    AccessTokenSettings::readDigest))
+                            .doc("SHA-256 of the whole token."),
+                    EXPIRES,
+                    SOURCES,
+                    LISTENERS
+                            .check(AccessTokenSettings::checkListeners)
+                            .map(Set::copyOf, names -> names.stream().sorted().toList()))
+            .derive("expires", values -> values.get(EXPIRES).orElse(null))
+            .getter("expires", token -> Optional.ofNullable(token.expires));
 
     public AccessTokenSettings {
         sources = List.copyOf(sources);
         listeners = Set.copyOf(listeners);
     }
 
-    /// @param scope the section in which names and digests have to be unique
-    static AccessTokenSettings read(ConfigSection section, String scope, ConfigUniquenessChecker registry) {
-        var name = section.value("name", NameSyntax.EXPECTED, TokenName::new);
-        var digest = section.redactedValue("digest", SettingSyntax.DIGEST_EXPECTED, SettingSyntax::parseDigest);
-        var expires = section.optional("expires", EXPIRES_EXPECTED, AccessTokenSettings::parseExpiry);
-        var sources = IpRangeListReader.read(section, "sources");
-        var listeners = section.values("listeners", NameSyntax.EXPECTED, ListenerName::new);
-        if (!section.containsKey("expires")) {
-            section.addMistake("expires", "missing (expected: " + EXPIRES_EXPECTED + ")");
-        }
-        registry.checkUnique(section, "name", "token name in " + scope, name.orNull());
-        registry.checkUnique(section, "digest", "token digest in " + scope, digest.orNull());
-        // A deferred check keeps its section in memory, and a file can have 100,000 tokens.
-        if (!listeners.stream().allMatch(registry::isDeclared)) {
-            section.deferCheck(() -> checkListeners(section, listeners, registry));
-        }
-        section.rejectUnknownKeys();
-        return new AccessTokenSettings(
-                name.get(), digest.get(), expires == null ? null : expires.instant, sources, Set.copyOf(listeners));
+    private static <T> Key<T> uniqueInCluster(Key<T> key) {
+        return key.required().check((value, values) -> {
+            var path = values.source().path();
+            var scope = "token " + key.name() + " in " + path.substring(0, path.lastIndexOf('.'));
+            values.context(ConfigUniquenessChecker.class).checkUnique(values.source(), key.name(), scope, value);
+        });
     }
 
-    private static Expiry parseExpiry(String text) {
-        return new Expiry(text.equalsIgnoreCase("unlimited") ? null : DurationAndSizeFormat.parseInstant(text));
+    private static @Nullable TokenDigest readDigest(Values values, String key) {
+        return values.source()
+                .redactedValue(key, SettingSyntax.DIGEST_EXPECTED, SettingSyntax::parseDigest)
+                .orNull();
     }
 
-    private static void checkListeners(
-            ConfigSection section, List<ListenerName> listeners, ConfigUniquenessChecker registry) {
+    /// The key must be there, but without a value it means `unlimited`.
+    private static Optional<Instant> readExpiry(Values values, String key) {
+        if (!values.source().containsKey(key)) {
+            values.mistake(key, "missing (expected: " + EXPIRES_EXPECTED + ")");
+        }
+        var end = values.source().optional(key, EXPIRES_EXPECTED, AccessTokenSettings::parseExpiry);
+        return Objects.requireNonNullElse(end, Optional.empty());
+    }
+
+    private static Optional<Instant> parseExpiry(String text) {
+        return text.equalsIgnoreCase("unlimited")
+                ? Optional.empty()
+                : Optional.of(DurationAndSizeFormat.parseInstant(text));
+    }
+
+    /// The listeners of a file are read before its clusters.
+    private static void checkListeners(List<ListenerName> listeners, Values values) {
+        var registry = values.context(ConfigUniquenessChecker.class);
         var unknown =
                 listeners.stream().filter(name -> !registry.isDeclared(name)).toList();
         if (!unknown.isEmpty()) {
-            section.addMistake("listeners", unknown + " (expected: names of listeners in this file)");
+            values.mistake("listeners", unknown + " (expected: names of listeners in this file)");
         }
     }
 }

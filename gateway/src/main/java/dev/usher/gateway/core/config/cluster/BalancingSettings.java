@@ -1,25 +1,15 @@
 package dev.usher.gateway.core.config.cluster;
 
-import dev.usher.foundation.configreader.ConfigSection;
-import dev.usher.foundation.configreader.DurationAndSizeFormat;
-import dev.usher.gateway.core.config.cluster.ClusterPolicies.BalancingPolicy;
+import dev.usher.foundation.setting.Keys;
+import dev.usher.foundation.setting.Section;
+import dev.usher.foundation.setting.Values;
+import dev.usher.gateway.core.config.shared.SettingSyntax;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /// How a cluster's Directors share its traffic.
-///
-/// @param hashOn what `consistent_hash` tells clients apart by
-/// @param hashLoadLimitPercent how much of its fair share of the exchanges in flight a Director may have before
-///     `consistent_hash` passes it over; 0 for no limit
-/// @param slowStart how long a Director that returns takes to reach its full weight; may be zero
-/// @param prefersLocalZone whether each gateway uses only the Directors of its own zone while it can
-/// @param localZoneMinPercent how much of that zone's weight must be available for this
-/// @param panicThresholdPercent slow Directors serve too while less than this share of those that answer is well
 public record BalancingSettings(
         BalancingPolicy policy,
         HashSource hashOn,
@@ -28,9 +18,61 @@ public record BalancingSettings(
         boolean prefersLocalZone,
         int localZoneMinPercent,
         int panicThresholdPercent,
-        CircuitBreaker circuitBreaker) {
+        CircuitBreaker circuitBreaker,
+        RebalanceSettings rebalance) {
 
-    public static final BalancingSettings DEFAULT = of(BalancingPolicy.LEAST_REQUESTS);
+    public static final Section<BalancingSettings> KEYS = Section.of(
+                    BalancingSettings.class,
+                    Keys.choice("policy", BalancingPolicy.LEAST_REQUESTS)
+                            .tagged(new Since(1, Map.of("weighted", 2, "consistent_hash", 2)))
+                            .doc("least_requests (of two random Directors the one with fewer requests in flight for its"
+                                    + " weight), weighted (in turn, by weight), round_robin (in turn; weights other than 0"
+                                    + " count the same) or consistent_hash."),
+                    Keys.value("hash_on", "source, token or header:NAME", HashSource::parse)
+                            .orElse(HashSource.SOURCE)
+                            .tagged(Since.level(2))
+                            .doc("What `consistent_hash` hashes. If a request lacks that token or header, its source"
+                                    + " address is used."),
+                    Keys.integer("hash_load_limit", 150, 0, 1_000)
+                            .in("hashLoadLimitPercent")
+                            .tagged(Since.level(2))
+                            .doc(
+                                    "For consistent_hash: a Director with this percentage of its fair share of the"
+                                            + " exchanges in flight, and at least 8, is passed over. 100..1000, or 0 for never."),
+                    Keys.duration("slow_start", "0s", "0s", "1h")
+                            .tagged(Since.level(2))
+                            .doc(
+                                    "The weight of a Director that returns or joins rises from a tenth to all of it in this"
+                                            + " time."),
+                    Keys.bool("prefer_local_zone", false)
+                            .in("prefersLocalZone")
+                            .tagged(Since.level(2))
+                            .doc(
+                                    "Each gateway uses only the Directors of its own gateway.zone, while enough of them are"
+                                            + " available."),
+                    Keys.integer("local_zone_min_percent", 50, 1, 100)
+                            .tagged(Since.level(2))
+                            .doc("With `prefer_local_zone`, the percentage of the zone's weight that must be available."
+                                    + " With less, the gateway uses the Directors of all zones."),
+                    Keys.integer("panic_threshold", 50, 0, 100)
+                            .in("panicThresholdPercent")
+                            .tagged(Since.level(3))
+                            .doc(
+                                    "Slow Directors get traffic too while less than this percentage of those that answer is"
+                                            + " well; with 0 only while none is well."),
+                    Keys.section("circuit_breaker", CircuitBreaker.KEYS)
+                            .orElse(CircuitBreaker.KEYS.defaults())
+                            .tagged(Since.level(2))
+                            .doc("When a gateway stops sending new exchanges to one service of a Director."),
+                    Keys.section("rebalance", RebalanceSettings.KEYS)
+                            .orElse(RebalanceSettings.DEFAULT)
+                            .tagged(Since.level(2))
+                            .doc(
+                                    "How WebSockets, gRPC streams and server-sent events move to a Director that returns or"
+                                            + " joins."))
+            .check(BalancingSettings::check);
+
+    public static final BalancingSettings DEFAULT = KEYS.defaults();
 
     /// What is hashed. An exchange without that token or header is hashed by its source address.
     ///
@@ -60,77 +102,31 @@ public record BalancingSettings(
         /// As in the configuration file.
         @Override
         public String toString() {
-            return kind == Kind.HEADER ? "header:" + header : ClusterPolicies.lowerCaseName(kind);
+            return kind == Kind.HEADER ? "header:" + header : SettingSyntax.lowerCaseName(kind);
         }
     }
 
     /// When one service of a Director gets no more exchanges from a gateway.
-    ///
-    /// @param inFlightMax while it has so many; 0 for no limit
-    /// @param failures for a while after it has failed so many in a row
     public record CircuitBreaker(int inFlightMax, int failures) {
-        static final CircuitBreaker DEFAULT = new CircuitBreaker(0, 5);
 
-        private static CircuitBreaker read(ConfigSection section) {
-            var settings = new CircuitBreaker(
-                    section.integer("max_in_flight", DEFAULT.inFlightMax, 0, 1_000_000),
-                    section.integer("failures", DEFAULT.failures, 1, 1_000));
-            section.rejectUnknownKeys();
-            return settings;
+        static final Section<CircuitBreaker> KEYS = Section.of(
+                CircuitBreaker.class,
+                Keys.integer("max_in_flight", 0, 0, 1_000_000)
+                        .in("inFlightMax")
+                        .doc("A service gets nothing new while it has this many requests, streams or unframed TCP"
+                                + " connections in flight. If all Directors are at the limit, the answer is 503. `0` means"
+                                + " no limit."),
+                Keys.integer("failures", 5, 1, 1_000)
+                        .doc("A service is ejected after this many failures in a row, for 1 second at first, and for"
+                                + " up to 30 seconds if it happens again."));
+    }
+
+    private void check(Values values) {
+        if (hashLoadLimitPercent > 0 && hashLoadLimitPercent < 100) {
+            values.mistake("hash_load_limit", hashLoadLimitPercent + " (expected: 100..1000, or 0 for no limit)");
         }
-    }
-
-    /// The defaults with `policy`.
-    public static BalancingSettings of(BalancingPolicy policy) {
-        return new BalancingSettings(
-                policy, HashSource.SOURCE, 150, Duration.ZERO, false, 50, 50, CircuitBreaker.DEFAULT);
-    }
-
-    /// Leaves the other keys of the section to the caller.
-    static BalancingSettings read(ConfigSection section) {
-        var policy = section.choice("policy", DEFAULT.policy);
-        var hashOn = section.value("hash_on", "source, token or header:NAME", HashSource::parse, DEFAULT.hashOn);
-        int loadLimit = section.integer("hash_load_limit", DEFAULT.hashLoadLimitPercent, 0, 1_000);
-        if (loadLimit > 0 && loadLimit < 100) {
-            section.addMistake("hash_load_limit", loadLimit + " (expected: 100..1000, or 0 for no limit)");
+        if (policy != BalancingPolicy.CONSISTENT_HASH && !hashOn.equals(HashSource.SOURCE)) {
+            values.warning("hash_on", "has no effect without policy: consistent_hash");
         }
-        if (policy != BalancingPolicy.CONSISTENT_HASH && !hashOn.equals(DEFAULT.hashOn)) {
-            section.addWarning("hash_on", "has no effect without policy: consistent_hash");
-        }
-        return new BalancingSettings(
-                policy,
-                hashOn,
-                loadLimit,
-                section.duration("slow_start", DEFAULT.slowStart, Duration.ZERO, Duration.ofHours(1)),
-                section.bool("prefer_local_zone", DEFAULT.prefersLocalZone),
-                section.integer("local_zone_min_percent", DEFAULT.localZoneMinPercent, 1, 100),
-                section.integer("panic_threshold", DEFAULT.panicThresholdPercent, 0, 100),
-                Objects.requireNonNullElse(
-                        section.section("circuit_breaker", CircuitBreaker::read).orNull(), CircuitBreaker.DEFAULT));
-    }
-
-    /// The policy, and what differs from the defaults: so older gateways that share the store can read it.
-    Map<String, Object> values() {
-        var values = allValues();
-        var defaults = DEFAULT.allValues();
-        defaults.remove("policy");
-        values.entrySet().removeAll(defaults.entrySet());
-        return values;
-    }
-
-    private Map<String, Object> allValues() {
-        var values = new LinkedHashMap<String, Object>();
-        values.put("policy", ClusterPolicies.lowerCaseName(policy));
-        values.put("hash_on", hashOn.toString());
-        values.put("hash_load_limit", hashLoadLimitPercent);
-        values.put("slow_start", DurationAndSizeFormat.format(slowStart));
-        values.put("prefer_local_zone", prefersLocalZone);
-        values.put("local_zone_min_percent", localZoneMinPercent);
-        values.put("panic_threshold", panicThresholdPercent);
-        values.put(
-                "circuit_breaker",
-                new TreeMap<>(
-                        Map.of("max_in_flight", circuitBreaker.inFlightMax, "failures", circuitBreaker.failures)));
-        return values;
     }
 }

@@ -1,8 +1,8 @@
 package dev.usher.gateway.core.config.cluster;
 
-import dev.usher.foundation.configreader.ConfigSection;
-import dev.usher.gateway.core.config.shared.ConfigUniquenessChecker;
-import dev.usher.gateway.core.config.shared.IpRangeListReader;
+import dev.usher.foundation.setting.Keys;
+import dev.usher.foundation.setting.Section;
+import dev.usher.foundation.setting.Values;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.net.IpRange;
@@ -17,21 +17,34 @@ public record ClusterAccessSettings(Restriction restriction, Tokens tokens) {
     /// @param sources the allowed ones; none of them with `enabled` rejects every address
     public record Restriction(boolean enabled, List<IpRange> sources) {
 
+        public static final Section<Restriction> KEYS = Section.of(
+                        Restriction.class,
+                        Keys.bool("enabled", false)
+                                .doc(
+                                        "Whether the allow-list is in force. If it is, and `sources` is empty, all clients are"
+                                                + " refused."),
+                        ClusterKeys.sources().removable().doc("Allowed IP addresses, ranges, CIDR blocks."))
+                .check(Restriction::warn);
+
         public Restriction {
             sources = List.copyOf(sources);
         }
 
-        static Restriction read(ConfigSection section) {
-            var enabled = section.bool("enabled", false);
-            var sources = IpRangeListReader.read(section, "sources");
-            section.rejectUnknownKeys();
-            if (enabled && section.count("sources") == 0) {
-                section.addWarning("enabled", "true without sources: all clients are rejected");
+        public boolean admitsNobody() {
+            return enabled && sources.isEmpty();
+        }
+
+        public boolean ignoresSources() {
+            return !enabled && !sources.isEmpty();
+        }
+
+        private void warn(Values values) {
+            if (admitsNobody()) {
+                values.warning("enabled", "true without sources: all clients are rejected");
             }
-            if (!enabled && section.count("sources") > 0) {
-                section.addWarning("sources", "have no effect, as enabled is false: all clients are allowed");
+            if (ignoresSources()) {
+                values.warning("sources", "have no effect, as enabled is false: all clients are allowed");
             }
-            return new Restriction(enabled, sources);
         }
     }
 
@@ -40,6 +53,15 @@ public record ClusterAccessSettings(Restriction restriction, Tokens tokens) {
     /// @param enabled whether requests need one
     /// @param revoked the names of tokens that the store has revoked; they are not in `list`
     public record Tokens(boolean enabled, List<AccessTokenSettings> list, Map<TokenDigest, TokenName> revoked) {
+
+        private static final Section<Tokens> KEYS = Section.of(
+                        Tokens.class,
+                        Keys.bool("enabled", false)
+                                .doc("Whether clients need an access token. A listener's `token` can override this."),
+                        Keys.list("list", AccessTokenSettings.KEYS)
+                                .doc(
+                                        "The tokens that the cluster accepts. `usher token new` generates a token with its entry."))
+                .fixed("revoked", Map.of());
 
         public Tokens {
             list = List.copyOf(list);
@@ -50,30 +72,31 @@ public record ClusterAccessSettings(Restriction restriction, Tokens tokens) {
             this(enabled, list, Map.of());
         }
 
-        static Tokens read(ConfigSection section, ConfigUniquenessChecker registry) {
-            var scope = section.path();
-            var enabled = section.bool("enabled", false);
-            var list = section.list("list", token -> AccessTokenSettings.read(token, scope, registry));
-            section.rejectUnknownKeys();
-            if (enabled && section.count("list") == 0) {
-                section.addWarning("enabled", "true without a list: every request is rejected");
+        private void warn(Values values) {
+            if (enabled && list.isEmpty()) {
+                values.warning("enabled", "true without a list: every request is rejected");
             }
-            return new Tokens(enabled, list);
         }
     }
 
-    public static final ClusterAccessSettings OPEN =
-            new ClusterAccessSettings(new Restriction(false, List.of()), new Tokens(false, List.of()));
+    static final Section<ClusterAccessSettings> KEYS = keys(Tokens.KEYS.check(Tokens::warn));
+
+    /// In the API, tokens have operations of their own.
+    static final Section<ClusterAccessSettings> API_KEYS = keys(Tokens.KEYS.without("list"));
+
+    public static final ClusterAccessSettings OPEN = KEYS.defaults();
 
     /// The same restriction with other tokens.
     public ClusterAccessSettings withTokens(List<AccessTokenSettings> list, Map<TokenDigest, TokenName> revoked) {
         return new ClusterAccessSettings(restriction, new Tokens(tokens.enabled, list, revoked));
     }
 
-    static ClusterAccessSettings read(ConfigSection section, ConfigUniquenessChecker registry) {
-        var restriction = section.section("restriction", Restriction::read);
-        var tokens = section.section("tokens", child -> Tokens.read(child, registry));
-        section.rejectUnknownKeys();
-        return new ClusterAccessSettings(restriction.get(), tokens.get());
+    private static Section<ClusterAccessSettings> keys(Section<Tokens> tokens) {
+        return Section.of(
+                ClusterAccessSettings.class,
+                Keys.section("restriction", Restriction.KEYS)
+                        .merged()
+                        .doc("The allow-list, which admits clients by their source address."),
+                Keys.section("tokens", tokens).merged().doc("The access tokens of the cluster."));
     }
 }

@@ -2,7 +2,10 @@ package dev.usher.gateway.core.config.cluster;
 
 import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.configreader.ConfigSection;
-import dev.usher.gateway.core.config.cluster.ClusterPolicies.BalancingPolicy;
+import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Keys;
+import dev.usher.foundation.setting.Section;
+import dev.usher.foundation.setting.Values;
 import dev.usher.gateway.core.config.shared.ConfigUniquenessChecker;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
@@ -39,36 +42,105 @@ public record ClusterSettings(
 
     public static final int DEFAULT_PORT = 8081;
 
+    public static final Key<ClusterName> NAME = Keys.value("name", NameSyntax.EXPECTED, ClusterName::new)
+            .required()
+            .doc("The name of the cluster. It must be unique.");
+
+    private static final Key<ManagementMode> TYPE = Keys.choice("type", ManagementMode.SELF_MANAGED)
+            .doc("Who configures its sidecars: managed (the gateway) or self_managed (you).");
+    private static final Key<Integer> PORT = ClusterKeys.coordinationPort()
+            .orElse(DEFAULT_PORT)
+            .doc("Coordination port of Directors that name none; without tls the next port is used too.");
+    private static final Key<Boolean> PLAINTEXT = Keys.choice("plaintext", Plaintext.class)
+            .map(_ -> true, accepted -> accepted ? Plaintext.ACCEPTED : null)
+            .orElse(false)
+            .in("plaintextAccepted")
+            .removable()
+            .doc("Allows sidecars and gateways to coordinate without `tls` on addresses other than loopback.");
+    private static final Key<ClusterTls> TLS = Keys.section("tls", ClusterTls.fileKeys(TYPE))
+            .doc("Mutual TLS between sidecars and gateways, as in the sidecars' files.");
+
+    private static final Section<DirectorSettings> DIRECTOR_IN_FILE = DirectorSettings.KEYS
+            .with(DirectorSettings.PORT.orElse("the cluster's `port`", values -> values.get(PORT)))
+            .fixed("enabled", true)
+            .checkKeys(ClusterSettings::checkDirector);
+
+    private static final Section<ClusterSettings> UNCHECKED = Section.of(
+            ClusterSettings.class,
+            NAME,
+            TYPE,
+            PORT,
+            Keys.bool("enabled", true).doc("A disabled cluster rejects all requests."),
+            Keys.integer("revision", 1, Integer.MAX_VALUE)
+                    .check(ClusterSettings::checkRevision)
+                    .doc("Revision that the files of self_managed sidecars should have; others are shown as drift."),
+            PLAINTEXT,
+            TLS,
+            Keys.list("directors", DIRECTOR_IN_FILE)
+                    .check((_, values) -> checkCount(values))
+                    .required()
+                    .itemsNamedBy("name")
+                    .doc("The Directors of the cluster, an odd number from 3 to 15."),
+            Keys.section("access", ClusterAccessSettings.KEYS).doc("Who may use this cluster."),
+            Keys.flat("policies", ClusterPolicies.KEYS));
+
+    /// The keys of a file. Reading them needs a [ConfigUniquenessChecker] as context.
+    public static final Section<ClusterSettings> KEYS =
+            UNCHECKED.checkKeys(ClusterSettings::declare).check(ClusterSettings::checkPolicies);
+
+    /// The keys of the API. They are read over an existing cluster or [#BLANK], and checked against the store.
+    public static final Section<ClusterSettings> API_KEYS = UNCHECKED
+            .without("revision")
+            .with(
+                    Keys.section("tls", ClusterTls.API_KEYS).merged(),
+                    Keys.list("directors", DirectorSettings.KEYS),
+                    Keys.section("access", ClusterAccessSettings.API_KEYS).merged());
+
+    /// A new cluster of the store, before its request is read.
+    public static final ClusterSettings BLANK =
+            UNCHECKED.with(NAME.orElse(new ClusterName("unnamed"))).defaults().withRevision(1);
+
     public ClusterSettings {
         directors = List.copyOf(directors);
     }
 
-    static ClusterSettings read(ConfigSection section, ConfigUniquenessChecker registry) {
-        var name = section.value("name", NameSyntax.EXPECTED, ClusterName::new);
-        var type = section.choice("type", ManagementMode.SELF_MANAGED);
-        var port = section.integer("port", DEFAULT_PORT, 1, DirectorSettings.PORT_MAX - 1);
-        var enabled = section.bool("enabled", true);
-        var revision = readRevision(section, type);
-        var plaintext = readPlaintext(section);
-        var tls = section.section("tls", child -> ClusterTls.read(child, type));
-        var validTls = tls.orNull();
-        var encrypted = validTls == null || validTls.enabled();
-        var defaults = new DirectorSettings.ClusterDefaults(port, encrypted, plaintext || encrypted, registry);
-        var directors = section.list("directors", director -> DirectorSettings.read(director, defaults));
-        var access = section.section("access", child -> ClusterAccessSettings.read(child, registry));
-        var policies = ClusterPolicies.read(section, ClusterPolicies.DEFAULTS, name.orNull(), registry);
-        if (policies.balancing().policy() == BalancingPolicy.ROUND_ROBIN && haveDifferentWeights(directors)) {
-            section.addWarning("balancing", "round_robin ignores the Directors' weights; policy: weighted uses them");
+    private static void checkDirector(Values values) {
+        var registry = values.context(ConfigUniquenessChecker.class);
+        registry.checkUniqueName(values.source(), "Director name", values.find(DirectorSettings.NAME));
+        var host = values.find(DirectorSettings.ADDRESS);
+        if (host == null) {
+            return;
         }
-        declare(section, name.orNull(), registry);
-        section.rejectUnknownKeys();
-        var cluster = new ClusterSettings(
-                name.get(), type, port, enabled, revision, plaintext, tls.get(), directors, access.get(), policies);
-        section.section("services", services -> {
-            cluster.unknownServices().forEach((service, problem) -> services.addMistake(service.value(), problem));
-            return ServiceSettings.readAll(services);
-        });
-        return cluster;
+        var tls = values.find(TLS);
+        var coordination = new Coordination(tls == null || tls.enabled(), values.get(PLAINTEXT));
+        var scope = "coordination address, as a sidecar without tls takes its port and the one after it";
+        for (var address : coordination.addressesTaken(host, values.get(DirectorSettings.PORT))) {
+            if (!registry.checkUnique(values.source(), values.has("port") ? "port" : "address", scope, address)) {
+                break;
+            }
+        }
+        if (!coordination.allows(host)) {
+            values.mistake(
+                    "address",
+                    host + " (expected: a loopback address, as coordination has no TLS; or tls, or plaintext: accepted"
+                            + " in the cluster)");
+        }
+    }
+
+    private void checkPolicies(Values values) {
+        if (policies.balancing().policy() == BalancingPolicy.ROUND_ROBIN && haveDifferentWeights(directors)) {
+            values.warning("balancing", "round_robin ignores the Directors' weights; policy: weighted uses them");
+        }
+        values.source()
+                .revisit(
+                        "health",
+                        health -> checkService(
+                                health, "service", policies.health().service()));
+        values.source()
+                .revisit(
+                        "services",
+                        services -> unknownServices()
+                                .forEach((service, problem) -> services.addMistake(service.value(), problem)));
     }
 
     private static boolean haveDifferentWeights(List<DirectorSettings> directors) {
@@ -76,19 +148,19 @@ public record ClusterSettings(
         return weights.distinct().count() > 1;
     }
 
-    /// Whether `plaintext: accepted` is given.
-    static boolean readPlaintext(ConfigSection section) {
-        return section.optionalChoice("plaintext", Plaintext.class) != null;
-    }
-
-    private static void declare(ConfigSection section, @Nullable ClusterName name, ConfigUniquenessChecker registry) {
-        registry.checkUniqueName(section, "cluster name", name);
+    private static void declare(Values values) {
+        var name = values.find(NAME);
         if (name != null) {
+            var registry = values.context(ConfigUniquenessChecker.class);
+            registry.checkUniqueName(values.source(), "cluster name", name);
             registry.declare(name);
         }
-        var count = section.count("directors");
+    }
+
+    private static void checkCount(Values values) {
+        var count = values.source().count("directors");
         if (!isValidDirectorCount(count)) {
-            section.addMistake("directors", count + " Directors (expected: " + DIRECTOR_COUNT_EXPECTED + ")");
+            values.mistake("directors", count + " Directors (expected: " + DIRECTOR_COUNT_EXPECTED + ")");
         }
     }
 
@@ -99,29 +171,33 @@ public record ClusterSettings(
         return count >= 3 && count <= 15 && count % 2 == 1;
     }
 
-    private static @Nullable Integer readRevision(ConfigSection section, ManagementMode type) {
-        if (!section.hasValue("revision")) {
-            return null;
-        }
-        var revision = section.integer("revision", 1, Integer.MAX_VALUE).orNull();
-        if (type == ManagementMode.MANAGED) {
-            section.addMistake(
+    private static void checkRevision(int revision, Values values) {
+        if (values.get(TYPE) == ManagementMode.MANAGED) {
+            values.mistake(
                     "revision", revision + " (expected: none with type: managed, whose revisions the gateway counts)");
         }
-        return revision;
     }
 
     /// Adds a mistake when a Director lacks `service`.
-    void checkService(ConfigSection section, String key, ServiceName service) {
-        for (var director : directors) {
-            if (!director.services().containsKey(service)) {
-                section.addMistake(
-                        key,
-                        service + " (expected: a service of every Director of cluster " + name + "; " + director.name()
-                                + " does not have it)");
-                return;
-            }
+    public void checkService(ConfigSection section, String key, ServiceName service) {
+        var lacking = directorsWithout(service);
+        if (!lacking.isEmpty()) {
+            section.addMistake(
+                    key,
+                    service + " (expected: a service of every Director of cluster " + name + "; " + lacking.getFirst()
+                            + " does not have it)");
         }
+    }
+
+    public List<DirectorName> directorsWithout(ServiceName service) {
+        return directors.stream()
+                .filter(director -> !director.services().containsKey(service))
+                .map(DirectorSettings::name)
+                .toList();
+    }
+
+    public Coordination coordination() {
+        return new Coordination(tls.enabled(), plaintextAccepted);
     }
 
     /// The services that have settings although no Director has them, each with what is wrong.

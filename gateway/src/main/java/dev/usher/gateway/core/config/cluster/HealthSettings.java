@@ -1,24 +1,13 @@
 package dev.usher.gateway.core.config.cluster;
 
 import dev.usher.foundation.address.NameSyntax;
-import dev.usher.foundation.configreader.ConfigSection;
-import dev.usher.gateway.core.config.shared.ConfigUniquenessChecker;
+import dev.usher.foundation.setting.Keys;
+import dev.usher.foundation.setting.Section;
 import dev.usher.gateway.core.config.shared.SettingSyntax;
-import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ServiceName;
 import java.time.Duration;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /// How the gateway checks the health of a cluster's Directors.
-///
-/// @param service the service whose port is checked
-/// @param path what an HTTP check requests
-/// @param interval from one check to the next while all succeed
-/// @param timeout a Director whose checks take longer is slow
-/// @param silenceTimeout a slow Director that answers nothing for this long is unhealthy
-/// @param healthyAfter how many successful checks in a row make a Director healthy
-/// @param unhealthyAfter how many failed checks in a row make it unhealthy
 public record HealthSettings(
         CheckKind check,
         ServiceName service,
@@ -39,35 +28,27 @@ public record HealthSettings(
         GRPC
     }
 
-    static final HealthSettings DEFAULT = new HealthSettings(
-            CheckKind.HTTP,
-            new ServiceName("http"),
-            "/health",
-            Duration.ofMillis(500),
-            Duration.ofMillis(400),
-            Duration.ofSeconds(10),
-            2,
-            2);
-
-    private static final Duration MIN = Duration.ofMillis(10);
-    private static final Duration MAX = Duration.ofMinutes(5);
-
-    /// @param cluster whose Directors must have the service; null to leave that check to the caller
-    static HealthSettings read(ConfigSection section, @Nullable ClusterName cluster, ConfigUniquenessChecker registry) {
-        var check = section.choice("check", DEFAULT.check);
-        var service = section.value("service", NameSyntax.EXPECTED, ServiceName::new, DEFAULT.service);
-        var path = Objects.requireNonNullElse(
-                section.freeText("path", SettingSyntax.PATH_EXPECTED, SettingSyntax::parsePath), DEFAULT.path);
-        var interval = section.duration("interval", DEFAULT.interval, MIN, MAX);
-        var timeout = section.duration("timeout", DEFAULT.timeout, MIN, MAX);
-        var silenceTimeout = section.duration("silence_timeout", DEFAULT.silenceTimeout, MIN, MAX);
-        var healthyAfter = section.integer("healthy_after", DEFAULT.healthyAfter, 1, 100);
-        var unhealthyAfter = section.integer("unhealthy_after", DEFAULT.unhealthyAfter, 1, 100);
-        if (cluster != null) {
-            registry.referTo(section, cluster, service);
-        }
-        section.rejectUnknownKeys();
-        return new HealthSettings(
-                check, service, path, interval, timeout, silenceTimeout, healthyAfter, unhealthyAfter);
-    }
+    static final Section<HealthSettings> KEYS = Section.of(
+            HealthSettings.class,
+            Keys.choice("check", CheckKind.HTTP)
+                    .doc("With `http`, an HTTP/1.1 request for `path` must get a status 2xx or 3xx. With `tcp`,"
+                            + " the Director must accept a connection. With `grpc`, `grpc.health.v1.Health/Check` must"
+                            + " return `SERVING`."),
+            Keys.value("service", NameSyntax.EXPECTED, ServiceName::new)
+                    .orElse(new ServiceName("http"))
+                    .doc("The service whose port is checked."),
+            Keys.freeText("path", SettingSyntax.PATH_EXPECTED, SettingSyntax::parsePath)
+                    .orElse("/health")
+                    .doc("The path that an http check requests."),
+            Keys.duration("interval", "500ms", "10ms", "5m")
+                    .doc("The time from the start of one check to the start of the next."),
+            Keys.duration("timeout", "400ms", "10ms", "5m").doc("How long one check may take."),
+            Keys.duration("silence_timeout", "10s", "10ms", "5m")
+                    .tagged(Since.level(3))
+                    .doc("A slow Director that answers neither a check nor traffic for this long, and at least"
+                            + " for `timeout`, is unhealthy."),
+            Keys.integer("healthy_after", 2, 1, 100)
+                    .doc("Successful checks in a row that make a Director healthy again."),
+            Keys.integer("unhealthy_after", 2, 1, 100)
+                    .doc("Failed checks in a row that make it unhealthy, and late ones that make it slow."));
 }

@@ -1,20 +1,16 @@
 package dev.usher.gateway.core.config.cluster;
 
-import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.foundation.setting.Keys;
+import dev.usher.foundation.setting.Section;
 
 /// Retry budget of a cluster: how many requests may be tried again on another Director.
-///
-/// @param budgetPercent retries for every hundred requests
-/// @param minimumPerSecond retries allowed each second however few requests there are
 public record RetrySettings(int budgetPercent, int minimumPerSecond) {
 
-    /// One retry for five requests, and at least ten each second.
-    public static final RetrySettings DEFAULT = new RetrySettings(20, 10);
+    static final Section<RetrySettings> KEYS = Section.of(
+            RetrySettings.class,
+            Keys.integer("budget_percent", 20, 0, 100).doc("How many retries are allowed for every hundred requests."),
+            Keys.integer("minimum_per_second", 10, 0, 10_000)
+                    .doc("How many retries are allowed in each second, however few requests there are."));
 
-    static RetrySettings read(ConfigSection section) {
-        var budgetPercent = section.integer("budget_percent", DEFAULT.budgetPercent, 0, 100);
-        var minimumPerSecond = section.integer("minimum_per_second", DEFAULT.minimumPerSecond, 0, 10_000);
-        section.rejectUnknownKeys();
-        return new RetrySettings(budgetPercent, minimumPerSecond);
-    }
+    public static final RetrySettings DEFAULT = KEYS.defaults();
 }

@@ -1,13 +1,14 @@
 package dev.usher.gateway.core.config.cluster;
 
-import dev.usher.foundation.configreader.ConfigSection;
-import dev.usher.foundation.configreader.DurationAndSizeFormat;
-import dev.usher.foundation.configreader.ValueOrReportedMistake;
+import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Keys;
+import dev.usher.foundation.setting.Section;
+import dev.usher.foundation.setting.SettingsWriter;
+import dev.usher.foundation.setting.Values;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -15,10 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Target version, schedule and timeouts of a cluster's rolling updates.
 ///
-/// @param version the version that all Directors should run
 /// @param schedule null without a cron expression
-/// @param interval without `schedule`, how often the Directors' versions are compared with `version` again
-/// @param timeZone of `schedule`
 public record RollingUpdateSettings(
         Method method,
         String version,
@@ -42,35 +40,54 @@ public record RollingUpdateSettings(
 
     private static final Pattern VERSION = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._+-]{0,63}");
 
-    private static final ZoneId DEFAULT_TIME_ZONE = ZoneId.of("UTC");
-    private static final Duration INTERVAL_MIN = Duration.ofSeconds(30);
+    public static final Key<String> VERSION_KEY = Keys.value(
+                    "version", VERSION_EXPECTED, RollingUpdateSettings::parseVersion)
+            .required()
+            .doc("The version that all Directors should run.");
 
-    static RollingUpdateSettings read(ConfigSection section) {
-        var mode = section.choice("mode", Mode.class);
-        var method = section.choice("method", Method.class);
-        var version = readVersion(section);
-        var schedule = section.optional("cron", CronSchedule.EXPECTED, text -> parseSchedule(section, text));
-        var interval = section.duration("interval", INTERVAL_MIN, INTERVAL_MIN, Duration.ofDays(1));
-        var timeZone = section.value(
-                "time_zone",
-                "a time zone such as UTC or Europe/Berlin",
-                RollingUpdateSettings::parseTimeZone,
-                DEFAULT_TIME_ZONE);
-        var options = RolloutOptions.read(section, RolloutOptions.DEFAULTS);
-        if (method.orNull() == Method.SCHEDULE && !section.hasValue("cron") && !section.hasValue("interval")) {
-            section.addMistake(
+    private static final Key<Method> METHOD = Keys.choice("method", Method.class)
+            .required()
+            .doc("When a rollout starts: immediate, or schedule (by cron or interval; missed times are"
+                    + " not made up).");
+
+    static final Section<RollingUpdateSettings> KEYS = Section.of(
+                    RollingUpdateSettings.class,
+                    Keys.choice("mode", Mode.class)
+                            .required()
+                            .doc("The gateways run the rollout by themselves; there is no other mode."),
+                    METHOD,
+                    VERSION_KEY,
+                    new Key<>("cron", Keys.text(CronSchedule.EXPECTED), RollingUpdateSettings::readSchedule)
+                            .in("schedule")
+                            .defaultNote("required with `method: schedule`, unless `interval` is given")
+                            .doc("When scheduled rollouts start, as five cron fields, or six with seconds in front. Its"
+                                    + " times must be at least 30 seconds apart. If both the day of the month and the day of"
+                                    + " the week are given, either is enough."),
+                    Keys.duration("interval", "30s", "30s", "1d")
+                            .doc("Without cron: how often the Directors' versions are compared with `version`. Method"
+                                    + " immediate also compares them at each change."),
+                    Keys.value(
+                                    "time_zone",
+                                    "a time zone such as UTC or Europe/Berlin",
+                                    RollingUpdateSettings::parseTimeZone)
+                            .orElse(ZoneId.of("UTC"))
+                            .tagged(Since.level(2))
+                            .doc(
+                                    "The time zone of `cron`. A fixed time fires once, even if summer time skips or repeats"
+                                            + " it. If the minute or the hour begins with `*`, `cron` fires whenever the clock"
+                                            + " matches."),
+                    Keys.flat("options", RolloutOptions.KEYS))
+            .getter("mode", _ -> Mode.AUTO)
+            .checkKeys(RollingUpdateSettings::checkSchedule);
+
+    private static void checkSchedule(Values values) {
+        if (values.find(METHOD) == Method.SCHEDULE && !values.has("cron") && !values.has("interval")) {
+            values.mistake(
                     "cron", "missing (expected: " + CronSchedule.EXPECTED + ", or interval, with method: schedule)");
         }
-        if (method.orNull() == Method.IMMEDIATE && section.hasValue("cron")) {
-            section.addMistake("cron", "given (expected: none with method: immediate)");
+        if (values.find(METHOD) == Method.IMMEDIATE && values.has("cron")) {
+            values.mistake("cron", "given (expected: none with method: immediate)");
         }
-        section.rejectUnknownKeys();
-        mode.get();
-        return new RollingUpdateSettings(method.get(), version.get(), schedule, interval, timeZone, options);
-    }
-
-    static ValueOrReportedMistake<String> readVersion(ConfigSection section) {
-        return section.value("version", VERSION_EXPECTED, RollingUpdateSettings::parseVersion);
     }
 
     /// Whether it is due every `interval`, for lack of a cron expression.
@@ -83,28 +100,10 @@ public record RollingUpdateSettings(
         return schedule == null ? Optional.empty() : schedule.nextAfter(moment, timeZone);
     }
 
-    /// Each value by its key, as [ClusterPolicies#sections] returns them.
-    public Map<String, Object> values() {
-        var values = new LinkedHashMap<String, Object>();
-        values.put("mode", "auto");
-        values.put("method", ClusterPolicies.lowerCaseName(method));
-        values.put("version", version);
-        if (schedule != null) {
-            values.put("cron", schedule.toString());
-        }
-        values.put("interval", DurationAndSizeFormat.format(interval));
-        values.put("time_zone", timeZone.getId());
-        values.putAll(options.values());
-        return values;
-    }
-
-    /// Without the keys that the first release does not know, where they have their defaults.
-    Map<String, Object> storedValues() {
-        var values = values();
-        values.remove("time_zone", DEFAULT_TIME_ZONE.getId());
-        values.remove("canary", RolloutOptions.DEFAULTS.canary());
-        values.remove("allow_version_skip", RolloutOptions.DEFAULTS.allowVersionSkip());
-        return values;
+    /// Each value by its key. Gateways of all versions compare the text of this map, so a key that is beyond level 2
+    /// is in it only where it differs from its default.
+    public Map<String, @Nullable Object> values() {
+        return Since.withoutNewDefaults(KEYS, SettingsWriter.IN_FORCE.write(KEYS, this), 2);
     }
 
     private static ZoneId parseTimeZone(String text) {
@@ -131,12 +130,14 @@ public record RollingUpdateSettings(
     }
 
     /// Reports the parser's own message, which names the exact problem.
-    private static CronSchedule parseSchedule(ConfigSection section, String text) {
-        try {
-            return CronSchedule.parse(CronSchedule.expandNickname(text));
-        } catch (IllegalArgumentException problem) {
-            section.addMistake("cron", String.valueOf(problem.getMessage()));
-            throw problem;
-        }
+    private static @Nullable CronSchedule readSchedule(Values values, String key) {
+        return values.source().optional(key, CronSchedule.EXPECTED, text -> {
+            try {
+                return CronSchedule.parse(CronSchedule.expandNickname(text));
+            } catch (IllegalArgumentException problem) {
+                values.mistake(key, String.valueOf(problem.getMessage()));
+                throw problem;
+            }
+        });
     }
 }

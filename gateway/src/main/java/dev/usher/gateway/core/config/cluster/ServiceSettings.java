@@ -1,13 +1,12 @@
 package dev.usher.gateway.core.config.cluster;
 
 import dev.usher.foundation.address.HostSyntax;
-import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Keys;
+import dev.usher.foundation.setting.Section;
+import dev.usher.foundation.setting.Values;
 import dev.usher.gateway.core.config.PemCertificates;
-import dev.usher.gateway.core.model.ServiceName;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// How gateways speak to one service of a cluster's Directors.
@@ -32,85 +31,77 @@ public record ServiceSettings(Protocol protocol, @Nullable Tls tls) {
     /// @param serverName the name that each certificate must have; empty for the Director's address
     public record Tls(String authorities, String serverName) {}
 
-    public static final ServiceSettings DEFAULT = new ServiceSettings(Protocol.AUTO, null);
+    /// The section `tls` as it is written.
+    private record TlsSection(boolean enabled, String ca, String serverName) {
 
-    private static final List<String> TLS_KEYS = List.of("ca", "server_name");
-
-    /// Reads the settings of a cluster's services, by their names.
-    static Map<ServiceName, ServiceSettings> readAll(ConfigSection section) {
-        var services = new LinkedHashMap<ServiceName, ServiceSettings>();
-        for (var key : section.keys()) {
-            var settings = section.section(key, ServiceSettings::read).orNull();
-            if (!NameSyntax.isValid(key)) {
-                section.addMistake(key, "not a service name (expected: " + NameSyntax.EXPECTED + ")");
-            } else if (settings != null) {
-                services.put(new ServiceName(key), settings);
-            }
+        static TlsSection of(@Nullable Tls tls) {
+            return tls == null ? new TlsSection(false, "", "") : new TlsSection(true, tls.authorities, tls.serverName);
         }
 
-        section.rejectUnknownKeys();
-        return services;
+        @Nullable
+        Tls toTls() {
+            return enabled ? new Tls(ca, serverName) : null;
+        }
     }
 
-    private static ServiceSettings read(ConfigSection section) {
-        var protocol = section.choice("protocol", DEFAULT.protocol);
-        var settings = section.section("tls", child -> readTls(child, protocol));
-        section.rejectUnknownKeys();
-        return settings.get();
+    private static final Key<Protocol> PROTOCOL = Keys.choice("protocol", Protocol.AUTO)
+            .doc("http1, h2c (HTTP/2 without TLS), h2 (HTTP/2 with TLS), or auto: HTTP/2 for gRPC,"
+                    + " HTTP/1.1 for everything else.");
+
+    private static final Key<Boolean> TLS_ENABLED = Keys.bool("enabled")
+            .orElse("`true` with `protocol: h2`, else `false`", values -> values.get(PROTOCOL) == Protocol.H2)
+            .check(ServiceSettings::checkTls)
+            .doc("Whether TLS is used. With protocols other than `h2`, this key must be written if `ca`"
+                    + " or `server_name` is; with `false`, those are ignored.");
+
+    private static final Section<TlsSection> TLS_KEYS = Section.of(
+            TlsSection.class,
+            TLS_ENABLED,
+            withTls(new Key<>("ca", Keys.text(ConfigSection.SECRET_EXPECTED), ServiceSettings::readAuthorities))
+                    .doc("PEM, at most 10 certificates. The authorities that signed the Directors' certificates."
+                            + " If left out, those that the operating system's Java trusts."),
+            withTls(Keys.value("server_name", HostSyntax.EXPECTED, HostSyntax::parse))
+                    .doc("The name that each Director's certificate must have. If left out, the Director's address."));
+
+    private static final Key<TlsSection> TLS = Keys.section("tls", TLS_KEYS)
+            .doc("TLS from the gateway to this service. If it is left out, TLS is used only with the"
+                    + " protocol `h2`.");
+
+    static final Section<ServiceSettings> KEYS = Section.of(ServiceSettings.class, PROTOCOL, TLS)
+            .derive("tls", values -> values.get(TLS).toTls())
+            .getter("tls", service -> TlsSection.of(service.tls));
+
+    public static final ServiceSettings DEFAULT = KEYS.defaults();
+
+    /// A key that is known but ignored without TLS.
+    private static Key<String> withTls(Key<String> key) {
+        return ClusterKeys.orEmpty(key.onlyIf(values -> values.has(key.name()) && values.get(TLS_ENABLED), null))
+                .removable();
     }
 
-    /// Reads the section `tls` of a service. The other keys are ignored only with an explicit `enabled: false`.
-    private static ServiceSettings readTls(ConfigSection section, Protocol protocol) {
-        boolean enabled = section.bool("enabled", protocol == Protocol.H2);
+    /// The other keys are ignored only with an explicit `enabled: false`.
+    private static void checkTls(boolean enabled, Values values) {
+        var protocol = values.get(PROTOCOL);
         if (enabled && protocol == Protocol.H2C) {
-            section.addMistake("enabled", "true (expected: false with protocol: h2c; h2 is HTTP/2 with TLS)");
+            values.mistake("enabled", "true (expected: false with protocol: h2c; h2 is HTTP/2 with TLS)");
         }
         if (!enabled && protocol == Protocol.H2) {
-            section.addMistake("enabled", "false (expected: true with protocol: h2; h2c is HTTP/2 without TLS)");
+            values.mistake("enabled", "false (expected: true with protocol: h2; h2c is HTTP/2 without TLS)");
         }
-        if (!enabled && !section.hasValue("enabled") && TLS_KEYS.stream().anyMatch(section::hasValue)) {
+        if (!enabled && !values.has("enabled") && (values.has("ca") || values.has("server_name"))) {
             var forTls = protocol == Protocol.H2C ? "protocol: h2" : "true";
-            section.addMistake(
+            values.mistake(
                     "enabled", "missing (expected: " + forTls + " to use ca and server_name, or false for plaintext)");
         }
-        if (!enabled) {
-            TLS_KEYS.forEach(section::containsKey);
-            section.rejectUnknownKeys();
-            return new ServiceSettings(protocol, null);
-        }
-        var authorities = readAuthorities(section);
-        var serverName = section.optional("server_name", HostSyntax.EXPECTED, HostSyntax::parse);
-        section.rejectUnknownKeys();
-        return new ServiceSettings(protocol, new Tls(authorities, serverName == null ? "" : serverName));
     }
 
-    /// The certificates of `ca` in PEM; empty if it is absent or has a mistake.
-    private static String readAuthorities(ConfigSection section) {
-        var text = section.optionalPem("ca");
-        if (text == null) {
-            return "";
-        }
+    private static @Nullable String readAuthorities(Values values, String key) {
+        var text = values.source().optionalPem(key);
         try {
-            return PemCertificates.format(PemCertificates.parse(text.reveal()));
+            return text == null ? null : PemCertificates.format(PemCertificates.parse(text.reveal()));
         } catch (IllegalArgumentException problem) {
-            section.addMistake("ca", String.valueOf(problem.getMessage()));
-            return "";
+            values.mistake(key, String.valueOf(problem.getMessage()));
+            return null;
         }
-    }
-
-    /// Each value by its key, as [ClusterPolicies#sections] returns them.
-    Map<String, Object> values() {
-        var tlsValues = new LinkedHashMap<String, Object>();
-        tlsValues.put("enabled", tls != null);
-        if (tls != null && !tls.authorities.isEmpty()) {
-            tlsValues.put("ca", tls.authorities);
-        }
-        if (tls != null && !tls.serverName.isEmpty()) {
-            tlsValues.put("server_name", tls.serverName);
-        }
-        var values = new LinkedHashMap<String, Object>();
-        values.put("protocol", ClusterPolicies.lowerCaseName(protocol));
-        values.put("tls", tlsValues);
-        return values;
     }
 }

@@ -7,6 +7,7 @@ import dev.usher.gateway.control.cluster.ClusterFixtures;
 import dev.usher.gateway.control.store.ClusterRow;
 import dev.usher.gateway.control.store.DeviceRow;
 import dev.usher.gateway.control.store.DirectorRow;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;
@@ -83,7 +84,8 @@ class NewClusterDirectorCandidatesTest {
     }
 
     private static DirectorRow director(boolean delivered) {
-        return new DirectorRow(SampleSettings.director(FREE, "127.0.0.1", 0, Map.of()), ManagementMode.MANAGED, null, delivered, 1, 0);
+        return new DirectorRow(
+                DirectorSettings.of(FREE, "127.0.0.1", 0, Map.of()), ManagementMode.MANAGED, null, delivered, 1, 0);
     }
 
     private static ClusterRow cluster() {
@@ -92,8 +94,8 @@ class NewClusterDirectorCandidatesTest {
                         new ClusterName("eu-west"),
                         ManagementMode.MANAGED,
                         List.of(
-                                SampleSettings.director(FREE, "127.0.0.1", 8081, Map.of()),
-                                SampleSettings.director(OTHER, "127.0.0.2", 8081, Map.of()))),
+                                DirectorSettings.of(FREE, "127.0.0.1", 8081, Map.of()),
+                                DirectorSettings.of(OTHER, "127.0.0.2", 8081, Map.of()))),
                 1,
                 0);
     }

@@ -2,9 +2,9 @@ package dev.usher.gateway.control.rollout.plan;
 
 import dev.usher.gateway.control.change.ChangeResult;
 import dev.usher.gateway.control.rollout.plan.ObservedDirector.Health;
-import dev.usher.gateway.core.config.cluster.ClusterPolicies;
 import dev.usher.gateway.core.config.cluster.RollingUpdateSettings;
 import dev.usher.gateway.core.config.cluster.RolloutOptions;
+import dev.usher.gateway.core.config.cluster.SampleSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.membership.protocol.UpdateStepRules;
 import dev.usher.membership.protocol.proto.GatewayDrain;
@@ -80,7 +80,7 @@ final class ScriptedRollout {
 
     /// @param keys of the section `update` besides `mode`, as JSON with single quotes
     void configure(String keys) {
-        update = ClusterPolicies.parse(("{'update': {'mode': 'auto', " + keys + "}}").replace('\'', '"'))
+        update = SampleSettings.parse(("{'update': {'mode': 'auto', " + keys + "}}").replace('\'', '"'))
                 .update();
         pass(1);
     }

@@ -2,7 +2,7 @@ package dev.usher.gateway.control.rollout.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.core.config.cluster.ClusterPolicies;
+import dev.usher.gateway.core.config.cluster.SampleSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.membership.protocol.proto.Status;
 import java.util.List;
@@ -48,7 +48,7 @@ class TypedUpdateSettingsTest {
     }
 
     private static @Nullable UpcomingRollout upcoming(String running, String wanted, long now) {
-        var update = ClusterPolicies.parse("""
+        var update = SampleSettings.parse("""
                 {"update": {"mode": "auto", "method": "schedule", "version": "%s", "interval": "1h"}}""".formatted(wanted)).update();
         var director = new ObservedDirector(
                 new DirectorName("a"),

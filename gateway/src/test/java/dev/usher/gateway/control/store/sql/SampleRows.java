@@ -9,6 +9,7 @@ import dev.usher.gateway.core.config.cluster.ClusterPolicies;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.ClusterTls;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
+import dev.usher.gateway.core.config.cluster.SampleSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.EncryptedSecret;
@@ -28,16 +29,28 @@ public final class SampleRows {
     static final Set<String> TYPES = Set.of("Cluster", "Director", "Device");
 
     private static final ClusterPolicies POLICIES =
-            ClusterPolicies.parse("{\"services\": {\"http\": {\"protocol\": \"h2\"}}}");
+            SampleSettings.parse("{\"services\": {\"http\": {\"protocol\": \"h2\"}}}");
 
     private SampleRows() {}
 
     static DirectorRow director(String name) {
-        return new DirectorRow(SampleSettings.director(new DirectorName(name), "10.0.0.1", 8081, Map.of(new ServiceName("http"), 9000)), ManagementMode.MANAGED, null, false, 1, 1_000);
+        return new DirectorRow(
+                DirectorSettings.of(new DirectorName(name), "10.0.0.1", 8081, Map.of(new ServiceName("http"), 9000)),
+                ManagementMode.MANAGED,
+                null,
+                false,
+                1,
+                1_000);
     }
 
     static DirectorRow withRevision(DirectorRow director, long revision) {
-        return new DirectorRow(director.settings(), director.type(), director.enabledBeforeClusterDisabled(), director.configurationDelivered(), revision, director.createdEpochMillis());
+        return new DirectorRow(
+                director.settings(),
+                director.type(),
+                director.enabledBeforeClusterDisabled(),
+                director.configurationDelivered(),
+                revision,
+                director.createdEpochMillis());
     }
 
     public static ClusterRow cluster(String name, String... directors) {
@@ -60,7 +73,7 @@ public final class SampleRows {
     }
 
     private static DirectorSettings clusterDirector(String director) {
-        return SampleSettings.director(new DirectorName(director), "10.0.0.1", 8081, Map.of(new ServiceName("http"), 9000));
+        return DirectorSettings.of(new DirectorName(director), "10.0.0.1", 8081, Map.of(new ServiceName("http"), 9000));
     }
 
     static TokenRow token(String id, String cluster, String name, int digest) {

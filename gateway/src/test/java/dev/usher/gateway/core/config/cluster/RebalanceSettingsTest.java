@@ -3,9 +3,7 @@ package dev.usher.gateway.core.config.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.vertx.core.json.JsonObject;
 import java.time.Duration;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class RebalanceSettingsTest {
@@ -13,15 +11,16 @@ class RebalanceSettingsTest {
     void survivesTheStore() {
         var policies = parse("{\"automatic\": false, \"percent_per_second\": 7, \"delay\": \"3s\", \"grace\": \"1h\"}");
 
-        assertThat(policies.rebalance())
+        assertThat(policies.balancing().rebalance())
                 .isEqualTo(new RebalanceSettings(false, 7, Duration.ofSeconds(3), Duration.ofHours(1)));
-        assertThat(ClusterPolicies.parse(new JsonObject(Map.<String, Object>copyOf(policies.sections())).encode()))
+        assertThat(SampleSettings.parse(SampleSettings.stored(policies).encode()))
                 .isEqualTo(policies);
     }
 
     @Test
     void defaultsAreNotStoredSoThatOlderGatewaysCanReadTheCluster() {
-        assertThat(parse("{}").sections().get("balancing")).containsOnlyKeys("policy");
+        assertThat(SampleSettings.stored(parse("{}")).getJsonObject("balancing").getMap())
+                .containsOnlyKeys("policy");
     }
 
     @Test
@@ -30,6 +29,6 @@ class RebalanceSettingsTest {
     }
 
     private static ClusterPolicies parse(String rebalance) {
-        return ClusterPolicies.parse("{\"balancing\": {\"rebalance\": " + rebalance + "}}");
+        return SampleSettings.parse("{\"balancing\": {\"rebalance\": " + rebalance + "}}");
     }
 }

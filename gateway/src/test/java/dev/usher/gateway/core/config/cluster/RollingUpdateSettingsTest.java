@@ -50,6 +50,6 @@ class RollingUpdateSettingsTest {
 
     private static RollingUpdateSettings parse(JsonObject update) {
         return Objects.requireNonNull(
-                ClusterPolicies.parse(JsonObject.of("update", update).encode()).update());
+                SampleSettings.parse(JsonObject.of("update", update).encode()).update());
     }
 }

@@ -8,7 +8,6 @@ import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.cluster.ServiceSettings.Protocol;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.testkit.TestCertificates;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -132,16 +131,16 @@ class ServiceSettingsTest {
         services.put(new ServiceName("other"), new ServiceSettings(Protocol.AUTO, new ServiceSettings.Tls("", "")));
         var policies = withServices(services);
 
-        var json = new JsonObject();
-        policies.sections().forEach((name, values) -> json.put(name, new JsonObject(values)));
+        var json = SampleSettings.stored(policies);
 
-        assertThat(ClusterPolicies.parse(json.encode())).isEqualTo(policies);
+        assertThat(SampleSettings.parse(json.encode())).isEqualTo(policies);
     }
 
     /// An older gateway that shares the store rejects sections that it does not know.
     @Test
     void withoutServicesTheStoreHasNoSectionForThem() {
-        assertThat(ClusterPolicies.DEFAULTS.sections()).containsOnlyKeys("balancing", "health", "retry");
+        assertThat(SampleSettings.stored(ClusterPolicies.DEFAULTS).getMap())
+                .containsOnlyKeys("balancing", "health", "retry");
     }
 
     @Test
@@ -152,7 +151,7 @@ class ServiceSettingsTest {
         assertThat(withServices(Map.of(GRPC, tls)).healthCheckUsesTls()).isFalse();
         assertThat(withServices(Map.of(HTTP, ServiceSettings.DEFAULT)).healthCheckUsesTls())
                 .isFalse();
-        assertThat(ClusterPolicies.parse("""
+        assertThat(SampleSettings.parse("""
                         {"health": {"check": "tcp"}, "services": {"http": {"protocol": "h2"}}}""").healthCheckUsesTls()).isFalse();
     }
 

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.relay.datagram;
 
 import static dev.usher.gateway.testkit.ConnectionFaults.await;
 
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.testkit.LocalPorts;
@@ -23,7 +24,12 @@ class UdpPortRecoveryIT extends UdpFixture {
             var services = Map.of(SampleClusters.HTTP, http.port(), new ServiceName("syslog"), port);
             gateway.changeDirector(
                     http,
-                    one -> new Director(one.cluster(), SampleSettings.director(one.name(), one.address(), 8081, services), one.eligibility(), 0, false));
+                    one -> new Director(
+                            one.cluster(),
+                            DirectorSettings.of(one.name(), one.address(), 8081, services),
+                            one.eligibility(),
+                            0,
+                            false));
             await("the port is ejected", () -> {
                 device.send(gateway, "refused");
                 return !gateway.ejected().isEmpty();

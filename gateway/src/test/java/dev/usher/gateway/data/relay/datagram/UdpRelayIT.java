@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.data.relay.device.ProxyHeaderWriter;
@@ -153,7 +154,12 @@ class UdpRelayIT extends UdpFixture {
         try (var gateway = one("session: source").start()) {
             gateway.changeDirector(
                     "a",
-                    one -> new Director(one.cluster(), SampleSettings.director(one.name(), "localhost", 8081, one.services()), one.eligibility(), 0, false));
+                    one -> new Director(
+                            one.cluster(),
+                            DirectorSettings.of(one.name(), "localhost", 8081, one.services()),
+                            one.eligibility(),
+                            0,
+                            false));
 
             device.send(gateway, "message");
 

@@ -1,0 +1,66 @@
+package dev.usher.gateway.core.config.cluster;
+
+import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Section;
+import dev.usher.foundation.setting.SettingsWriter;
+import dev.usher.foundation.setting.Shape;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Tags a key with the level of settings that a gateway needs to read it. A key without it has the level of its
+/// section, and at the top level 1. A level that was released never changes.
+///
+/// @param choices the values of a choice that have a higher level than their key
+public record Since(int level, Map<String, Integer> choices) {
+
+    public static final int FIRST_RELEASE = 1;
+    public static final int LAST_RELEASE = 2;
+
+    static Since level(int level) {
+        return new Since(level, Map.of());
+    }
+
+    public static Since of(Key<?> key, int sectionLevel) {
+        return Objects.requireNonNullElse(key.tag(Since.class), level(sectionLevel));
+    }
+
+    /// The values of a record as the store has them.
+    public static <R> Map<String, @Nullable Object> stored(Section<R> section, R value) {
+        return withoutNewDefaults(section, SettingsWriter.IN_FORCE.write(section, value), FIRST_RELEASE);
+    }
+
+    /// Written `values` without the keys beyond `level` that have their defaults. A gateway of that level can read
+    /// them unless a newer setting is in use.
+    public static Map<String, @Nullable Object> withoutNewDefaults(Section<?> section, Map<?, ?> values, int level) {
+        var kept = new LinkedHashMap<String, @Nullable Object>();
+        values.forEach((name, value) -> kept.put(name.toString(), value));
+        for (var key : section.keys()) {
+            int needed = of(key, level).level;
+            if (needed > level) {
+                kept.remove(key.name(), SettingsWriter.IN_FORCE.write(key.shape(), key.shaped(key.defaultValue())));
+            }
+            kept.computeIfPresent(key.name(), (_, value) -> below(key.shape(), value, Math.max(level, needed)));
+        }
+        return kept;
+    }
+
+    private static Object below(Shape shape, Object value, int level) {
+        return switch (value) {
+            case Map<?, ?> values
+            when shape instanceof Shape.Nested(var keys) -> withoutNewDefaults(keys, values, level);
+            case List<?> items
+            when shape instanceof Shape.ListOf(var item) ->
+                items.stream().map(each -> below(item, each, level)).toList();
+            case Map<?, ?> named
+            when shape instanceof Shape.MapOf(var item) -> {
+                var kept = new LinkedHashMap<Object, Object>(named);
+                kept.replaceAll((_, each) -> below(item, each, level));
+                yield kept;
+            }
+            default -> value;
+        };
+    }
+}
