@@ -42,7 +42,7 @@ class SectionTest {
 
     record Socket(Transport transport, int limit) {}
 
-    private static final Key<Integer> PORT = integer("port", 80, 1, 999);
+    private static final Key<Integer> PORT = integer("port", 80, 1, 999).removable();
     private static final Section<Timeouts> TIMEOUTS =
             Section.of(Timeouts.class, duration("idle", "5m", "1s", "1d"), duration("connect", "2s", "1s", "1m"));
     private static final Section<Member> MEMBER = Section.of(

@@ -224,10 +224,7 @@ public final class ClusterEditor {
                 writes.add(changes -> changes.assignSidecars(directorNames(row), null));
             }
             released.forEach(director -> writes.add(changes -> changes.put(director)));
-            var names = released.stream()
-                    .map(DirectorRow::name)
-                    .map(DirectorName::value)
-                    .collect(Collectors.joining(", "));
+            var names = released.stream().map(each -> each.name().value()).collect(Collectors.joining(", "));
             return ChangePlan.changed(
                     row,
                     List.of(),

@@ -84,7 +84,7 @@ public final class ClusterTlsValidator {
     }
 
     private static void addMissing(String key, RuleViolationCollector violations) {
-        violations.add("tls." + key, Code.MISSING, "tls." + key + ": missing (expected: " + EXPECTED_PEM + ")");
+        violations.addAt("tls." + key, Code.MISSING, "missing (expected: " + EXPECTED_PEM + ")");
     }
 
     private EncryptedSecret encrypt(ClusterName cluster, String key) {

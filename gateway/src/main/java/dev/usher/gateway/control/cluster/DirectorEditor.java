@@ -9,7 +9,7 @@ import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.control.cluster.rules.DirectorRules;
 import dev.usher.gateway.control.cluster.rules.OlderGatewayRule;
 import dev.usher.gateway.control.cluster.rules.ValidationContext;
-import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows;
+import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows.EnrolmentRow;
 import dev.usher.gateway.control.store.DirectorRow;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.Store;
@@ -217,21 +217,14 @@ public final class DirectorEditor {
     }
 
     /// Replaces the enrolment of a former Director of that name, whose certificates become invalid.
-    private static CertificateAuthorityAndEnrolmentRows.EnrolmentRow newEnrolment(DirectorName name, String key) {
-        return new CertificateAuthorityAndEnrolmentRows.EnrolmentRow(
-                name.value(),
-                EnrolmentKeyGenerator.digest(key),
-                0,
-                CertificateAuthorityAndEnrolmentRows.EnrolmentRow.NO_PUBLIC_KEY);
+    private static EnrolmentRow newEnrolment(DirectorName name, String key) {
+        return new EnrolmentRow(name.value(), EnrolmentKeyGenerator.digest(key), 0, EnrolmentRow.NO_PUBLIC_KEY);
     }
 
-    private static CertificateAuthorityAndEnrolmentRows.EnrolmentRow enrolmentWithNewKey(
-            ReadTransaction records, DirectorName name, String key) {
-        var publicKeyDigest = records.enrolment(name)
-                .map(CertificateAuthorityAndEnrolmentRows.EnrolmentRow::publicKeyDigest)
-                .orElse(null);
-        return new CertificateAuthorityAndEnrolmentRows.EnrolmentRow(
-                name.value(), EnrolmentKeyGenerator.digest(key), 0, publicKeyDigest);
+    private static EnrolmentRow enrolmentWithNewKey(ReadTransaction records, DirectorName name, String key) {
+        var publicKeyDigest =
+                records.enrolment(name).map(EnrolmentRow::publicKeyDigest).orElse(null);
+        return new EnrolmentRow(name.value(), EnrolmentKeyGenerator.digest(key), 0, publicKeyDigest);
     }
 
     private ValidationContext validationContext(ReadTransaction records) {

@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.store;
 
+import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows.EnrolmentRow;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import java.util.List;
@@ -50,5 +51,5 @@ public interface ChangeTransaction extends ReadTransaction {
     /// @param process identifies the gateway process that took the command
     void recordDrainCommand(DirectorName director, long epochMillis, String process);
 
-    void put(CertificateAuthorityAndEnrolmentRows.EnrolmentRow enrolment);
+    void put(EnrolmentRow enrolment);
 }

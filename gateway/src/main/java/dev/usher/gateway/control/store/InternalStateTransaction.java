@@ -1,5 +1,8 @@
 package dev.usher.gateway.control.store;
 
+import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows.CertificateAuthorityRow;
+import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows.EnrolmentRow;
+import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows.EstateRow;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.TokenDigest;
@@ -31,11 +34,11 @@ public interface InternalStateTransaction extends ReadTransaction {
     /// @return the stored hash
     String putFirstUserIfAbsent(String hash);
 
-    void put(CertificateAuthorityAndEnrolmentRows.EstateRow estate);
+    void put(EstateRow estate);
 
-    void put(CertificateAuthorityAndEnrolmentRows.CertificateAuthorityRow authority);
+    void put(CertificateAuthorityRow authority);
 
-    void put(CertificateAuthorityAndEnrolmentRows.EnrolmentRow enrolment);
+    void put(EnrolmentRow enrolment);
 
     /// Assigns the sidecars of these Directors to a managed cluster of the configuration file, with the
     /// next revision.

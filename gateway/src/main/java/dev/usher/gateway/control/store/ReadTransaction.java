@@ -1,5 +1,8 @@
 package dev.usher.gateway.control.store;
 
+import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows.CertificateAuthorityRow;
+import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows.EnrolmentRow;
+import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows.EstateRow;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.TokenDigest;
@@ -80,17 +83,17 @@ public interface ReadTransaction {
     Optional<String> firstUserPasswordHash();
 
     /// Empty until the first gateway has created the estate.
-    Optional<CertificateAuthorityAndEnrolmentRows.EstateRow> estate();
+    Optional<EstateRow> estate();
 
-    Optional<CertificateAuthorityAndEnrolmentRows.CertificateAuthorityRow> certificateAuthority(String name);
+    Optional<CertificateAuthorityRow> certificateAuthority(String name);
 
-    Optional<CertificateAuthorityAndEnrolmentRows.EnrolmentRow> enrolment(DirectorName director);
+    Optional<EnrolmentRow> enrolment(DirectorName director);
 
     /// Directors whose sidecar has enrolled, with when their newest key was used; 0 if that one was not.
     Map<DirectorName, Long> enrolledDirectors();
 
     /// The enrolment of the Director whose newest enrolment key has this digest.
-    Optional<CertificateAuthorityAndEnrolmentRows.EnrolmentRow> enrolmentByKeyDigest(String digest);
+    Optional<EnrolmentRow> enrolmentByKeyDigest(String digest);
 
     /// Sorted by Director; without Directors that never were in a managed cluster.
     List<SidecarAssignmentRow> assignments();

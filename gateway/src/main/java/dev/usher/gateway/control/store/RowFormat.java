@@ -2,6 +2,9 @@ package dev.usher.gateway.control.store;
 
 import dev.usher.foundation.configreader.ConfigReader;
 import dev.usher.foundation.setting.Section;
+import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows.CertificateAuthorityRow;
+import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows.EnrolmentRow;
+import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows.EstateRow;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.config.cluster.Since;
 import dev.usher.gateway.core.model.ClusterName;
@@ -180,28 +183,17 @@ public record RowFormat<T>(
             "director",
             "name",
             row -> columns(
-                    "name",
-                    row.name(),
-                    "type",
-                    row.type(),
-                    "address",
-                    row.address(),
-                    "port",
-                    row.port(),
-                    "services",
-                    row.services(),
-                    "enabled",
-                    row.enabled(),
-                    "enabled_before",
-                    row.enabledBeforeClusterDisabled(),
-                    "delivered",
-                    row.configurationDelivered(),
-                    "revision",
-                    row.revision(),
-                    "created",
-                    row.createdEpochMillis(),
-                    "settings",
-                    directorJson(row.settings())),
+                    "name", row.name(),
+                    "type", row.type(),
+                    "address", row.address(),
+                    "port", row.port(),
+                    "services", row.services(),
+                    "enabled", row.enabled(),
+                    "enabled_before", row.enabledBeforeClusterDisabled(),
+                    "delivered", row.configurationDelivered(),
+                    "revision", row.revision(),
+                    "created", row.createdEpochMillis(),
+                    "settings", directorJson(row.settings())),
             columns -> new DirectorRow(
                     columns.director("name").withEnabled(columns.flag("enabled")),
                     columns.managementMode(),
@@ -218,24 +210,15 @@ public record RowFormat<T>(
             "member",
             "cluster, position",
             row -> columns(
-                    "cluster",
-                    row.cluster,
-                    "position",
-                    row.position,
-                    "director",
-                    row.director.name(),
-                    "address",
-                    row.director.address(),
-                    "port",
-                    row.director.coordinationPort(),
-                    "weight",
-                    row.director.weight(),
-                    "services",
-                    row.director.services(),
-                    "zone",
-                    row.director.zone(),
-                    "settings",
-                    directorJson(row.director)),
+                    "cluster", row.cluster,
+                    "position", row.position,
+                    "director", row.director.name(),
+                    "address", row.director.address(),
+                    "port", row.director.coordinationPort(),
+                    "weight", row.director.weight(),
+                    "services", row.director.services(),
+                    "zone", row.director.zone(),
+                    "settings", directorJson(row.director)),
             columns -> new MemberRow(
                     new ClusterName(columns.text("cluster")),
                     columns.intNumber("position"),
@@ -332,23 +315,20 @@ public record RowFormat<T>(
                     columns.number("created"),
                     columns.number("used")));
 
-    public static final RowFormat<CertificateAuthorityAndEnrolmentRows.EstateRow> ESTATE = new RowFormat<>(
+    public static final RowFormat<EstateRow> ESTATE = new RowFormat<>(
             "estate",
             "id",
             row -> columns("id", 1, "name", row.name(), "epoch", row.epoch()),
-            columns ->
-                    new CertificateAuthorityAndEnrolmentRows.EstateRow(columns.text("name"), columns.number("epoch")));
+            columns -> new EstateRow(columns.text("name"), columns.number("epoch")));
 
-    public static final RowFormat<CertificateAuthorityAndEnrolmentRows.CertificateAuthorityRow> AUTHORITY =
-            new RowFormat<>(
-                    "authority",
-                    "name",
-                    row -> columns(
-                            "name", row.name(), "certificate", row.certificate(), "sealed_key", row.encryptedKey()),
-                    columns -> new CertificateAuthorityAndEnrolmentRows.CertificateAuthorityRow(
-                            columns.text("name"), columns.text("certificate"), columns.secret("sealed_key")));
+    public static final RowFormat<CertificateAuthorityRow> AUTHORITY = new RowFormat<>(
+            "authority",
+            "name",
+            row -> columns("name", row.name(), "certificate", row.certificate(), "sealed_key", row.encryptedKey()),
+            columns -> new CertificateAuthorityRow(
+                    columns.text("name"), columns.text("certificate"), columns.secret("sealed_key")));
 
-    public static final RowFormat<CertificateAuthorityAndEnrolmentRows.EnrolmentRow> ENROLMENT = new RowFormat<>(
+    public static final RowFormat<EnrolmentRow> ENROLMENT = new RowFormat<>(
             "enrolment",
             "director",
             row -> columns(
@@ -356,7 +336,7 @@ public record RowFormat<T>(
                     "digest", row.keyDigest(),
                     "used", row.keyUsedEpochMillis(),
                     "public_key", row.publicKeyDigest()),
-            columns -> new CertificateAuthorityAndEnrolmentRows.EnrolmentRow(
+            columns -> new EnrolmentRow(
                     columns.text("director"),
                     columns.textOrNull("digest"),
                     columns.number("used"),

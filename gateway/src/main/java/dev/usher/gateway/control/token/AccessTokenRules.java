@@ -69,11 +69,10 @@ public final class AccessTokenRules {
         }
         var name = body.name();
         if (name != null && valid.stream().anyMatch(token -> token.name().equals(name))) {
-            violations.add(
+            violations.addAt(
                     "name",
                     Code.NAME_TAKEN,
-                    "name: " + name
-                            + " (expected: a unique name; another token of the cluster has it and is not revoked)");
+                    name + " (expected: a unique name; another token of the cluster has it and is not revoked)");
         }
         checkListeners(body.listeners(), listeners, violations);
     }
@@ -85,10 +84,9 @@ public final class AccessTokenRules {
             var path = "listeners[" + i + "]";
             var listener = requested.get(i);
             if (!listeners.contains(listener)) {
-                violations.add(
-                        path, Code.LISTENER_UNKNOWN, path + ": " + listener + " (expected: the name of a listener)");
+                violations.addAt(path, Code.LISTENER_UNKNOWN, listener + " (expected: the name of a listener)");
             } else if (!seen.add(listener)) {
-                violations.add(path, Code.INVALID_VALUE, path + ": " + listener + " twice (expected: each once)");
+                violations.addAt(path, Code.INVALID_VALUE, listener + " twice (expected: each once)");
             }
         }
     }

@@ -6,11 +6,14 @@ import static dev.usher.gateway.control.cluster.TestClusterEditing.done;
 import static dev.usher.gateway.control.cluster.TestClusterEditing.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.setting.SettingsWriter;
 import dev.usher.gateway.control.change.ChangeResult;
 import dev.usher.gateway.control.store.ClusterRow;
 import dev.usher.gateway.control.store.RunningGateway;
 import dev.usher.gateway.control.store.SettingsLevels;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.model.ClusterName;
+import io.vertx.core.json.JsonObject;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -43,6 +46,14 @@ class OlderGatewayRuleTest {
         editors.store.setRunningGateways(NEW);
 
         done(update(SLOW_START));
+    }
+
+    @Test
+    void allValuesInForceCanBeSentBack() {
+        var before = editors.cluster("eu-west").orElseThrow();
+        var shown = new JsonObject(SettingsWriter.IN_FORCE.write(ClusterSettings.API_KEYS, before.settings()));
+
+        assertThat(done(update(shown.encode()))).isEqualTo(before);
     }
 
     @Test

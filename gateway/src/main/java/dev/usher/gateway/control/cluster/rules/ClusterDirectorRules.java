@@ -2,6 +2,7 @@ package dev.usher.gateway.control.cluster.rules;
 
 import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolationCollector;
+import dev.usher.gateway.control.cluster.rules.ClusterRequestBody.DirectorEntry;
 import dev.usher.gateway.control.store.ClusterRow;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
@@ -9,7 +10,6 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -23,17 +23,14 @@ final class ClusterDirectorRules {
     /// Checks that each Director can join a new cluster, is listed once and has an address.
     static void checkSelectable(
             ValidationContext context,
-            List<ClusterRequestBody.DirectorEntry> entries,
+            List<DirectorEntry> entries,
             ManagementMode type,
             RuleViolationCollector violations) {
-        var seen = new HashSet<DirectorName>();
+        var seen = new HashMap<DirectorName, DirectorEntry>();
         for (var entry : entries) {
-            var path = entry.path() + ".name";
-            if (!seen.add(entry.name())) {
-                violations.add(path, Code.DIRECTOR_TWICE, entry.name() + " twice (expected: each Director once)");
-            } else {
-                NewClusterDirectorCandidates.violations(context, entry.name(), type, path)
-                        .forEach(reason -> violations.add(path, reason.code(), reason.detail()));
+            if (checkOnce(entry, seen, violations)) {
+                violations.addAll(
+                        NewClusterDirectorCandidates.violations(context, entry.name(), type, entry.path() + ".name"));
             }
         }
         for (var entry : entries) {
@@ -46,15 +43,25 @@ final class ClusterDirectorRules {
         }
     }
 
+    private static boolean checkOnce(
+            DirectorEntry entry, Map<DirectorName, DirectorEntry> seen, RuleViolationCollector violations) {
+        boolean first = seen.putIfAbsent(entry.name(), entry) == null;
+        if (!first) {
+            violations.add(
+                    entry.path() + ".name",
+                    Code.DIRECTOR_TWICE,
+                    entry.name() + " twice (expected: each Director once)");
+        }
+        return first;
+    }
+
     /// Applies the changes in `body` to the Directors of a cluster, of which none can be added or removed.
     static List<DirectorSettings> applyChanges(
             List<DirectorSettings> before, ClusterRequestBody body, RuleViolationCollector violations) {
-        var edits = new HashMap<DirectorName, ClusterRequestBody.DirectorEntry>();
+        var edits = new HashMap<DirectorName, DirectorEntry>();
         for (var entry : body.directors()) {
             var path = entry.path() + ".name";
-            if (edits.putIfAbsent(entry.name(), entry) != null) {
-                violations.add(path, Code.DIRECTOR_TWICE, entry.name() + " twice (expected: each Director once)");
-            }
+            checkOnce(entry, edits, violations);
             if (before.stream().noneMatch(each -> each.name().equals(entry.name()))) {
                 violations.add(
                         path,
@@ -67,10 +74,10 @@ final class ClusterDirectorRules {
                 .map(director -> {
                     var edit = edits.get(director.name());
                     if (edit == null && body.allEntriesValid()) {
-                        violations.add(
+                        violations.addAt(
                                 "directors",
                                 Code.MEMBERS_FIXED,
-                                "directors: without " + director.name()
+                                "without " + director.name()
                                         + " (expected: the same Directors; only deleting the cluster releases them)");
                     }
                     return edit == null ? director : edit.settings();
@@ -94,19 +101,19 @@ final class ClusterDirectorRules {
                 .filter(director -> !director.address().isEmpty()
                         && !settings.coordination().allows(director.address()))
                 .findFirst()
-                .ifPresent(director -> violations.add(
+                .ifPresent(director -> violations.addAt(
                         "plaintext",
                         Code.PLAINTEXT_NOT_ACCEPTED,
-                        "plaintext: missing, and " + director.name() + " has " + director.address()
+                        "missing, and " + director.name() + " has " + director.address()
                                 + " (expected: tls, loopback addresses, or plaintext: accepted)"));
         var service = settings.policies().health().service();
         var lacking = settings.directorsWithout(service);
         if (!lacking.isEmpty()) {
-            violations.add(
+            violations.addAt(
                     "health.service",
                     Code.SERVICE_MISSING,
-                    "health.service: " + service + " (expected: a service of every Director; "
-                            + NameListFormatter.format(lacking) + " without it)");
+                    service + " (expected: a service of every Director; " + NameListFormatter.format(lacking)
+                            + " without it)");
         }
         if (body.allEntriesValid()) {
             settings.unknownServices()
@@ -129,10 +136,10 @@ final class ClusterDirectorRules {
             var director = settings.directors().get(i);
             var user = register(settings, director, users);
             if (user != null && !user.director.equals(director.name())) {
-                violations.add(
+                violations.addAt(
                         "directors[" + i + "].port",
                         Code.ADDRESS_TAKEN,
-                        "directors[" + i + "].port: " + director.coordinationPort() + " of " + director.address()
+                        director.coordinationPort() + " of " + director.address()
                                 + " (expected: a free coordination address; " + user + " uses it"
                                 + (settings.tls().enabled() ? ")" : "; without tls the next port is used too)"));
             }

@@ -52,10 +52,10 @@ public final class ClusterRules {
 
     private static void checkDirectorCount(int count, RuleViolationCollector violations) {
         if (!ClusterSettings.isValidDirectorCount(count)) {
-            violations.add(
+            violations.addAt(
                     "directors",
                     Code.DIRECTOR_COUNT,
-                    "directors: " + count + " (expected: " + ClusterSettings.DIRECTOR_COUNT_EXPECTED + ")");
+                    count + " (expected: " + ClusterSettings.DIRECTOR_COUNT_EXPECTED + ")");
         }
     }
 
@@ -144,11 +144,10 @@ public final class ClusterRules {
             }
             boolean enabledItself = DirectorRules.isEnabledItself(director);
             if (enabledItself && !entry.enabled()) {
-                violations.add(
+                violations.addAt(
                         entry.path() + ".enabled",
                         Code.ENABLED_ELSEWHERE,
-                        entry.path() + ".enabled: false (expected: true; drain this Director, or disable the whole"
-                                + " cluster)");
+                        "false (expected: true; drain this Director, or disable the whole" + " cluster)");
             } else if (!enabledItself && entry.enabled()) {
                 boolean enabled = row.settings().enabled();
                 directors.add(DirectorRules.withEnabled(director, enabled, enabled ? null : true));

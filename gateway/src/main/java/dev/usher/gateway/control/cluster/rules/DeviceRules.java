@@ -63,10 +63,10 @@ public final class DeviceRules {
         context.devices().stream()
                 .filter(device -> address != null && address.equals(device.address()))
                 .findFirst()
-                .ifPresent(other -> violations.add(
+                .ifPresent(other -> violations.addAt(
                         "address",
                         Code.ADDRESS_TAKEN,
-                        "address: " + address + " (expected: a unique address; Device " + other.name() + " has it)"));
+                        address + " (expected: a unique address; Device " + other.name() + " has it)"));
     }
 
     private static void checkAssignment(ValidationContext context, DeviceRow row, RuleViolationCollector violations) {
@@ -80,10 +80,7 @@ public final class DeviceRules {
             checkDirector(context, row.director(), violations);
         }
         if (row.cluster() != null && !clusterExists(context, row.cluster())) {
-            violations.add(
-                    "cluster",
-                    Code.CLUSTER_UNKNOWN,
-                    "cluster: " + row.cluster() + " (expected: the name of a cluster)");
+            violations.addAt("cluster", Code.CLUSTER_UNKNOWN, row.cluster() + " (expected: the name of a cluster)");
         }
     }
 
@@ -92,14 +89,13 @@ public final class DeviceRules {
             ValidationContext context, DirectorName director, RuleViolationCollector violations) {
         var cluster = context.clusterOf(director);
         if (cluster != null) {
-            violations.add(
+            violations.addAt(
                     "director",
                     Code.DIRECTOR_IN_CLUSTER,
-                    "director: " + director + " is in cluster " + cluster + " (expected: cluster: " + cluster
+                    director + " is in cluster " + cluster + " (expected: cluster: " + cluster
                             + ", as Devices connect to a cluster as a whole)");
         } else if (context.director(director) == null) {
-            violations.add(
-                    "director", Code.DIRECTOR_UNKNOWN, "director: " + director + " (expected: the name of a Director)");
+            violations.addAt("director", Code.DIRECTOR_UNKNOWN, director + " (expected: the name of a Director)");
         }
     }
 

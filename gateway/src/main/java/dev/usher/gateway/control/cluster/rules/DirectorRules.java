@@ -56,7 +56,8 @@ public final class DirectorRules {
         violations.addAll(checkStandalone(
                 context,
                 before.name(),
-                "change its address, port and services by editing cluster " + context.clusterOf(before.name())));
+                "a standalone Director; change its address, port and services by editing cluster "
+                        + context.clusterOf(before.name())));
         CommonRules.checkSameName(before.name(), after.name(), ", as its certificates contain it", violations);
         CommonRules.checkSameType(before.type(), after.type(), violations);
         CommonRules.checkSameEnabled(before.enabled(), after.enabled(), violations);
@@ -65,17 +66,14 @@ public final class DirectorRules {
 
     /// Why a Director cannot be changed individually: it is in a cluster. Empty if it can.
     public static List<RuleViolation> checkStandalone(ValidationContext context, DirectorName name) {
-        return checkStandalone(context, name, "only deleting the cluster releases it");
+        return checkStandalone(context, name, "a standalone Director; only deleting the cluster releases it");
     }
 
-    private static List<RuleViolation> checkStandalone(ValidationContext context, DirectorName name, String advice) {
+    /// @param expected what the operator can do instead
+    private static List<RuleViolation> checkStandalone(ValidationContext context, DirectorName name, String expected) {
         var cluster = context.clusterOf(name);
-        return cluster == null
-                ? List.of()
-                : List.of(new RuleViolation(
-                        "",
-                        Code.DIRECTOR_IN_CLUSTER,
-                        name + " is in cluster " + cluster + " (expected: a standalone Director; " + advice + ")"));
+        var detail = name + " is in cluster " + cluster + " (expected: " + expected + ")";
+        return cluster == null ? List.of() : List.of(new RuleViolation("", Code.DIRECTOR_IN_CLUSTER, detail));
     }
 
     /// Why a Director cannot be enabled individually; empty if it can. For one that was disabled when it
@@ -84,11 +82,10 @@ public final class DirectorRules {
         var cluster = context.clusterOf(row.name());
         return cluster == null || context.cluster(cluster) == null || isEnabledItself(row)
                 ? checkStandalone(context, row.name())
-                : List.of(new RuleViolation(
-                        "",
-                        Code.DIRECTOR_IN_CLUSTER,
-                        row.name() + " is in cluster " + cluster + " (expected: a change of the cluster, with enabled:"
-                                + " true for " + row.name() + " in its directors)"));
+                : checkStandalone(
+                        context,
+                        row.name(),
+                        "a change of the cluster, with enabled: true for " + row.name() + " in its directors");
     }
 
     /// Whether the Director itself is enabled, even if its cluster is disabled.

@@ -2,7 +2,7 @@ package dev.usher.gateway.control.store.sql;
 
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.store.ActivityLogEntry;
-import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows;
+import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows.EnrolmentRow;
 import dev.usher.gateway.control.store.ChangeTransaction;
 import dev.usher.gateway.control.store.ClusterOverrideRow;
 import dev.usher.gateway.control.store.ClusterRow;
@@ -202,7 +202,7 @@ final class SqlChangeTransaction extends SqlReadTransaction implements ChangeTra
     }
 
     @Override
-    public void put(CertificateAuthorityAndEnrolmentRows.EnrolmentRow enrolment) {
+    public void put(EnrolmentRow enrolment) {
         sql.put(RowFormat.ENROLMENT, enrolment);
         counters.markDirectorsChanged();
     }

@@ -1,7 +1,9 @@
 package dev.usher.gateway.control.store.sql;
 
 import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows;
+import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows.CertificateAuthorityRow;
+import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows.EnrolmentRow;
+import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows.EstateRow;
 import dev.usher.gateway.control.store.InternalStateTransaction;
 import dev.usher.gateway.control.store.LoginSessionRow;
 import dev.usher.gateway.control.store.RolloutRowWriter;
@@ -74,17 +76,17 @@ final class SqlInternalStateTransaction extends SqlReadTransaction implements In
     }
 
     @Override
-    public void put(CertificateAuthorityAndEnrolmentRows.EstateRow estate) {
+    public void put(EstateRow estate) {
         sql.put(RowFormat.ESTATE, estate);
     }
 
     @Override
-    public void put(CertificateAuthorityAndEnrolmentRows.CertificateAuthorityRow authority) {
+    public void put(CertificateAuthorityRow authority) {
         sql.put(RowFormat.AUTHORITY, authority);
     }
 
     @Override
-    public void put(CertificateAuthorityAndEnrolmentRows.EnrolmentRow enrolment) {
+    public void put(EnrolmentRow enrolment) {
         sql.put(RowFormat.ENROLMENT, enrolment);
         counters.markDirectorsChanged();
     }

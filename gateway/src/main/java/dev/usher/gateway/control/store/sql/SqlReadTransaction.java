@@ -2,7 +2,9 @@ package dev.usher.gateway.control.store.sql;
 
 import dev.usher.foundation.address.NameSyntax;
 import dev.usher.gateway.control.store.ActivityLogEntry;
-import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows;
+import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows.CertificateAuthorityRow;
+import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows.EnrolmentRow;
+import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows.EstateRow;
 import dev.usher.gateway.control.store.ClusterOverrideRow;
 import dev.usher.gateway.control.store.ClusterRow;
 import dev.usher.gateway.control.store.DeviceRow;
@@ -237,32 +239,30 @@ class SqlReadTransaction implements ReadTransaction {
     }
 
     @Override
-    public final Optional<CertificateAuthorityAndEnrolmentRows.EstateRow> estate() {
+    public final Optional<EstateRow> estate() {
         return find(RowFormat.ESTATE, "id", 1);
     }
 
     @Override
-    public final Optional<CertificateAuthorityAndEnrolmentRows.CertificateAuthorityRow> certificateAuthority(
-            String name) {
+    public final Optional<CertificateAuthorityRow> certificateAuthority(String name) {
         return find(RowFormat.AUTHORITY, "name", name);
     }
 
     @Override
-    public final Optional<CertificateAuthorityAndEnrolmentRows.EnrolmentRow> enrolment(DirectorName director) {
+    public final Optional<EnrolmentRow> enrolment(DirectorName director) {
         return find(RowFormat.ENROLMENT, "director", director);
     }
 
     @Override
-    public final Optional<CertificateAuthorityAndEnrolmentRows.EnrolmentRow> enrolmentByKeyDigest(String digest) {
+    public final Optional<EnrolmentRow> enrolmentByKeyDigest(String digest) {
         return find(RowFormat.ENROLMENT, "digest", digest);
     }
 
     @Override
     public final Map<DirectorName, Long> enrolledDirectors() {
         return all(RowFormat.ENROLMENT).stream()
-                .filter(row -> row.publicKeyDigest() != null
-                        && !CertificateAuthorityAndEnrolmentRows.EnrolmentRow.NO_PUBLIC_KEY.equals(
-                                row.publicKeyDigest()))
+                .filter(row ->
+                        row.publicKeyDigest() != null && !EnrolmentRow.NO_PUBLIC_KEY.equals(row.publicKeyDigest()))
                 .filter(row -> NameSyntax.isValid(row.director()))
                 .collect(Collectors.toMap(row -> new DirectorName(row.director()), row -> row.keyUsedEpochMillis()));
     }

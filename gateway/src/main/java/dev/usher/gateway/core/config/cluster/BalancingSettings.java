@@ -36,20 +36,18 @@ public record BalancingSettings(
                     Keys.integer("hash_load_limit", 150, 0, 1_000)
                             .in("hashLoadLimitPercent")
                             .tagged(Since.level(2))
-                            .doc(
-                                    "For consistent_hash: a Director with this percentage of its fair share of the"
-                                            + " exchanges in flight, and at least 8, is passed over. 100..1000, or 0 for never."),
+                            .doc("For consistent_hash: a Director with this percentage of its fair share of the"
+                                    + " exchanges in flight, and at least 8, is passed over. 100..1000, or 0 for"
+                                    + " never."),
                     Keys.duration("slow_start", "0s", "0s", "1h")
                             .tagged(Since.level(2))
-                            .doc(
-                                    "The weight of a Director that returns or joins rises from a tenth to all of it in this"
-                                            + " time."),
+                            .doc("The weight of a Director that returns or joins rises from a tenth to all of it in"
+                                    + " this time."),
                     Keys.bool("prefer_local_zone", false)
                             .in("prefersLocalZone")
                             .tagged(Since.level(2))
-                            .doc(
-                                    "Each gateway uses only the Directors of its own gateway.zone, while enough of them are"
-                                            + " available."),
+                            .doc("Each gateway uses only the Directors of its own gateway.zone, while enough of"
+                                    + " them are available."),
                     Keys.integer("local_zone_min_percent", 50, 1, 100)
                             .tagged(Since.level(2))
                             .doc("With `prefer_local_zone`, the percentage of the zone's weight that must be available."
@@ -57,9 +55,8 @@ public record BalancingSettings(
                     Keys.integer("panic_threshold", 50, 0, 100)
                             .in("panicThresholdPercent")
                             .tagged(Since.level(3))
-                            .doc(
-                                    "Slow Directors get traffic too while less than this percentage of those that answer is"
-                                            + " well; with 0 only while none is well."),
+                            .doc("Slow Directors get traffic too while less than this percentage of those that"
+                                    + " answer is well; with 0 only while none is well."),
                     Keys.section("circuit_breaker", CircuitBreaker.KEYS)
                             .orElse(CircuitBreaker.KEYS.defaults())
                             .tagged(Since.level(2))
@@ -67,9 +64,8 @@ public record BalancingSettings(
                     Keys.section("rebalance", RebalanceSettings.KEYS)
                             .orElse(RebalanceSettings.DEFAULT)
                             .tagged(Since.level(2))
-                            .doc(
-                                    "How WebSockets, gRPC streams and server-sent events move to a Director that returns or"
-                                            + " joins."))
+                            .doc("How WebSockets, gRPC streams and server-sent events move to a Director that"
+                                    + " returns or joins."))
             .check(BalancingSettings::check);
 
     public static final BalancingSettings DEFAULT = KEYS.defaults();

@@ -20,9 +20,8 @@ public record ClusterAccessSettings(Restriction restriction, Tokens tokens) {
         public static final Section<Restriction> KEYS = Section.of(
                         Restriction.class,
                         Keys.bool("enabled", false)
-                                .doc(
-                                        "Whether the allow-list is in force. If it is, and `sources` is empty, all clients are"
-                                                + " refused."),
+                                .doc("Whether the allow-list is in force. If it is, and `sources` is empty, all"
+                                        + " clients are refused."),
                         ClusterKeys.sources().removable().doc("Allowed IP addresses, ranges, CIDR blocks."))
                 .check(Restriction::warn);
 
@@ -59,8 +58,8 @@ public record ClusterAccessSettings(Restriction restriction, Tokens tokens) {
                         Keys.bool("enabled", false)
                                 .doc("Whether clients need an access token. A listener's `token` can override this."),
                         Keys.list("list", AccessTokenSettings.KEYS)
-                                .doc(
-                                        "The tokens that the cluster accepts. `usher token new` generates a token with its entry."))
+                                .doc("The tokens that the cluster accepts. `usher token new` generates a token with"
+                                        + " its entry."))
                 .fixed("revoked", Map.of());
 
         public Tokens {

@@ -53,8 +53,8 @@ public record DirectorSettings(
                     .tagged(Since.level(2))
                     .doc("The zone in which the Director runs, for `prefer_local_zone`."),
             ClusterKeys.services(Keys.integer("", 1, 65_535).required())
-                    .doc(
-                            "Its data ports, by names that you choose. Must include those that listeners and health use."));
+                    .doc("Its data ports, by names that you choose. Must include those that listeners and health"
+                            + " use."));
 
     /// The keys of a Director in no cluster. Their values are its defaults when it joins one.
     public static final Section<DirectorSettings> STANDALONE_KEYS = KEYS.without("weight", "zone")

@@ -72,10 +72,9 @@ public record RollingUpdateSettings(
                                     RollingUpdateSettings::parseTimeZone)
                             .orElse(ZoneId.of("UTC"))
                             .tagged(Since.level(2))
-                            .doc(
-                                    "The time zone of `cron`. A fixed time fires once, even if summer time skips or repeats"
-                                            + " it. If the minute or the hour begins with `*`, `cron` fires whenever the clock"
-                                            + " matches."),
+                            .doc("The time zone of `cron`. A fixed time fires once, even if summer time skips or"
+                                    + " repeats it. If the minute or the hour begins with `*`, `cron` fires whenever"
+                                    + " the clock matches."),
                     Keys.flat("options", RolloutOptions.KEYS))
             .getter("mode", _ -> Mode.AUTO)
             .checkKeys(RollingUpdateSettings::checkSchedule);
