@@ -66,6 +66,16 @@ class ManifestCommandIT extends CommandFixture {
     }
 
     @Test
+    void defaultsAreShownButNewerOnesAreNotExported() {
+        assertThat(run("describe cluster made").ok())
+                .containsPattern("balancing.rebalance.delay +10s")
+                .containsPattern("health.silence_timeout +10s");
+        assertThat(run("export").ok())
+                .contains("least_requests", "weight: 100")
+                .doesNotContain("rebalance", "silence_timeout");
+    }
+
+    @Test
     void anExportRestoresDeletedObjects() {
         var exported = run("export").ok();
         run("delete cluster made --yes").ok();

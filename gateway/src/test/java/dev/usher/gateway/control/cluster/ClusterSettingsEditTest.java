@@ -46,6 +46,17 @@ class ClusterSettingsEditTest {
     }
 
     @Test
+    void nullSwitchesNoAccessRuleOff() {
+        var json = "{\"access\": {\"restriction\": {\"enabled\": true}, \"tokens\": {\"enabled\": true}}}";
+        var before = done(editors.clusters.update(AUTHOR, EU, null, json, false));
+
+        for (var body : List.of(json.replace("true", "null"), "{\"access\": null}")) {
+            assertThat(done(editors.clusters.update(AUTHOR, EU, null, body, false)))
+                    .isEqualTo(before);
+        }
+    }
+
+    @Test
     void invalidSourcesAreReportedPrecisely() {
         assertThat(refused(restrict("""
                         {"sources": ["10.0.0.300", "10.0.0.9-10.0.0.1", "10.0.0.0/33", "10.0.0.1/8", "host", "192.0.2.7",
