@@ -1,11 +1,13 @@
 package dev.usher.gateway.testkit;
 
-import dev.usher.gateway.core.config.BalancingSettings;
-import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
 import dev.usher.gateway.core.config.GatewayConfiguration;
-import dev.usher.gateway.core.config.HealthSettings;
-import dev.usher.gateway.core.config.RebalanceSettings;
-import dev.usher.gateway.core.config.RetrySettings;
+import dev.usher.gateway.core.config.cluster.BalancingPolicy;
+import dev.usher.gateway.core.config.cluster.BalancingSettings;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
+import dev.usher.gateway.core.config.cluster.HealthSettings;
+import dev.usher.gateway.core.config.cluster.RebalanceSettings;
+import dev.usher.gateway.core.config.cluster.RetrySettings;
+import dev.usher.gateway.core.config.cluster.SampleSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ServiceName;
@@ -35,7 +37,12 @@ public final class SampleClusters {
 
     /// An eligible Director of `eu-west` that serves `http` at `port` of 127.0.0.1.
     public static Director director(String name, int port) {
-        return new Director(EU_WEST, new DirectorName(name), "127.0.0.1", Map.of(HTTP, port), Eligibility.ELIGIBLE, 0);
+        return new Director(
+                EU_WEST,
+                DirectorSettings.of(new DirectorName(name), "127.0.0.1", 8081, Map.of(HTTP, port)),
+                Eligibility.ELIGIBLE,
+                0,
+                false);
     }
 
     /// The endpoint of the Director's service `http`.
@@ -65,7 +72,14 @@ public final class SampleClusters {
 
     public static Cluster cluster(BalancingPolicy policy, HealthSettings check, List<Director> directors) {
         return new Cluster(
-                EU_WEST, true, directors, null, false, TokenDigestIndex.EMPTY, policy, check, RetrySettings.DEFAULT);
+                EU_WEST,
+                true,
+                directors,
+                null,
+                false,
+                TokenDigestIndex.EMPTY,
+                SampleSettings.policies(policy, check, RetrySettings.DEFAULT),
+                Map.of());
     }
 
     /// The same cluster after all its tokens were revoked.
@@ -77,9 +91,8 @@ public final class SampleClusters {
                 cluster.allowList(),
                 cluster.tokensRequired(),
                 TokenDigestIndex.EMPTY,
-                cluster.balancing().policy(),
-                cluster.health(),
-                cluster.retries());
+                cluster.policies(),
+                Map.of());
     }
 
     /// A snapshot with these clusters and no listeners.
@@ -118,10 +131,7 @@ public final class SampleClusters {
                 null,
                 false,
                 TokenDigestIndex.EMPTY,
-                balancing,
-                RebalanceSettings.DEFAULT,
-                check,
-                RetrySettings.DEFAULT,
+                SampleSettings.policies(balancing, RebalanceSettings.DEFAULT, check, RetrySettings.DEFAULT),
                 Map.of());
     }
 
@@ -129,12 +139,10 @@ public final class SampleClusters {
     public static Director placed(Director director, int weight, boolean inLocalZone) {
         return new Director(
                 director.cluster(),
-                director.name(),
-                director.address(),
-                director.services(),
+                DirectorSettings.of(director.name(), director.address(), 8081, director.services())
+                        .withBalancing(weight, ""),
                 director.eligibility(),
                 director.drainUntilNanos(),
-                weight,
                 inLocalZone);
     }
 }

@@ -1,18 +1,19 @@
 package dev.usher.gateway.testkit;
 
 import dev.usher.foundation.address.HostAndPort;
-import dev.usher.gateway.core.config.ClusterPolicies;
-import dev.usher.gateway.core.config.HealthSettings;
-import dev.usher.gateway.core.config.HttpListenerSettings;
-import dev.usher.gateway.core.config.ListenerLimits;
-import dev.usher.gateway.core.config.ListenerSettings;
-import dev.usher.gateway.core.config.ListenerSettings.TokenRequirement;
-import dev.usher.gateway.core.config.ListenerTimeouts;
-import dev.usher.gateway.core.config.ListenerTlsSettings;
-import dev.usher.gateway.core.config.ListenerTlsSettings.MinVersion;
-import dev.usher.gateway.core.config.RetrySettings;
-import dev.usher.gateway.core.config.RouteMatch;
-import dev.usher.gateway.core.config.RoutingRule;
+import dev.usher.gateway.core.config.cluster.BalancingPolicy;
+import dev.usher.gateway.core.config.cluster.HealthSettings;
+import dev.usher.gateway.core.config.cluster.RetrySettings;
+import dev.usher.gateway.core.config.cluster.SampleSettings;
+import dev.usher.gateway.core.config.listener.HttpListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerLimits;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerSettings.TokenRequirement;
+import dev.usher.gateway.core.config.listener.ListenerTimeouts;
+import dev.usher.gateway.core.config.listener.ListenerTlsSettings;
+import dev.usher.gateway.core.config.listener.ListenerTlsSettings.MinVersion;
+import dev.usher.gateway.core.config.listener.RouteMatch;
+import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
@@ -25,6 +26,7 @@ import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -81,9 +83,8 @@ public final class SampleExchanges {
                 allowList,
                 tokensRequired,
                 tokens,
-                ClusterPolicies.BalancingPolicy.LEAST_REQUESTS,
-                healthCheck,
-                RetrySettings.DEFAULT);
+                SampleSettings.policies(BalancingPolicy.LEAST_REQUESTS, healthCheck, RetrySettings.DEFAULT),
+                Map.of());
     }
 
     /// Settings of a TLS listener that forwards no credentials, on a port that the system chooses.

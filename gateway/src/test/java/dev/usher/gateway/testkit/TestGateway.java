@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
-import dev.usher.gateway.core.config.UdpListenerSettings;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.explain.Explanation;
@@ -230,10 +230,7 @@ public final class TestGateway implements AutoCloseable {
                 allowList,
                 cluster.tokensRequired(),
                 tokens,
-                cluster.balancing(),
-                cluster.rebalance(),
-                cluster.health(),
-                cluster.retries(),
+                cluster.policies(),
                 cluster.services()));
     }
 
@@ -251,10 +248,7 @@ public final class TestGateway implements AutoCloseable {
                 cluster.allowList(),
                 cluster.tokensRequired(),
                 cluster.tokens(),
-                cluster.balancing(),
-                cluster.rebalance(),
-                cluster.health(),
-                cluster.retries(),
+                cluster.policies(),
                 cluster.services()));
     }
 

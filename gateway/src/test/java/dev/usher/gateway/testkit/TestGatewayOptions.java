@@ -1,22 +1,23 @@
 package dev.usher.gateway.testkit;
 
 import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.core.config.BalancingSettings;
-import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
 import dev.usher.gateway.core.config.GatewayConfiguration;
-import dev.usher.gateway.core.config.GatewayProcessSettings;
-import dev.usher.gateway.core.config.HttpListenerSettings;
-import dev.usher.gateway.core.config.HttpListenerSettings.ForwardedHeader;
-import dev.usher.gateway.core.config.ListenerLimits;
-import dev.usher.gateway.core.config.ListenerSettings;
-import dev.usher.gateway.core.config.ListenerSettings.TokenRequirement;
-import dev.usher.gateway.core.config.ListenerTimeouts;
-import dev.usher.gateway.core.config.LoadSheddingSettings;
-import dev.usher.gateway.core.config.RebalanceSettings;
-import dev.usher.gateway.core.config.RetrySettings;
-import dev.usher.gateway.core.config.RouteMatch;
-import dev.usher.gateway.core.config.RoutingRule;
-import dev.usher.gateway.core.config.ServiceSettings;
+import dev.usher.gateway.core.config.cluster.BalancingPolicy;
+import dev.usher.gateway.core.config.cluster.BalancingSettings;
+import dev.usher.gateway.core.config.cluster.RebalanceSettings;
+import dev.usher.gateway.core.config.cluster.RetrySettings;
+import dev.usher.gateway.core.config.cluster.SampleSettings;
+import dev.usher.gateway.core.config.cluster.ServiceSettings;
+import dev.usher.gateway.core.config.listener.HttpListenerSettings;
+import dev.usher.gateway.core.config.listener.HttpListenerSettings.ForwardedHeader;
+import dev.usher.gateway.core.config.listener.ListenerLimits;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerSettings.TokenRequirement;
+import dev.usher.gateway.core.config.listener.ListenerTimeouts;
+import dev.usher.gateway.core.config.listener.RouteMatch;
+import dev.usher.gateway.core.config.listener.RoutingRule;
+import dev.usher.gateway.core.config.process.GatewayProcessSettings;
+import dev.usher.gateway.core.config.process.LoadSheddingSettings;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
@@ -81,7 +82,7 @@ public final class TestGatewayOptions {
     private ForwardedHeader forwardedHeader = ForwardedHeader.X_FORWARDED_FOR;
     private boolean forwardCredentials;
     private @Nullable ListenerSettings configured;
-    private BalancingSettings balancing = BalancingSettings.of(BalancingPolicy.ROUND_ROBIN);
+    private BalancingSettings balancing = SampleSettings.balancing(BalancingPolicy.ROUND_ROBIN);
     private RebalanceSettings rebalance = new RebalanceSettings(false, 100, Duration.ZERO, Duration.ZERO);
     private RetrySettings retries = RetrySettings.DEFAULT;
     private @Nullable IpAllowList clusterAllowList;
@@ -235,7 +236,7 @@ public final class TestGatewayOptions {
     }
 
     public TestGatewayOptions policy(BalancingPolicy balancingPolicy) {
-        balancing = BalancingSettings.of(balancingPolicy);
+        balancing = SampleSettings.balancing(balancingPolicy);
         return this;
     }
 
@@ -351,10 +352,7 @@ public final class TestGatewayOptions {
                 clusterAllowList,
                 configured != null && !tokens.isEmpty(),
                 TokenDigestIndex.of(tokens),
-                balancing,
-                rebalance,
-                check,
-                retries,
+                SampleSettings.policies(balancing, rebalance, check, retries),
                 Map.of(SampleClusters.HTTP, service));
         return new ConfigurationSnapshot(
                 1, Map.of(listener, policyOfListener), Map.of(SampleClusters.EU_WEST, cluster));

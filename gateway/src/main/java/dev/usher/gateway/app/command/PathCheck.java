@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import dev.usher.foundation.pem.Pem;
 import dev.usher.gateway.control.store.EncryptionKeyLoader;
 import dev.usher.gateway.core.config.GatewayConfiguration;
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.membership.config.SidecarSettings;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,12 +1,12 @@
 package dev.usher.gateway.app.reload;
 
-import dev.usher.gateway.core.config.ClusterSettings;
 import dev.usher.gateway.core.config.GatewayConfiguration;
-import dev.usher.gateway.core.config.HttpListenerSettings;
-import dev.usher.gateway.core.config.ListenerProtocol;
-import dev.usher.gateway.core.config.ListenerSettings;
-import dev.usher.gateway.core.config.TcpListenerSettings;
-import dev.usher.gateway.core.config.UdpListenerSettings;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.listener.HttpListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerProtocol;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.TcpListenerSettings;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -144,7 +144,9 @@ record ConfigurationDifference(List<String> restartRequired, List<String> reload
                     .compare("directors", ClusterSettings::directors)
                     .compare("access", ClusterSettings::access)
                     .compare("balancing", each -> each.policies().balancing())
-                    .compare("balancing.rebalance", each -> each.policies().rebalance())
+                    .compare(
+                            "balancing.rebalance",
+                            each -> each.policies().balancing().rebalance())
                     .compare("health", each -> each.policies().health())
                     .compare("retry", each -> each.policies().retry())
                     .compare("services", each -> each.policies().services())

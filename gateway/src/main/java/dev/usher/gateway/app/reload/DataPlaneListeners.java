@@ -1,6 +1,6 @@
 package dev.usher.gateway.app.reload;
 
-import dev.usher.gateway.core.config.ListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.data.ingress.ProcessFiles;
 import dev.usher.gateway.data.server.BoundListener;
 import dev.usher.gateway.data.tls.CertificateLoadException;

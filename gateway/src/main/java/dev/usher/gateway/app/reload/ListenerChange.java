@@ -2,9 +2,9 @@ package dev.usher.gateway.app.reload;
 
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.app.process.SystemInstantSource;
-import dev.usher.gateway.core.config.ListenerSettings;
-import dev.usher.gateway.core.config.SourceAddressMode;
-import dev.usher.gateway.core.config.UdpListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.SourceAddressMode;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import dev.usher.gateway.data.server.BoundListener;
 import dev.usher.gateway.data.server.DataPlane;
 import dev.usher.gateway.data.tls.CertificateLoadException;

@@ -1,10 +1,11 @@
 package dev.usher.gateway.control.authentication;
 
 import dev.usher.foundation.files.DurableFile;
+import dev.usher.gateway.control.authentication.Argon2;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.Store;
-import dev.usher.gateway.core.config.AdminSettings;
-import dev.usher.gateway.core.config.UserSettings;
+import dev.usher.gateway.core.config.process.AdminSettings;
+import dev.usher.gateway.core.config.process.UserSettings;
 import dev.usher.gateway.core.model.PasswordHash;
 import dev.usher.gateway.core.model.Permission;
 import io.vertx.core.json.DecodeException;

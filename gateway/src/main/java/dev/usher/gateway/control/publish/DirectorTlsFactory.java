@@ -2,8 +2,8 @@ package dev.usher.gateway.control.publish;
 
 import dev.usher.foundation.crypto.JdkTls;
 import dev.usher.foundation.pem.Pem;
-import dev.usher.gateway.core.config.ClusterSettings;
-import dev.usher.gateway.core.config.ServiceSettings;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.snapshot.DirectorCertificateVerifier;
 import dev.usher.gateway.core.snapshot.DirectorTls;
 import java.util.HashMap;

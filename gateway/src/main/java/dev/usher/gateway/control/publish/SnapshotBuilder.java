@@ -1,10 +1,10 @@
 package dev.usher.gateway.control.publish;
 
-import dev.usher.gateway.core.config.AccessTokenSettings;
-import dev.usher.gateway.core.config.ClusterPolicies;
-import dev.usher.gateway.core.config.ClusterSettings;
-import dev.usher.gateway.core.config.DirectorSettings;
-import dev.usher.gateway.core.config.ListenerSettings;
+import dev.usher.gateway.core.config.cluster.AccessTokenSettings;
+import dev.usher.gateway.core.config.cluster.ClusterPolicies;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.ServiceName;
@@ -92,10 +92,7 @@ public final class SnapshotBuilder {
                 tokens.enabled(),
                 TokenDigestIndex.of(
                         tokens.list().stream().map(SnapshotBuilder::token).toList(), tokens.revoked()),
-                policies.balancing(),
-                policies.rebalance(),
-                policies.health(),
-                policies.retry(),
+                policies,
                 services(policies));
     }
 
@@ -109,15 +106,8 @@ public final class SnapshotBuilder {
     }
 
     private Director director(ClusterName cluster, DirectorSettings settings) {
-        return new Director(
-                cluster,
-                settings.name(),
-                settings.address(),
-                settings.services(),
-                Director.Eligibility.ELIGIBLE,
-                0,
-                settings.weight(),
-                !localZone.isEmpty() && localZone.equals(settings.zone()));
+        boolean local = !localZone.isEmpty() && localZone.equals(settings.zone());
+        return new Director(cluster, settings, Director.Eligibility.ELIGIBLE, 0, local);
     }
 
     private static Token token(AccessTokenSettings settings) {

@@ -8,7 +8,7 @@ import dev.usher.gateway.control.store.StoreCopyCache;
 import dev.usher.gateway.control.store.StoreCopyFile;
 import dev.usher.gateway.control.store.sql.SqlStore;
 import dev.usher.gateway.core.config.GatewayConfiguration;
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;

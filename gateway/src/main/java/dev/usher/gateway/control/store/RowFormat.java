@@ -1,6 +1,12 @@
 package dev.usher.gateway.control.store;
 
-import dev.usher.gateway.core.config.DirectorSettings;
+import dev.usher.foundation.configreader.ConfigReader;
+import dev.usher.foundation.setting.Section;
+import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows.CertificateAuthorityRow;
+import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows.EnrolmentRow;
+import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows.EstateRow;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
+import dev.usher.gateway.core.config.cluster.Since;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.EncryptedSecret;
@@ -87,6 +93,19 @@ public record RowFormat<T>(
             return text == null ? null : parser.apply(text);
         }
 
+        /// The settings that the tables `director` and `member` both have.
+        private DirectorSettings director(String nameColumn) {
+            var base = DirectorSettings.of(
+                    new DirectorName(text(nameColumn)), text("address"), intNumber("port"), services());
+            var json = textOrNull("settings");
+            if (json == null) {
+                return base;
+            }
+            var parsed = ConfigReader.parseStoredJson(json, section -> DIRECTOR_JSON.readOver(base, section));
+            parsed.mistakes().forEach(mistake -> report("settings." + mistake.path() + ": " + mistake.problem()));
+            return Objects.requireNonNullElse(parsed.value(), base);
+        }
+
         private Map<ServiceName, Integer> services() {
             var services = new HashMap<ServiceName, Integer>();
             understood("services", JsonObject::new).stream()
@@ -156,6 +175,10 @@ public record RowFormat<T>(
     /// A Director's place in a cluster.
     public record MemberRow(ClusterName cluster, int position, DirectorSettings director) {}
 
+    /// The keys in a Director's column `settings`: all but those that released gateways read from other columns.
+    private static final Section<DirectorSettings> DIRECTOR_JSON =
+            DirectorSettings.KEYS.without("name", "address", "port", "weight", "zone", "services");
+
     public static final RowFormat<DirectorRow> DIRECTOR = new RowFormat<>(
             "director",
             "name",
@@ -169,14 +192,11 @@ public record RowFormat<T>(
                     "enabled_before", row.enabledBeforeClusterDisabled(),
                     "delivered", row.configurationDelivered(),
                     "revision", row.revision(),
-                    "created", row.createdEpochMillis()),
+                    "created", row.createdEpochMillis(),
+                    "settings", directorJson(row.settings())),
             columns -> new DirectorRow(
-                    new DirectorName(columns.text("name")),
+                    columns.director("name").withEnabled(columns.flag("enabled")),
                     columns.managementMode(),
-                    columns.text("address"),
-                    columns.intNumber("port"),
-                    columns.services(),
-                    columns.flag("enabled"),
                     columns.value("enabled_before") == null ? null : columns.flag("enabled_before"),
                     columns.flag("delivered"),
                     columns.number("revision"),
@@ -197,19 +217,14 @@ public record RowFormat<T>(
                     "port", row.director.coordinationPort(),
                     "weight", row.director.weight(),
                     "services", row.director.services(),
-                    "zone", row.director.zone()),
+                    "zone", row.director.zone(),
+                    "settings", directorJson(row.director)),
             columns -> new MemberRow(
                     new ClusterName(columns.text("cluster")),
                     columns.intNumber("position"),
-                    new DirectorSettings(
-                            new DirectorName(columns.text("director")),
-                            columns.text("address"),
-                            columns.intNumber("port"),
-                            columns.intNumber("weight"),
-                            // A store copy from before there were zones has no such column.
-                            Objects.requireNonNullElse(columns.textOrNull("zone"), ""),
-                            columns.services(),
-                            true)));
+                    // A store copy from before there were zones has no such column.
+                    columns.director("director")
+                            .withBalancing(columns.intNumber("weight"), Objects.toString(columns.value("zone"), ""))));
 
     public static final RowFormat<ClusterOverrideRow> OVERRIDE = new RowFormat<>(
             "cluster_override",
@@ -300,23 +315,20 @@ public record RowFormat<T>(
                     columns.number("created"),
                     columns.number("used")));
 
-    public static final RowFormat<CertificateAuthorityAndEnrolmentRows.EstateRow> ESTATE = new RowFormat<>(
+    public static final RowFormat<EstateRow> ESTATE = new RowFormat<>(
             "estate",
             "id",
             row -> columns("id", 1, "name", row.name(), "epoch", row.epoch()),
-            columns ->
-                    new CertificateAuthorityAndEnrolmentRows.EstateRow(columns.text("name"), columns.number("epoch")));
+            columns -> new EstateRow(columns.text("name"), columns.number("epoch")));
 
-    public static final RowFormat<CertificateAuthorityAndEnrolmentRows.CertificateAuthorityRow> AUTHORITY =
-            new RowFormat<>(
-                    "authority",
-                    "name",
-                    row -> columns(
-                            "name", row.name(), "certificate", row.certificate(), "sealed_key", row.encryptedKey()),
-                    columns -> new CertificateAuthorityAndEnrolmentRows.CertificateAuthorityRow(
-                            columns.text("name"), columns.text("certificate"), columns.secret("sealed_key")));
+    public static final RowFormat<CertificateAuthorityRow> AUTHORITY = new RowFormat<>(
+            "authority",
+            "name",
+            row -> columns("name", row.name(), "certificate", row.certificate(), "sealed_key", row.encryptedKey()),
+            columns -> new CertificateAuthorityRow(
+                    columns.text("name"), columns.text("certificate"), columns.secret("sealed_key")));
 
-    public static final RowFormat<CertificateAuthorityAndEnrolmentRows.EnrolmentRow> ENROLMENT = new RowFormat<>(
+    public static final RowFormat<EnrolmentRow> ENROLMENT = new RowFormat<>(
             "enrolment",
             "director",
             row -> columns(
@@ -324,7 +336,7 @@ public record RowFormat<T>(
                     "digest", row.keyDigest(),
                     "used", row.keyUsedEpochMillis(),
                     "public_key", row.publicKeyDigest()),
-            columns -> new CertificateAuthorityAndEnrolmentRows.EnrolmentRow(
+            columns -> new EnrolmentRow(
                     columns.text("director"),
                     columns.textOrNull("digest"),
                     columns.number("used"),
@@ -354,6 +366,12 @@ public record RowFormat<T>(
                                 : columns.understoodItems("listeners", ListenerName::new)),
                 sources,
                 columns.numberOrNull("last_used"));
+    }
+
+    /// Null if all keys have their defaults, as in a row that an older gateway wrote.
+    private static @Nullable String directorJson(DirectorSettings director) {
+        var values = Since.stored(DIRECTOR_JSON, director);
+        return values.isEmpty() ? null : new JsonObject(values).encode();
     }
 
     /// The rows of [#MEMBER] for the Directors of a cluster.

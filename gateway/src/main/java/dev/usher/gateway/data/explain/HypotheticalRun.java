@@ -1,10 +1,10 @@
 package dev.usher.gateway.data.explain;
 
 import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.core.config.HttpListenerSettings;
-import dev.usher.gateway.core.config.ListenerSettings;
-import dev.usher.gateway.core.config.TcpListenerSettings;
-import dev.usher.gateway.core.config.UdpListenerSettings;
+import dev.usher.gateway.core.config.listener.HttpListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.TcpListenerSettings;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.HashKeys;
 import dev.usher.gateway.core.exchange.PresentedToken;
@@ -23,6 +23,7 @@ import dev.usher.gateway.data.admit.ConnectionAdmission;
 import dev.usher.gateway.data.balance.DirectorQuery;
 import dev.usher.gateway.data.balance.DirectorQuery.Traffic;
 import dev.usher.gateway.data.decision.DecisionRecord;
+import dev.usher.gateway.data.explain.ExplanationBuilder;
 import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.relay.http.message.ErrorResponse;

@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.server;
 
-import dev.usher.gateway.core.config.UdpListenerSettings;
-import dev.usher.gateway.core.config.UdpListenerSettings.FlowProtocol;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings.FlowProtocol;
 import dev.usher.gateway.data.admit.OpenFileBudget;
 import dev.usher.gateway.data.environment.NettyResources;
 import dev.usher.gateway.data.listener.ListenerContext;

@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.tls;
 
 import dev.usher.foundation.crypto.Signatures;
-import dev.usher.gateway.core.config.CertificateFileSettings;
+import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import java.security.PrivateKey;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;

@@ -1,11 +1,12 @@
 package dev.usher.gateway.data.upstream;
 
-import dev.usher.gateway.core.config.ServiceSettings.Protocol;
+import dev.usher.gateway.core.config.cluster.ServiceSettings.Protocol;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.HashKeys;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.Cluster;
+import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.status.ExclusionReason;
 import dev.usher.gateway.data.balance.DirectorPicker;
 import dev.usher.gateway.data.balance.DirectorQuery;

@@ -15,8 +15,8 @@ import dev.usher.gateway.control.store.SecretDecryptionException;
 import dev.usher.gateway.control.store.SecretEncryptor;
 import dev.usher.gateway.control.store.SidecarAssignmentRow;
 import dev.usher.gateway.control.store.sql.SqlStore;
-import dev.usher.gateway.core.config.DirectorSettings;
-import dev.usher.gateway.core.config.StoreSettings.DatabaseLocation.Sqlite;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation.Sqlite;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;
@@ -244,13 +244,17 @@ class CertificateAuthorityTest {
         var other = new DirectorName("director-2");
         store.change(changes -> {
                     changes.put(new DirectorRow(
-                            DIRECTOR, ManagementMode.MANAGED, "127.0.0.1", 9001, Map.of(), true, null, true, 1, 1));
+                            DirectorSettings.of(DIRECTOR, "127.0.0.1", 9001, Map.of()),
+                            ManagementMode.MANAGED,
+                            null,
+                            true,
+                            1,
+                            1));
                     changes.put(new ClusterRow(
                             ClusterFixtures.settings(
                                     stored,
                                     ManagementMode.MANAGED,
-                                    List.of(new DirectorSettings(
-                                            DIRECTOR, "127.0.0.1", 9001, 100, "", Map.of(), true))),
+                                    List.of(DirectorSettings.of(DIRECTOR, "127.0.0.1", 9001, Map.of()))),
                             1,
                             1));
                     changes.logActivity(

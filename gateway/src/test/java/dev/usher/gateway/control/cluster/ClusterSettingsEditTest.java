@@ -10,6 +10,7 @@ import dev.usher.gateway.control.change.ChangeResult;
 import dev.usher.gateway.control.change.ChangeResult.Done;
 import dev.usher.gateway.control.change.RuleViolation;
 import dev.usher.gateway.control.store.ClusterRow;
+import dev.usher.gateway.core.config.cluster.SampleSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.net.IpRange;
 import java.util.List;
@@ -42,6 +43,17 @@ class ClusterSettingsEditTest {
         assertThat(editors.lastEntry().description())
                 .isEqualTo("access.restriction.enabled: false → true; access.restriction.sources: +192.0.2.7,"
                         + " +192.0.2.10-192.0.2.20, +10.0.0.0/8, +2001:db8::/32");
+    }
+
+    @Test
+    void nullSwitchesNoAccessRuleOff() {
+        var json = "{\"access\": {\"restriction\": {\"enabled\": true}, \"tokens\": {\"enabled\": true}}}";
+        var before = done(editors.clusters.update(AUTHOR, EU, null, json, false));
+
+        for (var body : List.of(json.replace("true", "null"), "{\"access\": null}")) {
+            assertThat(done(editors.clusters.update(AUTHOR, EU, null, body, false)))
+                    .isEqualTo(before);
+        }
     }
 
     @Test
@@ -114,7 +126,9 @@ class ClusterSettingsEditTest {
         var row = done(update(
                 "\"mode\": \"auto\", \"method\": \"schedule\", \"version\": \"2.5.0\", \"cron\": \"0 2 * * 0\""));
 
-        assertThat(row.settings().policies().sections().get("update"))
+        assertThat(SampleSettings.stored(row.settings().policies())
+                        .getJsonObject("update")
+                        .getMap())
                 .containsEntry("cron", "0 2 * * 0")
                 .containsEntry("interval", "30s")
                 .containsEntry("soak", "30s");

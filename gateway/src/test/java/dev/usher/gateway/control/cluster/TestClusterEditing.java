@@ -91,12 +91,8 @@ final class TestClusterEditing {
         var row = director(name);
         store.change(changes -> {
                     changes.put(new DirectorRow(
-                            row.name(),
+                            row.settings(),
                             row.type(),
-                            row.address(),
-                            row.port(),
-                            row.services(),
-                            row.enabled(),
                             row.enabledBeforeClusterDisabled(),
                             true,
                             row.revision(),

@@ -8,12 +8,14 @@ import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.control.cluster.ClusterFixtures;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.HoldReason;
-import dev.usher.gateway.core.config.ClusterPolicies;
-import dev.usher.gateway.core.config.HealthSettings;
-import dev.usher.gateway.core.config.ListenerSettings;
-import dev.usher.gateway.core.config.RetrySettings;
-import dev.usher.gateway.core.config.RouteMatch;
-import dev.usher.gateway.core.config.RoutingRule;
+import dev.usher.gateway.core.config.cluster.BalancingPolicy;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
+import dev.usher.gateway.core.config.cluster.HealthSettings;
+import dev.usher.gateway.core.config.cluster.RetrySettings;
+import dev.usher.gateway.core.config.cluster.SampleSettings;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.RouteMatch;
+import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.model.TokenDigest;
@@ -175,7 +177,11 @@ class SnapshotPublisherTest {
                 ListenerSettings.TokenRequirement.AS_CLUSTER);
         var directors = IntStream.rangeClosed(1, 3)
                 .mapToObj(number -> new Director(
-                        CLUSTER, director(number), "127.0.0.1", Map.of(HTTP, 9000 + number), Eligibility.ELIGIBLE, 0))
+                        CLUSTER,
+                        DirectorSettings.of(director(number), "127.0.0.1", 8081, Map.of(HTTP, 9000 + number)),
+                        Eligibility.ELIGIBLE,
+                        0,
+                        false))
                 .toList();
         var health = new HealthSettings(
                 HealthSettings.CheckKind.HTTP,
@@ -194,9 +200,8 @@ class SnapshotPublisherTest {
                 sources(),
                 true,
                 TokenDigestIndex.of(List.of(token)),
-                ClusterPolicies.BalancingPolicy.LEAST_REQUESTS,
-                health,
-                RetrySettings.DEFAULT);
+                SampleSettings.policies(BalancingPolicy.LEAST_REQUESTS, health, RetrySettings.DEFAULT),
+                Map.of());
         return new ConfigurationSnapshot(0, Map.of(LISTENER, listener), Map.of(CLUSTER, cluster), true);
     }
 

@@ -3,13 +3,14 @@ package dev.usher.gateway.data.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.probe.ProbeTarget;
-import dev.usher.gateway.core.config.BalancingSettings;
-import dev.usher.gateway.core.config.HealthSettings;
-import dev.usher.gateway.core.config.HealthSettings.CheckKind;
-import dev.usher.gateway.core.config.RebalanceSettings;
-import dev.usher.gateway.core.config.RetrySettings;
-import dev.usher.gateway.core.config.ServiceSettings;
-import dev.usher.gateway.core.config.ServiceSettings.Protocol;
+import dev.usher.gateway.core.config.cluster.BalancingSettings;
+import dev.usher.gateway.core.config.cluster.HealthSettings;
+import dev.usher.gateway.core.config.cluster.HealthSettings.CheckKind;
+import dev.usher.gateway.core.config.cluster.RebalanceSettings;
+import dev.usher.gateway.core.config.cluster.RetrySettings;
+import dev.usher.gateway.core.config.cluster.SampleSettings;
+import dev.usher.gateway.core.config.cluster.ServiceSettings;
+import dev.usher.gateway.core.config.cluster.ServiceSettings.Protocol;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.DirectorTls;
@@ -71,10 +72,8 @@ class HealthCheckTargetAndScheduleTest {
                 null,
                 false,
                 TokenDigestIndex.EMPTY,
-                BalancingSettings.DEFAULT,
-                RebalanceSettings.DEFAULT,
-                health,
-                RetrySettings.DEFAULT,
+                SampleSettings.policies(
+                        BalancingSettings.DEFAULT, RebalanceSettings.DEFAULT, health, RetrySettings.DEFAULT),
                 Map.of(new ServiceName(service), new Cluster.Service(Protocol.AUTO, tls)));
         return Objects.requireNonNull(HealthCheckTargetAndSchedule.checkFor(cluster, director, null))
                 .target();

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.foundation.probe.ProbeResult;
 import dev.usher.foundation.probe.ProbeTarget;
 import dev.usher.foundation.time.FakeTicker;
-import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
-import dev.usher.gateway.core.config.HealthSettings;
-import dev.usher.gateway.core.config.RebalanceSettings;
-import dev.usher.gateway.core.config.ServiceSettings;
+import dev.usher.gateway.core.config.cluster.BalancingPolicy;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
+import dev.usher.gateway.core.config.cluster.HealthSettings;
+import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.Cluster;
@@ -208,11 +208,14 @@ class HealthMonitorTest {
     void aServiceWithoutHealthChecksReturnsWhenItsPortAcceptsConnections() {
         var director = new Director(
                 SampleClusters.EU_WEST,
-                new DirectorName("director-1"),
-                "127.0.0.1",
-                Map.of(SampleClusters.HTTP, 1, new ServiceName("push"), 77),
+                DirectorSettings.of(
+                        new DirectorName("director-1"),
+                        "127.0.0.1",
+                        8081,
+                        Map.of(SampleClusters.HTTP, 1, new ServiceName("push"), 77)),
                 Director.Eligibility.ELIGIBLE,
-                0);
+                0,
+                false);
         apply(CHECK, List.of(director));
         pass(1);
         var push = directorStates.of(director).endpoint(new Address(new ServiceName("push"), "127.0.0.1", 77));
@@ -233,11 +236,11 @@ class HealthMonitorTest {
         var push = new ServiceName("push");
         var director = new Director(
                 SampleClusters.EU_WEST,
-                new DirectorName("director-1"),
-                "127.0.0.1",
-                Map.of(SampleClusters.HTTP, 1, push, 77),
+                DirectorSettings.of(
+                        new DirectorName("director-1"), "127.0.0.1", 8081, Map.of(SampleClusters.HTTP, 1, push, 77)),
                 Director.Eligibility.ELIGIBLE,
-                0);
+                0,
+                false);
         applyWithTls(director, push, tls("wrong.internal"));
         pass(1);
         var endpoint = directorStates.of(director).endpoint(new Address(push, "127.0.0.1", 77));
@@ -271,10 +274,7 @@ class HealthMonitorTest {
                         null,
                         false,
                         cluster.tokens(),
-                        cluster.balancing(),
-                        RebalanceSettings.DEFAULT,
-                        cluster.health(),
-                        cluster.retries(),
+                        cluster.policies(),
                         Map.of(service, new Cluster.Service(ServiceSettings.Protocol.AUTO, tls)))));
     }
 

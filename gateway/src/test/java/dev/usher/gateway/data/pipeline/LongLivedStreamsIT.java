@@ -11,9 +11,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.core.config.ListenerSettings.TokenRequirement;
-import dev.usher.gateway.core.config.RouteMatch;
-import dev.usher.gateway.core.config.RoutingRule;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
+import dev.usher.gateway.core.config.listener.ListenerSettings.TokenRequirement;
+import dev.usher.gateway.core.config.listener.RouteMatch;
+import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.net.IpAllowList;
@@ -200,11 +201,10 @@ class LongLivedStreamsIT {
                     director,
                     one -> new Director(
                             one.cluster(),
-                            one.name(),
-                            one.address(),
-                            Map.of(new ServiceName("http"), 1),
+                            DirectorSettings.of(one.name(), one.address(), 8081, Map.of(new ServiceName("http"), 1)),
                             one.eligibility(),
-                            0));
+                            0,
+                            false));
 
             assertThat(client.readToEnd()).isEqualTo(close(1012, "route_changed"));
         }
@@ -329,8 +329,7 @@ class LongLivedStreamsIT {
                 allowList,
                 cluster.tokensRequired(),
                 tokens,
-                cluster.balancing().policy(),
-                cluster.health(),
-                cluster.retries());
+                cluster.policies(),
+                Map.of());
     }
 }

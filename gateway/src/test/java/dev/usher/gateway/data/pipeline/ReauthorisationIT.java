@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.core.config.ListenerSettings.TokenRequirement;
-import dev.usher.gateway.core.config.RouteMatch;
-import dev.usher.gateway.core.config.RoutingRule;
+import dev.usher.gateway.core.config.listener.ListenerSettings.TokenRequirement;
+import dev.usher.gateway.core.config.listener.RouteMatch;
+import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.model.TokenDigest;
@@ -27,6 +27,7 @@ import java.io.IOException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.UnaryOperator;
@@ -253,9 +254,8 @@ class ReauthorisationIT {
                 cluster.allowList(),
                 tokensRequired,
                 tokens,
-                cluster.balancing().policy(),
-                cluster.health(),
-                cluster.retries());
+                cluster.policies(),
+                Map.of());
     }
 
     private static UnaryOperator<ListenerPolicy> withTokenRequirement(TokenRequirement tokenRequirement) {

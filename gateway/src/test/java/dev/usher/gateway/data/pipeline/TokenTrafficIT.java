@@ -155,9 +155,8 @@ class TokenTrafficIT {
                 cluster.allowList(),
                 cluster.tokensRequired(),
                 TokenDigestIndex.of(tokens),
-                cluster.balancing().policy(),
-                cluster.health(),
-                cluster.retries());
+                cluster.policies(),
+                Map.of());
     }
 
     private static TokenDigest digest(String value) {

@@ -4,11 +4,12 @@ import dev.usher.gateway.control.store.ActivityLogEntry;
 import dev.usher.gateway.control.store.ClusterRow;
 import dev.usher.gateway.control.store.DirectorRow;
 import dev.usher.gateway.control.store.TokenRow;
-import dev.usher.gateway.core.config.ClusterAccessSettings;
-import dev.usher.gateway.core.config.ClusterPolicies;
-import dev.usher.gateway.core.config.ClusterSettings;
-import dev.usher.gateway.core.config.ClusterTls;
-import dev.usher.gateway.core.config.DirectorSettings;
+import dev.usher.gateway.core.config.cluster.ClusterAccessSettings;
+import dev.usher.gateway.core.config.cluster.ClusterPolicies;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ClusterTls;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
+import dev.usher.gateway.core.config.cluster.SampleSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.EncryptedSecret;
@@ -28,18 +29,14 @@ public final class SampleRows {
     static final Set<String> TYPES = Set.of("Cluster", "Director", "Device");
 
     private static final ClusterPolicies POLICIES =
-            ClusterPolicies.parse("{\"services\": {\"http\": {\"protocol\": \"h2\"}}}");
+            SampleSettings.parse("{\"services\": {\"http\": {\"protocol\": \"h2\"}}}");
 
     private SampleRows() {}
 
     static DirectorRow director(String name) {
         return new DirectorRow(
-                new DirectorName(name),
+                DirectorSettings.of(new DirectorName(name), "10.0.0.1", 8081, Map.of(new ServiceName("http"), 9000)),
                 ManagementMode.MANAGED,
-                "10.0.0.1",
-                8081,
-                Map.of(new ServiceName("http"), 9000),
-                true,
                 null,
                 false,
                 1,
@@ -48,12 +45,8 @@ public final class SampleRows {
 
     static DirectorRow withRevision(DirectorRow director, long revision) {
         return new DirectorRow(
-                director.name(),
+                director.settings(),
                 director.type(),
-                director.address(),
-                director.port(),
-                director.services(),
-                director.enabled(),
                 director.enabledBeforeClusterDisabled(),
                 director.configurationDelivered(),
                 revision,
@@ -80,8 +73,7 @@ public final class SampleRows {
     }
 
     private static DirectorSettings clusterDirector(String director) {
-        return new DirectorSettings(
-                new DirectorName(director), "10.0.0.1", 8081, 100, "", Map.of(new ServiceName("http"), 9000), true);
+        return DirectorSettings.of(new DirectorName(director), "10.0.0.1", 8081, Map.of(new ServiceName("http"), 9000));
     }
 
     static TokenRow token(String id, String cluster, String name, int digest) {

@@ -130,10 +130,7 @@ class UdpLimitsIT extends UdpFixture {
                 SampleExchanges.sources(source),
                 false,
                 cluster.tokens(),
-                cluster.balancing(),
-                cluster.rebalance(),
-                cluster.health(),
-                cluster.retries(),
+                cluster.policies(),
                 cluster.services());
     }
 }

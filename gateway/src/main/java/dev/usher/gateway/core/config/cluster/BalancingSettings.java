@@ -1,0 +1,128 @@
+package dev.usher.gateway.core.config.cluster;
+
+import dev.usher.foundation.setting.Keys;
+import dev.usher.foundation.setting.Section;
+import dev.usher.foundation.setting.Values;
+import dev.usher.gateway.core.config.shared.SettingSyntax;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/// How a cluster's Directors share its traffic.
+public record BalancingSettings(
+        BalancingPolicy policy,
+        HashSource hashOn,
+        int hashLoadLimitPercent,
+        Duration slowStart,
+        boolean prefersLocalZone,
+        int localZoneMinPercent,
+        int panicThresholdPercent,
+        CircuitBreaker circuitBreaker,
+        RebalanceSettings rebalance) {
+
+    public static final Section<BalancingSettings> KEYS = Section.of(
+                    BalancingSettings.class,
+                    Keys.choice("policy", BalancingPolicy.LEAST_REQUESTS)
+                            .tagged(new Since(1, Map.of("weighted", 2, "consistent_hash", 2)))
+                            .doc("least_requests (of two random Directors the one with fewer requests in flight for its"
+                                    + " weight), weighted (in turn, by weight), round_robin (in turn; weights other than 0"
+                                    + " count the same) or consistent_hash."),
+                    Keys.value("hash_on", "source, token or header:NAME", HashSource::parse)
+                            .orElse(HashSource.SOURCE)
+                            .tagged(Since.level(2))
+                            .doc("What `consistent_hash` hashes. If a request lacks that token or header, its source"
+                                    + " address is used."),
+                    Keys.integer("hash_load_limit", 150, 0, 1_000)
+                            .in("hashLoadLimitPercent")
+                            .tagged(Since.level(2))
+                            .doc("For consistent_hash: a Director with this percentage of its fair share of the"
+                                    + " exchanges in flight, and at least 8, is passed over. 100..1000, or 0 for"
+                                    + " never."),
+                    Keys.duration("slow_start", "0s", "0s", "1h")
+                            .tagged(Since.level(2))
+                            .doc("The weight of a Director that returns or joins rises from a tenth to all of it in"
+                                    + " this time."),
+                    Keys.bool("prefer_local_zone", false)
+                            .in("prefersLocalZone")
+                            .tagged(Since.level(2))
+                            .doc("Each gateway uses only the Directors of its own gateway.zone, while enough of"
+                                    + " them are available."),
+                    Keys.integer("local_zone_min_percent", 50, 1, 100)
+                            .tagged(Since.level(2))
+                            .doc("With `prefer_local_zone`, the percentage of the zone's weight that must be available."
+                                    + " With less, the gateway uses the Directors of all zones."),
+                    Keys.integer("panic_threshold", 50, 0, 100)
+                            .in("panicThresholdPercent")
+                            .tagged(Since.level(3))
+                            .doc("Slow Directors get traffic too while less than this percentage of those that"
+                                    + " answer is well; with 0 only while none is well."),
+                    Keys.section("circuit_breaker", CircuitBreaker.KEYS)
+                            .orElse(CircuitBreaker.KEYS.defaults())
+                            .tagged(Since.level(2))
+                            .doc("When a gateway stops sending new exchanges to one service of a Director."),
+                    Keys.section("rebalance", RebalanceSettings.KEYS)
+                            .orElse(RebalanceSettings.DEFAULT)
+                            .tagged(Since.level(2))
+                            .doc("How WebSockets, gRPC streams and server-sent events move to a Director that"
+                                    + " returns or joins."))
+            .check(BalancingSettings::check);
+
+    public static final BalancingSettings DEFAULT = KEYS.defaults();
+
+    /// What is hashed. An exchange without that token or header is hashed by its source address.
+    ///
+    /// @param header in lower case; empty unless the kind is [Kind#HEADER]
+    public record HashSource(Kind kind, String header) {
+        static final HashSource SOURCE = new HashSource(Kind.SOURCE, "");
+        private static final Pattern HEADER = Pattern.compile("(?i)header: *([A-Za-z0-9_.-]{1,128})");
+
+        public enum Kind {
+            SOURCE,
+            TOKEN,
+            HEADER
+        }
+
+        private static HashSource parse(String text) {
+            var header = HEADER.matcher(text);
+            if (header.matches()) {
+                return new HashSource(Kind.HEADER, header.group(1).toLowerCase(Locale.ROOT));
+            }
+            return switch (text.toLowerCase(Locale.ROOT)) {
+                case "source" -> SOURCE;
+                case "token" -> new HashSource(Kind.TOKEN, "");
+                default -> throw new IllegalArgumentException("nothing to hash");
+            };
+        }
+
+        /// As in the configuration file.
+        @Override
+        public String toString() {
+            return kind == Kind.HEADER ? "header:" + header : SettingSyntax.lowerCaseName(kind);
+        }
+    }
+
+    /// When one service of a Director gets no more exchanges from a gateway.
+    public record CircuitBreaker(int inFlightMax, int failures) {
+
+        static final Section<CircuitBreaker> KEYS = Section.of(
+                CircuitBreaker.class,
+                Keys.integer("max_in_flight", 0, 0, 1_000_000)
+                        .in("inFlightMax")
+                        .doc("A service gets nothing new while it has this many requests, streams or unframed TCP"
+                                + " connections in flight. If all Directors are at the limit, the answer is 503. `0` means"
+                                + " no limit."),
+                Keys.integer("failures", 5, 1, 1_000)
+                        .doc("A service is ejected after this many failures in a row, for 1 second at first, and for"
+                                + " up to 30 seconds if it happens again."));
+    }
+
+    private void check(Values values) {
+        if (hashLoadLimitPercent > 0 && hashLoadLimitPercent < 100) {
+            values.mistake("hash_load_limit", hashLoadLimitPercent + " (expected: 100..1000, or 0 for no limit)");
+        }
+        if (policy != BalancingPolicy.CONSISTENT_HASH && !hashOn.equals(HashSource.SOURCE)) {
+            values.warning("hash_on", "has no effect without policy: consistent_hash");
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package dev.usher.gateway.core.config.cluster;
+
+import dev.usher.foundation.setting.Keys;
+import dev.usher.foundation.setting.Section;
+import dev.usher.foundation.setting.Values;
+import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.gateway.core.model.TokenName;
+import dev.usher.gateway.core.net.IpRange;
+import java.util.List;
+import java.util.Map;
+
+/// Which source addresses and access tokens may use a cluster.
+public record ClusterAccessSettings(Restriction restriction, Tokens tokens) {
+
+    /// Restricts a cluster to some source addresses.
+    ///
+    /// @param sources the allowed ones; none of them with `enabled` rejects every address
+    public record Restriction(boolean enabled, List<IpRange> sources) {
+
+        public static final Section<Restriction> KEYS = Section.of(
+                        Restriction.class,
+                        Keys.bool("enabled", false)
+                                .doc("Whether the allow-list is in force. If it is, and `sources` is empty, all"
+                                        + " clients are refused."),
+                        ClusterKeys.sources().removable().doc("Allowed IP addresses, ranges, CIDR blocks."))
+                .check(Restriction::warn);
+
+        public Restriction {
+            sources = List.copyOf(sources);
+        }
+
+        public boolean admitsNobody() {
+            return enabled && sources.isEmpty();
+        }
+
+        public boolean ignoresSources() {
+            return !enabled && !sources.isEmpty();
+        }
+
+        private void warn(Values values) {
+            if (admitsNobody()) {
+                values.warning("enabled", "true without sources: all clients are rejected");
+            }
+            if (ignoresSources()) {
+                values.warning("sources", "have no effect, as enabled is false: all clients are allowed");
+            }
+        }
+    }
+
+    /// The cluster's access tokens.
+    ///
+    /// @param enabled whether requests need one
+    /// @param revoked the names of tokens that the store has revoked; they are not in `list`
+    public record Tokens(boolean enabled, List<AccessTokenSettings> list, Map<TokenDigest, TokenName> revoked) {
+
+        private static final Section<Tokens> KEYS = Section.of(
+                        Tokens.class,
+                        Keys.bool("enabled", false)
+                                .doc("Whether clients need an access token. A listener's `token` can override this."),
+                        Keys.list("list", AccessTokenSettings.KEYS)
+                                .doc("The tokens that the cluster accepts. `usher token new` generates a token with"
+                                        + " its entry."))
+                .fixed("revoked", Map.of());
+
+        public Tokens {
+            list = List.copyOf(list);
+            revoked = Map.copyOf(revoked);
+        }
+
+        public Tokens(boolean enabled, List<AccessTokenSettings> list) {
+            this(enabled, list, Map.of());
+        }
+
+        private void warn(Values values) {
+            if (enabled && list.isEmpty()) {
+                values.warning("enabled", "true without a list: every request is rejected");
+            }
+        }
+    }
+
+    static final Section<ClusterAccessSettings> KEYS = keys(Tokens.KEYS.check(Tokens::warn));
+
+    /// In the API, tokens have operations of their own.
+    static final Section<ClusterAccessSettings> API_KEYS = keys(Tokens.KEYS.without("list"));
+
+    public static final ClusterAccessSettings OPEN = KEYS.defaults();
+
+    /// The same restriction with other tokens.
+    public ClusterAccessSettings withTokens(List<AccessTokenSettings> list, Map<TokenDigest, TokenName> revoked) {
+        return new ClusterAccessSettings(restriction, new Tokens(tokens.enabled, list, revoked));
+    }
+
+    private static Section<ClusterAccessSettings> keys(Section<Tokens> tokens) {
+        return Section.of(
+                ClusterAccessSettings.class,
+                Keys.section("restriction", Restriction.KEYS)
+                        .merged()
+                        .doc("The allow-list, which admits clients by their source address."),
+                Keys.section("tokens", tokens).merged().doc("The access tokens of the cluster."));
+    }
+}

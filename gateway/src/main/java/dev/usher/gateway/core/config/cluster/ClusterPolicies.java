@@ -1,0 +1,62 @@
+package dev.usher.gateway.core.config.cluster;
+
+import dev.usher.foundation.configreader.ConfigReader;
+import dev.usher.foundation.configreader.ParsedJsonBody;
+import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Keys;
+import dev.usher.foundation.setting.Section;
+import dev.usher.gateway.core.model.ServiceName;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Balancing, health check, retry, service and update settings of a cluster. The store holds them as JSON with
+/// the keys of the configuration file. A request replaces each section that it has as a whole.
+///
+/// @param update null for no rolling updates
+public record ClusterPolicies(
+        BalancingSettings balancing,
+        HealthSettings health,
+        RetrySettings retry,
+        Map<ServiceName, ServiceSettings> services,
+        @Nullable RollingUpdateSettings update) {
+
+    public static final Section<ClusterPolicies> KEYS = Section.of(
+            ClusterPolicies.class,
+            policy("balancing", BalancingSettings.KEYS)
+                    .doc("How a Director is chosen; [docs/traffic/balancing.md](../traffic/balancing.md) explains it."),
+            policy("health", HealthSettings.KEYS)
+                    .doc("The gateway's health checks. After a failed check the next one follows at once. If"
+                            + " `services` below has tls for the checked service, the checks use it too; a tcp check"
+                            + " then includes the TLS handshake."),
+            policy("retry", RetrySettings.KEYS).doc("How many requests may be retried at another Director."),
+            ClusterKeys.services(Keys.section("", ServiceSettings.KEYS))
+                    .removable()
+                    .tagged(Since.level(2))
+                    .doc("How gateways speak to the services of the Directors; for services that are not listed,"
+                            + " the defaults apply."),
+            Keys.optionalSection("update", RollingUpdateSettings.KEYS)
+                    .removable()
+                    .doc("Rolling updates, one Director at a time. They need `store` and `control`."));
+
+    public static final ClusterPolicies DEFAULTS = KEYS.defaults();
+
+    public ClusterPolicies {
+        services = Map.copyOf(services);
+    }
+
+    private static <R> Key<R> policy(String name, Section<R> keys) {
+        return Keys.section(name, keys).orElse(keys.defaults()).removable();
+    }
+
+    /// Parses the stored JSON object; a value with a mistake gets its default.
+    public static ParsedJsonBody<ClusterPolicies> parseWithMistakes(String json) {
+        return ConfigReader.parseStoredJson(json, KEYS::read);
+    }
+
+    /// Whether the sidecars' health checks use TLS, as requests to the checked service do. With `check: tcp`
+    /// they only connect.
+    public boolean healthCheckUsesTls() {
+        var service = services.getOrDefault(health.service(), ServiceSettings.DEFAULT);
+        return health.check() != HealthSettings.CheckKind.TCP && service.tls() != null;
+    }
+}

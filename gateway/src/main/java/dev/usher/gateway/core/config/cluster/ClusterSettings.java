@@ -1,0 +1,272 @@
+package dev.usher.gateway.core.config.cluster;
+
+import dev.usher.foundation.address.NameSyntax;
+import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Keys;
+import dev.usher.foundation.setting.Section;
+import dev.usher.foundation.setting.Values;
+import dev.usher.gateway.core.config.shared.ConfigUniquenessChecker;
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.model.ManagementMode;
+import dev.usher.gateway.core.model.ServiceName;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// The specification of one cluster, whether the configuration file declares it or the store holds it.
+/// *Immutable.*
+///
+/// @param coordinationPort coordination port of those of its Directors that name none
+/// @param revision of its sidecars' configuration; null when the file names none
+/// @param plaintextAccepted whether unencrypted coordination is allowed off loopback
+public record ClusterSettings(
+        ClusterName name,
+        ManagementMode type,
+        int coordinationPort,
+        boolean enabled,
+        @Nullable Integer revision,
+        boolean plaintextAccepted,
+        ClusterTls tls,
+        List<DirectorSettings> directors,
+        ClusterAccessSettings access,
+        ClusterPolicies policies) {
+
+    private enum Plaintext {
+        ACCEPTED
+    }
+
+    public static final int DEFAULT_PORT = 8081;
+
+    public static final Key<ClusterName> NAME = Keys.value("name", NameSyntax.EXPECTED, ClusterName::new)
+            .required()
+            .doc("The name of the cluster. It must be unique.");
+
+    private static final Key<ManagementMode> TYPE = Keys.choice("type", ManagementMode.SELF_MANAGED)
+            .doc("Who configures its sidecars: managed (the gateway) or self_managed (you).");
+    private static final Key<Integer> PORT = ClusterKeys.coordinationPort()
+            .orElse(DEFAULT_PORT)
+            .doc("Coordination port of Directors that name none; without tls the next port is used too.");
+    private static final Key<Boolean> PLAINTEXT = Keys.choice("plaintext", Plaintext.class)
+            .map(_ -> true, accepted -> accepted ? Plaintext.ACCEPTED : null)
+            .orElse(false)
+            .in("plaintextAccepted")
+            .removable()
+            .doc("Allows sidecars and gateways to coordinate without `tls` on addresses other than loopback.");
+    private static final Key<ClusterTls> TLS = Keys.section("tls", ClusterTls.fileKeys(TYPE))
+            .doc("Mutual TLS between sidecars and gateways, as in the sidecars' files.");
+
+    private static final Section<DirectorSettings> DIRECTOR_IN_FILE = DirectorSettings.KEYS
+            .with(DirectorSettings.PORT.orElse("the cluster's `port`", values -> values.get(PORT)))
+            .fixed("enabled", true)
+            .checkKeys(ClusterSettings::checkDirector);
+
+    private static final Section<ClusterSettings> UNCHECKED = Section.of(
+            ClusterSettings.class,
+            NAME,
+            TYPE,
+            PORT,
+            Keys.bool("enabled", true).doc("A disabled cluster rejects all requests."),
+            Keys.integer("revision", 1, Integer.MAX_VALUE)
+                    .check(ClusterSettings::checkRevision)
+                    .doc("Revision that the files of self_managed sidecars should have; others are shown as drift."),
+            PLAINTEXT,
+            TLS,
+            Keys.list("directors", DIRECTOR_IN_FILE)
+                    .check((_, values) -> checkCount(values))
+                    .required()
+                    .itemsNamedBy("name")
+                    .doc("The Directors of the cluster, an odd number from 3 to 15."),
+            Keys.section("access", ClusterAccessSettings.KEYS).doc("Who may use this cluster."),
+            Keys.flat("policies", ClusterPolicies.KEYS));
+
+    /// The keys of a file. Reading them needs a [ConfigUniquenessChecker] as context.
+    public static final Section<ClusterSettings> KEYS =
+            UNCHECKED.checkKeys(ClusterSettings::declare).check(ClusterSettings::checkPolicies);
+
+    /// The keys of the API. They are read over an existing cluster or [#BLANK], and checked against the store.
+    public static final Section<ClusterSettings> API_KEYS = UNCHECKED
+            .without("revision")
+            .with(
+                    Keys.section("tls", ClusterTls.API_KEYS).merged(),
+                    Keys.list("directors", DirectorSettings.KEYS),
+                    Keys.section("access", ClusterAccessSettings.API_KEYS).merged());
+
+    /// A new cluster of the store, before its request is read.
+    public static final ClusterSettings BLANK =
+            UNCHECKED.with(NAME.orElse(new ClusterName("unnamed"))).defaults().withRevision(1);
+
+    public ClusterSettings {
+        directors = List.copyOf(directors);
+    }
+
+    private static void checkDirector(Values values) {
+        var registry = values.context(ConfigUniquenessChecker.class);
+        registry.checkUniqueName(values.source(), "Director name", values.find(DirectorSettings.NAME));
+        var host = values.find(DirectorSettings.ADDRESS);
+        if (host == null) {
+            return;
+        }
+        var tls = values.find(TLS);
+        var coordination = new Coordination(tls == null || tls.enabled(), values.get(PLAINTEXT));
+        var scope = "coordination address, as a sidecar without tls takes its port and the one after it";
+        for (var address : coordination.addressesTaken(host, values.get(DirectorSettings.PORT))) {
+            if (!registry.checkUnique(values.source(), values.has("port") ? "port" : "address", scope, address)) {
+                break;
+            }
+        }
+        if (!coordination.allows(host)) {
+            values.mistake(
+                    "address",
+                    host + " (expected: a loopback address, as coordination has no TLS; or tls, or plaintext: accepted"
+                            + " in the cluster)");
+        }
+    }
+
+    private void checkPolicies(Values values) {
+        if (policies.balancing().policy() == BalancingPolicy.ROUND_ROBIN && haveDifferentWeights(directors)) {
+            values.warning("balancing", "round_robin ignores the Directors' weights; policy: weighted uses them");
+        }
+        values.source()
+                .revisit(
+                        "health",
+                        health -> checkService(
+                                health, "service", policies.health().service()));
+        values.source()
+                .revisit(
+                        "services",
+                        services -> unknownServices()
+                                .forEach((service, problem) -> services.addMistake(service.value(), problem)));
+    }
+
+    private static boolean haveDifferentWeights(List<DirectorSettings> directors) {
+        var weights = directors.stream().mapToInt(DirectorSettings::weight).filter(weight -> weight > 0);
+        return weights.distinct().count() > 1;
+    }
+
+    private static void declare(Values values) {
+        var name = values.find(NAME);
+        if (name != null) {
+            var registry = values.context(ConfigUniquenessChecker.class);
+            registry.checkUniqueName(values.source(), "cluster name", name);
+            registry.declare(name);
+        }
+    }
+
+    private static void checkCount(Values values) {
+        var count = values.source().count("directors");
+        if (!isValidDirectorCount(count)) {
+            values.mistake("directors", count + " Directors (expected: " + DIRECTOR_COUNT_EXPECTED + ")");
+        }
+    }
+
+    public static final String DIRECTOR_COUNT_EXPECTED = "an odd number, 3..15";
+
+    /// An odd number always has a majority.
+    public static boolean isValidDirectorCount(int count) {
+        return count >= 3 && count <= 15 && count % 2 == 1;
+    }
+
+    private static void checkRevision(int revision, Values values) {
+        if (values.get(TYPE) == ManagementMode.MANAGED) {
+            values.mistake(
+                    "revision", revision + " (expected: none with type: managed, whose revisions the gateway counts)");
+        }
+    }
+
+    /// Adds a mistake when a Director lacks `service`.
+    public void checkService(ConfigSection section, String key, ServiceName service) {
+        var lacking = directorsWithout(service);
+        if (!lacking.isEmpty()) {
+            section.addMistake(
+                    key,
+                    service + " (expected: a service of every Director of cluster " + name + "; " + lacking.getFirst()
+                            + " does not have it)");
+        }
+    }
+
+    public List<DirectorName> directorsWithout(ServiceName service) {
+        return directors.stream()
+                .filter(director -> !director.services().containsKey(service))
+                .map(DirectorSettings::name)
+                .toList();
+    }
+
+    public Coordination coordination() {
+        return new Coordination(tls.enabled(), plaintextAccepted);
+    }
+
+    /// The services that have settings although no Director has them, each with what is wrong.
+    public Map<ServiceName, String> unknownServices() {
+        var existing = directors.stream()
+                .flatMap(director -> director.services().keySet().stream())
+                .map(ServiceName::value)
+                .distinct()
+                .sorted()
+                .toList();
+        var unknown = new TreeMap<ServiceName, String>();
+        for (var service : policies.services().keySet()) {
+            // Without any service, the Directors themselves had mistakes.
+            if (!existing.contains(service.value()) && !existing.isEmpty()) {
+                unknown.put(service, "no Director has this service (expected: " + String.join(", ", existing) + ")");
+            }
+        }
+        return unknown;
+    }
+
+    /// The smallest majority of its Directors.
+    public int majority() {
+        return directors.size() / 2 + 1;
+    }
+
+    public Set<DirectorName> directorNames() {
+        return directors.stream().map(DirectorSettings::name).collect(Collectors.toUnmodifiableSet());
+    }
+
+    /// The Director of that name; null when the cluster has none.
+    public @Nullable DirectorSettings director(DirectorName director) {
+        return directors.stream()
+                .filter(each -> each.name().equals(director))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /// Whether the gateways make the certificates of its sidecars.
+    public boolean usesIssuedCertificates() {
+        return tls.enabled() && type == ManagementMode.MANAGED;
+    }
+
+    public ClusterSettings withEnabled(boolean value) {
+        return new ClusterSettings(
+                name, type, coordinationPort, value, revision, plaintextAccepted, tls, directors, access, policies);
+    }
+
+    public ClusterSettings withRevision(int value) {
+        return new ClusterSettings(
+                name, type, coordinationPort, enabled, value, plaintextAccepted, tls, directors, access, policies);
+    }
+
+    public ClusterSettings withDirectors(List<DirectorSettings> value) {
+        return withCoordination(coordinationPort, tls, value);
+    }
+
+    /// The same cluster with other addresses and certificates of its sidecars.
+    public ClusterSettings withCoordination(int port, ClusterTls newTls, List<DirectorSettings> newDirectors) {
+        return new ClusterSettings(
+                name, type, port, enabled, revision, plaintextAccepted, newTls, newDirectors, access, policies);
+    }
+
+    public ClusterSettings withPolicies(ClusterPolicies value) {
+        return new ClusterSettings(
+                name, type, coordinationPort, enabled, revision, plaintextAccepted, tls, directors, access, value);
+    }
+
+    public ClusterSettings withAccess(ClusterAccessSettings value) {
+        return new ClusterSettings(
+                name, type, coordinationPort, enabled, revision, plaintextAccepted, tls, directors, value, policies);
+    }
+}

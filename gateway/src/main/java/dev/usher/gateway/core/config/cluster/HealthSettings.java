@@ -1,0 +1,54 @@
+package dev.usher.gateway.core.config.cluster;
+
+import dev.usher.foundation.address.NameSyntax;
+import dev.usher.foundation.setting.Keys;
+import dev.usher.foundation.setting.Section;
+import dev.usher.gateway.core.config.shared.SettingSyntax;
+import dev.usher.gateway.core.model.ServiceName;
+import java.time.Duration;
+
+/// How the gateway checks the health of a cluster's Directors.
+public record HealthSettings(
+        CheckKind check,
+        ServiceName service,
+        String path,
+        Duration interval,
+        Duration timeout,
+        Duration silenceTimeout,
+        int healthyAfter,
+        int unhealthyAfter) {
+
+    /// Protocol of a check, and which answer counts as healthy.
+    public enum CheckKind {
+        /// `GET path` is answered 2xx or 3xx.
+        HTTP,
+        /// The connection is accepted.
+        TCP,
+        /// `grpc.health.v1.Health/Check` answers `SERVING`.
+        GRPC
+    }
+
+    static final Section<HealthSettings> KEYS = Section.of(
+            HealthSettings.class,
+            Keys.choice("check", CheckKind.HTTP)
+                    .doc("With `http`, an HTTP/1.1 request for `path` must get a status 2xx or 3xx. With `tcp`,"
+                            + " the Director must accept a connection. With `grpc`, `grpc.health.v1.Health/Check` must"
+                            + " return `SERVING`."),
+            Keys.value("service", NameSyntax.EXPECTED, ServiceName::new)
+                    .orElse(new ServiceName("http"))
+                    .doc("The service whose port is checked."),
+            Keys.freeText("path", SettingSyntax.PATH_EXPECTED, SettingSyntax::parsePath)
+                    .orElse("/health")
+                    .doc("The path that an http check requests."),
+            Keys.duration("interval", "500ms", "10ms", "5m")
+                    .doc("The time from the start of one check to the start of the next."),
+            Keys.duration("timeout", "400ms", "10ms", "5m").doc("How long one check may take."),
+            Keys.duration("silence_timeout", "10s", "10ms", "5m")
+                    .tagged(Since.level(3))
+                    .doc("A slow Director that answers neither a check nor traffic for this long, and at least"
+                            + " for `timeout`, is unhealthy."),
+            Keys.integer("healthy_after", 2, 1, 100)
+                    .doc("Successful checks in a row that make a Director healthy again."),
+            Keys.integer("unhealthy_after", 2, 1, 100)
+                    .doc("Failed checks in a row that make it unhealthy, and late ones that make it slow."));
+}

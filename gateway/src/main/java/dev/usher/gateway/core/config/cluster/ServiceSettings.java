@@ -1,0 +1,107 @@
+package dev.usher.gateway.core.config.cluster;
+
+import dev.usher.foundation.address.HostSyntax;
+import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Keys;
+import dev.usher.foundation.setting.Section;
+import dev.usher.foundation.setting.Values;
+import dev.usher.gateway.core.config.PemCertificates;
+import org.jspecify.annotations.Nullable;
+
+/// How gateways speak to one service of a cluster's Directors.
+///
+/// @param tls null for plain connections
+public record ServiceSettings(Protocol protocol, @Nullable Tls tls) {
+
+    /// The protocol of requests to Directors. Those for a WebSocket always use HTTP/1.1.
+    public enum Protocol {
+        /// HTTP/2 for gRPC, HTTP/1.1 for all others.
+        AUTO,
+        HTTP1,
+        /// HTTP/2 without TLS.
+        H2C,
+        /// HTTP/2 with TLS.
+        H2
+    }
+
+    /// How the Directors' certificates are verified.
+    ///
+    /// @param authorities PEM of the certificate authorities to trust; empty for those of the system
+    /// @param serverName the name that each certificate must have; empty for the Director's address
+    public record Tls(String authorities, String serverName) {}
+
+    /// The section `tls` as it is written.
+    private record TlsSection(boolean enabled, String ca, String serverName) {
+
+        static TlsSection of(@Nullable Tls tls) {
+            return tls == null ? new TlsSection(false, "", "") : new TlsSection(true, tls.authorities, tls.serverName);
+        }
+
+        @Nullable
+        Tls toTls() {
+            return enabled ? new Tls(ca, serverName) : null;
+        }
+    }
+
+    private static final Key<Protocol> PROTOCOL = Keys.choice("protocol", Protocol.AUTO)
+            .doc("http1, h2c (HTTP/2 without TLS), h2 (HTTP/2 with TLS), or auto: HTTP/2 for gRPC,"
+                    + " HTTP/1.1 for everything else.");
+
+    private static final Key<Boolean> TLS_ENABLED = Keys.bool("enabled")
+            .orElse("`true` with `protocol: h2`, else `false`", values -> values.get(PROTOCOL) == Protocol.H2)
+            .check(ServiceSettings::checkTls)
+            .doc("Whether TLS is used. With protocols other than `h2`, this key must be written if `ca`"
+                    + " or `server_name` is; with `false`, those are ignored.");
+
+    private static final Section<TlsSection> TLS_KEYS = Section.of(
+            TlsSection.class,
+            TLS_ENABLED,
+            withTls(new Key<>("ca", Keys.text(ConfigSection.SECRET_EXPECTED), ServiceSettings::readAuthorities))
+                    .doc("PEM, at most 10 certificates. The authorities that signed the Directors' certificates."
+                            + " If left out, those that the operating system's Java trusts."),
+            withTls(Keys.value("server_name", HostSyntax.EXPECTED, HostSyntax::parse))
+                    .doc("The name that each Director's certificate must have. If left out, the Director's address."));
+
+    private static final Key<TlsSection> TLS = Keys.section("tls", TLS_KEYS)
+            .doc("TLS from the gateway to this service. If it is left out, TLS is used only with the"
+                    + " protocol `h2`.");
+
+    static final Section<ServiceSettings> KEYS = Section.of(ServiceSettings.class, PROTOCOL, TLS)
+            .derive("tls", values -> values.get(TLS).toTls())
+            .getter("tls", service -> TlsSection.of(service.tls));
+
+    public static final ServiceSettings DEFAULT = KEYS.defaults();
+
+    /// A key that is known but ignored without TLS.
+    private static Key<String> withTls(Key<String> key) {
+        return ClusterKeys.orEmpty(key.onlyIf(values -> values.has(key.name()) && values.get(TLS_ENABLED), null))
+                .removable();
+    }
+
+    /// The other keys are ignored only with an explicit `enabled: false`.
+    private static void checkTls(boolean enabled, Values values) {
+        var protocol = values.get(PROTOCOL);
+        if (enabled && protocol == Protocol.H2C) {
+            values.mistake("enabled", "true (expected: false with protocol: h2c; h2 is HTTP/2 with TLS)");
+        }
+        if (!enabled && protocol == Protocol.H2) {
+            values.mistake("enabled", "false (expected: true with protocol: h2; h2c is HTTP/2 without TLS)");
+        }
+        if (!enabled && !values.has("enabled") && (values.has("ca") || values.has("server_name"))) {
+            var forTls = protocol == Protocol.H2C ? "protocol: h2" : "true";
+            values.mistake(
+                    "enabled", "missing (expected: " + forTls + " to use ca and server_name, or false for plaintext)");
+        }
+    }
+
+    private static @Nullable String readAuthorities(Values values, String key) {
+        var text = values.source().optionalPem(key);
+        try {
+            return text == null ? null : PemCertificates.format(PemCertificates.parse(text.reveal()));
+        } catch (IllegalArgumentException problem) {
+            values.mistake(key, String.valueOf(problem.getMessage()));
+            return null;
+        }
+    }
+}
