@@ -1,10 +1,17 @@
 package dev.usher.gateway.core.config;
 
+import static dev.usher.foundation.setting.Keys.integer;
+import static dev.usher.foundation.setting.Keys.list;
+import static dev.usher.foundation.setting.Keys.optionalSection;
+import static dev.usher.foundation.setting.Keys.section;
+import static dev.usher.foundation.setting.Keys.text;
+
 import dev.usher.foundation.address.HostAndPort;
 import dev.usher.foundation.configreader.ConfigReader;
 import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.foundation.configreader.LoadedConfig;
-import dev.usher.foundation.configreader.TypedText;
+import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Section;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.process.AdminSettings;
 import dev.usher.gateway.core.config.process.ControlChannelSettings;
@@ -13,23 +20,16 @@ import dev.usher.gateway.core.config.process.LogSettings;
 import dev.usher.gateway.core.config.process.StoreSettings;
 import dev.usher.gateway.core.config.process.TracingSettings;
 import dev.usher.gateway.core.config.shared.ConfigUniquenessChecker;
+import dev.usher.gateway.core.config.shared.SettingSyntax;
 import dev.usher.gateway.core.model.ClusterName;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The gateway's whole configuration file, read and validated. `config/gateway.yaml` documents each
-/// setting.
-///
-/// @param metricsAddress a second address that serves `/metrics`; null for the admin address only
-/// @param control where sidecars connect to; null when they cannot
-/// @param store null when the gateway serves this file only
-/// @param tracing null for none
+/// The gateway's whole configuration file, read and validated.
 public record GatewayConfiguration(
         GatewayProcessSettings gateway,
         AdminSettings admin,
@@ -42,6 +42,57 @@ public record GatewayConfiguration(
         List<ClusterSettings> clusters) {
 
     private static final int VERSION = 1;
+
+    private static final Key<GatewayProcessSettings> GATEWAY = section("gateway", GatewayProcessSettings.KEYS)
+            .needsRestart()
+            .doc("Settings of the gateway process itself.");
+    private static final Key<List<ClusterSettings>> CLUSTERS = list(
+                    "clusters",
+                    text(""),
+                    (values, key) -> values.source()
+                            .list(key, each -> ClusterSettings.read(each, ConfigUniquenessChecker.of(values))))
+            .itemsNamedBy("name")
+            .doc("Groups of Directors that get the traffic.");
+    private static final Section<HostAndPort> METRICS =
+            Section.around(SettingSyntax.TCP_ADDRESS.doc("Where the gateway serves `/metrics` to scrapers."));
+
+    /// Every key of the file.
+    public static final Section<GatewayConfiguration> KEYS = Section.of(
+                    GatewayConfiguration.class,
+                    optionalSection("store", StoreSettings.KEYS)
+                            .readBy((root, key) -> readStore(root.source(), key))
+                            .needsRestart()
+                            .doc(
+                                    "Database for what is created through the API (Directors, clusters, tokens), the activity"
+                                            + " log, the certificate authorities, and the enrolments and epoch of sidecars. `store:`"
+                                            + " with nothing below it is the SQLite file data/usher.db. Without the key there is no"
+                                            + " database, and the gateway serves only the clusters of this file."),
+                    integer("version", VERSION, VERSION).required().doc("The version of this file format."),
+                    GATEWAY,
+                    section("admin", AdminSettings.KEYS)
+                            .doc("The address that serves the management API, the console, `/livez`, `/readyz` and"
+                                    + " `/metrics`, and who may use it."),
+                    optionalSection("metrics", METRICS)
+                            .in("metricsAddress")
+                            .needsRestart()
+                            .doc("A second address for /metrics, for scrapers that must not reach the admin address."),
+                    optionalSection("control", ControlChannelSettings.KEYS)
+                            .needsRestart()
+                            .doc("Where sidecars connect, by gRPC over TLS. Needs a store."),
+                    section("log", LogSettings.KEYS).needsRestart().doc("The process log and the access log."),
+                    optionalSection("tracing", TracingSettings.KEYS)
+                            .needsRestart()
+                            .doc(
+                                    "A span for each authorised HTTP request, sent by OTLP over HTTP. Without it, traceparent"
+                                            + " is passed on unchanged."),
+                    list("listeners", ListenerSettings.KEYS.check(CrossSectionChecks::addListener))
+                            .required("at least one listener")
+                            .itemsNamedBy("name")
+                            .doc("Addresses that accept traffic from Agents and Devices. At least one."),
+                    CLUSTERS)
+            .getter("version", _ -> VERSION)
+            .checkKeys(root ->
+                    root.context(CrossSectionChecks.class).report(root, root.find(GATEWAY), root.get(CLUSTERS)));
 
     public GatewayConfiguration {
         listeners = List.copyOf(listeners);
@@ -69,81 +120,13 @@ public record GatewayConfiguration(
     }
 
     private static GatewayConfiguration read(ConfigSection root) {
-        boolean hasStore = root.containsKey("store");
-        var registry = new ConfigUniquenessChecker();
-        var tokenChecks = new ArrayList<ListenerTokenCheck>();
-        root.integer("version", VERSION, VERSION);
-        var gateway = root.section("gateway", GatewayProcessSettings::read);
-        var admin = root.section("admin", section -> AdminSettings.read(section, registry));
-        var metrics = root.optionalSection("metrics", section -> metricsAddress(section, registry));
-        var control = root.optionalSection("control", section -> ControlChannelSettings.read(section, registry));
-        var store = hasStore ? root.section("store", StoreSettings::read).orNull() : null;
-        var log = root.section("log", LogSettings::read);
-        var tracing = root.optionalSection("tracing", TracingSettings::read);
-        var listeners = root.list("listeners", section -> {
-            var listener = ListenerSettings.read(section, registry);
-            tokenChecks.add(new ListenerTokenCheck(section, listener));
-            return listener;
-        });
-        var clusters = root.list("clusters", section -> ClusterSettings.read(section, registry));
-        var byName = new HashMap<ClusterName, ClusterSettings>();
-        clusters.forEach(cluster -> byName.putIfAbsent(cluster.name(), cluster));
-        for (var reference : registry.serviceReferences()) {
-            var cluster = byName.get(reference.cluster());
-            if (cluster != null) {
-                cluster.checkService(reference.section(), "service", reference.service());
-            } else if (!hasStore && !registry.isDeclared(reference.cluster())) {
-                reference
-                        .section()
-                        .addMistake("cluster", reference.cluster() + " (expected: the name of a cluster in this file)");
-            }
-        }
-        tokenChecks.forEach(check -> check.report(byName));
-        if (!root.hasValue("control")) {
-            clusters.stream()
-                    .filter(cluster -> cluster.usesIssuedCertificates())
-                    .forEach(cluster -> root.addMistake(
-                            "control",
-                            "missing (expected: control, which issues the certificates of managed cluster "
-                                    + cluster.name() + ")"));
-            clusters.stream()
-                    .filter(cluster -> cluster.policies().update() != null)
-                    .forEach(cluster -> root.addMistake(
-                            "control",
-                            "missing (expected: control and store, for the rolling updates of cluster " + cluster.name()
-                                    + ")"));
-        }
-        warnOfUnusedZonePreference(root, gateway.orNull(), clusters);
-        if (root.hasValue("control") && !hasStore) {
-            root.addMistake("store", "missing (expected: store, which holds the certificate authority of control)");
-        }
-        if (root.count("listeners") == 0) {
-            root.addMistake("listeners", "missing (expected: at least one listener)");
-        }
-        root.rejectUnknownKeys();
-        return new GatewayConfiguration(
-                gateway.get(), admin.get(), metrics, control, store, log.get(), tracing, listeners, clusters);
+        return KEYS.read(root, new ConfigUniquenessChecker(), new CrossSectionChecks());
     }
 
-    private static void warnOfUnusedZonePreference(
-            ConfigSection root, @Nullable GatewayProcessSettings gateway, List<ClusterSettings> clusters) {
-        var zone = gateway == null ? "" : gateway.zone();
-        for (var cluster : clusters) {
-            boolean anyLocal = !zone.isEmpty()
-                    && cluster.directors().stream().anyMatch(each -> each.zone().equals(zone));
-            if (cluster.policies().balancing().prefersLocalZone() && !anyLocal) {
-                root.addWarning(
-                        "gateway",
-                        "prefer_local_zone of cluster " + cluster.name() + " has no effect, as "
-                                + (zone.isEmpty() ? "gateway.zone is missing" : "no Director is in zone " + zone));
-            }
-        }
-    }
-
-    private static HostAndPort metricsAddress(ConfigSection section, ConfigUniquenessChecker registry) {
-        var address = section.value("address", HostAndPort.EXPECTED, TypedText::parseListenAddress);
-        registry.checkAddressFree(section, "address", address.orNull());
-        section.rejectUnknownKeys();
-        return address.get();
+    /// Unlike other sections, `store:` without a value is there, with its defaults.
+    private static @Nullable StoreSettings readStore(ConfigSection root, String key) {
+        return root.containsKey(key)
+                ? root.section(key, StoreSettings.KEYS::read).orNull()
+                : null;
     }
 }

@@ -96,8 +96,7 @@ class GatewayConfigurationTest {
                 .isEqualTo(new GatewayProcessSettings(
                         "edge-1",
                         folder.resolve("data"),
-                        Duration.ofSeconds(5),
-                        Duration.ofSeconds(30),
+                        new GatewayProcessSettings.Shutdown(Duration.ofSeconds(5), Duration.ofSeconds(30)),
                         new CertificateFileSettings(
                                 folder.resolve("certs/gateway.crt"), folder.resolve("certs/gateway.key")),
                         10_000,
@@ -105,9 +104,8 @@ class GatewayConfigurationTest {
                         LoadSheddingSettings.DEFAULT,
                         1_000));
         assertThat(configuration.metricsAddress()).isEqualTo(new HostAndPort("127.0.0.1", 9464));
-        assertThat(configuration.log())
-                .isEqualTo(
-                        new LogSettings(LogSettings.Format.TEXT, new AccessLogSettings(LogSettings.Format.JSON, null)));
+        assertThat(configuration.log().format()).isEqualTo(LogSettings.Format.TEXT);
+        assertThat(configuration.log().accessLog()).isEqualTo(new AccessLogSettings(LogSettings.Format.JSON, null));
         assertThat(configuration.admin().apiTokens().getFirst().permissions())
                 .containsExactlyInAnyOrder(
                         Permission.CLUSTER_READ, Permission.DIRECTOR_READ, Permission.DIRECTOR_UPDATE);

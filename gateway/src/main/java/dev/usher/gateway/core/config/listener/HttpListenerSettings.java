@@ -1,20 +1,36 @@
 package dev.usher.gateway.core.config.listener;
 
-import dev.usher.foundation.configreader.ConfigSection;
-import dev.usher.gateway.core.config.listener.ListenerSettings.TokenRequirement;
-import dev.usher.gateway.core.config.shared.IpRangeListReader;
+import static dev.usher.foundation.setting.Keys.bool;
+import static dev.usher.foundation.setting.Keys.choice;
+import static dev.usher.foundation.setting.Keys.section;
+import static dev.usher.gateway.core.config.listener.ListenerReload.NEW_CONNECTIONS;
+
+import dev.usher.foundation.setting.Section;
 import dev.usher.gateway.core.net.IpRange;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /// The settings that only a listener with `protocol: http` has.
 ///
-/// @param forwardedHeader the field in which trusted proxies forward the client's address
-/// @param forwardsCredentials whether the access token is forwarded to the Director
 /// @param proxyHeaderSenders the proxies that begin each connection with a PROXY header
 public record HttpListenerSettings(
         ForwardedHeader forwardedHeader, boolean forwardsCredentials, List<IpRange> proxyHeaderSenders)
         implements ListenerProtocol {
+
+    static final Section<HttpListenerSettings> KEYS = Section.of(
+            HttpListenerSettings.class,
+            section("proxy_protocol", ProxyProtocolSettings.HTTP)
+                    .in("proxyHeaderSenders")
+                    .doc("Whether the listener reads headers of the PROXY protocol."),
+            choice("forwarded_header", ForwardedHeader.X_FORWARDED_FOR)
+                    .tagged(NEW_CONNECTIONS)
+                    .doc("The header in which `trusted_proxies` pass on the client's address, `X-Forwarded-For` or"
+                            + " `Forwarded` (RFC 7239). The other one is ignored, because proxies may pass it on as"
+                            + " the client wrote it."),
+            bool("forward_credentials", false)
+                    .in("forwardsCredentials")
+                    .tagged(NEW_CONNECTIONS)
+                    .doc("Whether the access token is forwarded to the Director."));
+
     public HttpListenerSettings {
         proxyHeaderSenders = List.copyOf(proxyHeaderSenders);
     }
@@ -40,58 +56,5 @@ public record HttpListenerSettings(
     @Override
     public boolean carriesTokens() {
         return true;
-    }
-
-    record Reader(ConfigSection section, @Nullable ListenerTlsSettings tls) implements ListenerSettings.ProtocolReader {
-        /// The values of `token` for HTTP.
-        private enum Choice {
-            AS_CLUSTER,
-            REQUIRED,
-            NOT_REQUIRED,
-            CLIENT_CERTIFICATE
-        }
-
-        Reader(ConfigSection section) {
-            this(section, section.optionalSection("tls", ListenerTlsSettings::readForHttp));
-        }
-
-        @Override
-        public List<IpRange> trustedProxies() {
-            return IpRangeListReader.read(section, "trusted_proxies");
-        }
-
-        @Override
-        public TokenRequirement tokenRequirement() {
-            var token = TokenRequirement.valueOf(
-                    section.choice("token", Choice.AS_CLUSTER).name());
-            ListenerTlsSettings.checkClientCertificates(section, tls, token);
-            return token;
-        }
-
-        @Override
-        public ListenerLimits limits(ConfigSection limits) {
-            return ListenerLimits.readForHttp(limits);
-        }
-
-        @Override
-        public ListenerTimeouts timeouts(ConfigSection timeouts) {
-            return ListenerTimeouts.readForHttp(timeouts);
-        }
-
-        @Override
-        public ListenerProtocol protocol(List<RoutingRule> routes) {
-            var senders = section.optionalSection("proxy_protocol", Reader::readProxyHeaderSenders);
-            return new HttpListenerSettings(
-                    section.choice("forwarded_header", ForwardedHeader.X_FORWARDED_FOR),
-                    section.bool("forward_credentials", false),
-                    senders == null ? List.of() : senders);
-        }
-
-        private static List<IpRange> readProxyHeaderSenders(ConfigSection section) {
-            var senders = IpRangeListReader.read(section, "accept_from");
-            section.rejectUnsupported("send");
-            section.rejectUnknownKeys();
-            return senders;
-        }
     }
 }

@@ -1,13 +1,18 @@
 package dev.usher.gateway.core.config.listener;
 
-import dev.usher.foundation.configreader.ConfigSection;
+import static dev.usher.foundation.setting.Keys.flat;
+import static dev.usher.foundation.setting.Keys.intSize;
+import static dev.usher.foundation.setting.Keys.integer;
+import static dev.usher.foundation.setting.Keys.value;
+import static dev.usher.gateway.core.config.listener.ListenerReload.NEW_CONNECTIONS;
+
 import dev.usher.foundation.configreader.DurationAndSizeFormat;
+import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Section;
 
 /// Limits of a listener.
 ///
-/// @param headerBytes size of a request's first line and headers together
 /// @param bodyBytes size of a request's body; [Long#MAX_VALUE] for no limit
-/// @param bodyBytesPerSecondMin so many bytes of a body give its client another second; see [ListenerTimeouts#body]
 public record ListenerLimits(
         int connections,
         int connectionsPerSource,
@@ -19,50 +24,56 @@ public record ListenerLimits(
 
     private static final String UNLIMITED = "unlimited";
 
-    private static final int CONNECTIONS_MAX = 1_000_000;
-
     /// Enough for a token with the other lines of a `CONNECT` request.
     private static final int TCP_HEADER_BYTES = 8 << 10;
+
+    private static final Key<Integer> CONNECTIONS = integer("connections", 10_000, 1, 1_000_000)
+            .doc("How many connections may be open. Further ones are closed as soon as they are accepted.");
+    private static final Key<Integer> PER_SOURCE = integer("connections_per_source", 1_000, 1, 1_000_000);
+
+    static final Section<ListenerLimits> HTTP = Section.of(
+            ListenerLimits.class,
+            CONNECTIONS,
+            PER_SOURCE.doc("Open connections from one address. Of HTTP/2 requests that share a connection at the same"
+                    + " time, each after the first one counts like a connection."),
+            intSize("header_size", "32KiB", "1KiB", "1MiB")
+                    .in("headerBytes")
+                    .tagged(NEW_CONNECTIONS)
+                    .doc("Size of a request's first line and headers together; by HTTP/2 each header counts 32 bytes"
+                            + " more."),
+            value("body_size", "a size such as 64MiB, or unlimited", ListenerLimits::parseSize, ListenerLimits::format)
+                    .orElse(Long.MAX_VALUE)
+                    .in("bodyBytes")
+                    .tagged(NEW_CONNECTIONS)
+                    .doc("The largest body that a request may have. Bodies are streamed, so a large one needs no"
+                            + " more memory."),
+            intSize("min_body_rate", BODY_RATE_DEFAULT + "B", "1B", "1GiB")
+                    .in("bodyBytesPerSecondMin")
+                    .tagged(NEW_CONNECTIONS)
+                    .doc("So many bytes of a body give its client another second; see timeouts.body."),
+            flat("rates", RateLimitSettings.HTTP));
+
+    static final Section<ListenerLimits> TCP = Section.of(
+                    ListenerLimits.class,
+                    CONNECTIONS,
+                    PER_SOURCE.doc(
+                            "How many connections one address may have open. Behind a proxy of `accept_from`, the limit"
+                                    + " holds for each forwarded address."),
+                    flat("rates", RateLimitSettings.TCP))
+            .fixed("headerBytes", TCP_HEADER_BYTES)
+            .fixed("bodyBytes", Long.MAX_VALUE)
+            .fixed("bodyBytesPerSecondMin", BODY_RATE_DEFAULT);
 
     /// Without rate limits.
     public ListenerLimits(int connections, int connectionsPerSource, int headerBytes, long bodyBytes) {
         this(connections, connectionsPerSource, headerBytes, bodyBytes, BODY_RATE_DEFAULT, RateLimitSettings.NONE);
     }
 
-    static ListenerLimits readForTcp(ConfigSection section) {
-        var limits = new ListenerLimits(
-                connections(section),
-                connectionsPerSource(section),
-                TCP_HEADER_BYTES,
-                Long.MAX_VALUE,
-                BODY_RATE_DEFAULT,
-                RateLimitSettings.read(section, false));
-        section.rejectUnknownKeys();
-        return limits;
+    private static String format(long bytes) {
+        return bytes == Long.MAX_VALUE ? UNLIMITED : DurationAndSizeFormat.format(bytes);
     }
 
-    static ListenerLimits readForHttp(ConfigSection section) {
-        var connections = connections(section);
-        var perSource = connectionsPerSource(section);
-        var headerBytes = section.size("header_size", 32 << 10, 1 << 10, 1 << 20);
-        var bodyBytes = section.value(
-                "body_size", "a size such as 64MiB, or unlimited", ListenerLimits::parseBodySize, Long.MAX_VALUE);
-        var bodyRate = section.size("min_body_rate", BODY_RATE_DEFAULT, 1, 1 << 30);
-        var rates = RateLimitSettings.read(section, true);
-        section.rejectUnknownKeys();
-        return new ListenerLimits(
-                connections, perSource, Math.toIntExact(headerBytes), bodyBytes, Math.toIntExact(bodyRate), rates);
-    }
-
-    private static int connections(ConfigSection section) {
-        return section.integer("connections", 10_000, 1, CONNECTIONS_MAX);
-    }
-
-    private static int connectionsPerSource(ConfigSection section) {
-        return section.integer("connections_per_source", 1_000, 1, CONNECTIONS_MAX);
-    }
-
-    private static long parseBodySize(String text) {
+    private static long parseSize(String text) {
         return text.equalsIgnoreCase(UNLIMITED) ? Long.MAX_VALUE : DurationAndSizeFormat.parseSize(text);
     }
 }

@@ -1,13 +1,30 @@
 package dev.usher.gateway.core.config.listener;
 
+import static dev.usher.foundation.configreader.ConfigMistakeWording.lowerCaseName;
+import static dev.usher.foundation.setting.Keys.choice;
+import static dev.usher.foundation.setting.Keys.flat;
+import static dev.usher.foundation.setting.Keys.section;
+import static dev.usher.foundation.setting.Keys.value;
+import static dev.usher.gateway.core.config.listener.ListenerReload.AT_ONCE;
+import static dev.usher.gateway.core.config.listener.ListenerReload.NEW_CONNECTIONS;
+import static dev.usher.gateway.core.config.listener.ListenerReload.NEW_LISTENER;
+
 import dev.usher.foundation.address.HostAndPort;
 import dev.usher.foundation.address.NameSyntax;
-import dev.usher.foundation.configreader.ConfigSection;
-import dev.usher.foundation.configreader.TypedText;
+import dev.usher.foundation.setting.Difference;
+import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Section;
+import dev.usher.foundation.setting.Values;
+import dev.usher.gateway.core.config.listener.ProxyProtocolSettings.Send;
 import dev.usher.gateway.core.config.shared.ConfigUniquenessChecker;
+import dev.usher.gateway.core.config.shared.IpRangeListReader;
+import dev.usher.gateway.core.config.shared.SettingSyntax;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.net.IpRange;
+import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// One configured listener.
@@ -41,23 +58,24 @@ public record ListenerSettings(
         CLIENT_CERTIFICATE
     }
 
-    /// Reads the keys that depend on the protocol.
-    interface ProtocolReader {
-        /// Null if the gateway does not terminate TLS.
-        @Nullable
-        ListenerTlsSettings tls();
+    private static final Key<ListenerName> NAME = value("name", NameSyntax.EXPECTED, ListenerName::new)
+            .required()
+            .check(ListenerSettings::declare)
+            .doc("The name of the listener in logs, metrics and tokens. It must be unique.");
+    private static final Section<ListenerSettings> COMMON = Section.of(ListenerSettings.class, NAME)
+            .derive("routes", RoutingRule::allOf)
+            .getter("target", _ -> null);
 
-        List<IpRange> trustedProxies();
-
-        TokenRequirement tokenRequirement();
-
-        ListenerLimits limits(ConfigSection limits);
-
-        ListenerTimeouts timeouts(ConfigSection timeouts);
-
-        /// Called last. Reads the remaining keys, and adds a mistake if the protocol cannot tell `routes` apart.
-        ListenerProtocol protocol(List<RoutingRule> routes);
-    }
+    public static final Section<ListenerSettings> KEYS = Section.selectedBy(
+                    ListenerSettings.class,
+                    choice("protocol", ListenerProtocol.Name.HTTP)
+                            .doc("What the listener accepts. `http` covers HTTP/1.1, HTTP/2, gRPC and WebSocket; `tcp`"
+                                    + " covers syslog and any other stream; `udp` covers syslog, flows and SNMP, and needs"
+                                    + " Linux."),
+                    listener -> listener.protocol.name())
+            .variant(ListenerProtocol.Name.HTTP, httpKeys())
+            .variant(ListenerProtocol.Name.TCP, tcpKeys())
+            .variant(ListenerProtocol.Name.UDP, udpKeys());
 
     public ListenerSettings {
         trustedProxies = List.copyOf(trustedProxies);
@@ -74,49 +92,132 @@ public record ListenerSettings(
         return (TcpListenerSettings) protocol;
     }
 
-    public static ListenerSettings read(ConfigSection section, ConfigUniquenessChecker registry) {
-        var name = section.value("name", NameSyntax.EXPECTED, ListenerName::new);
-        var protocolName = section.choice("protocol", ListenerProtocol.Name.HTTP);
-        var address = section.value("address", HostAndPort.EXPECTED, TypedText::parseListenAddress);
-        ProtocolReader reader = switch (protocolName) {
-            case HTTP -> new HttpListenerSettings.Reader(section);
-            case TCP -> new TcpListenerSettingsReader(section);
-            case UDP -> new UdpListenerSettingsReader(section);
-        };
-        var tls = reader.tls();
-        var trustedProxies = reader.trustedProxies();
-        var tokenRequirement = reader.tokenRequirement();
-        var routes = RoutingRule.readAll(section, registry);
-        var limits = section.section("limits", reader::limits);
-        var timeouts = section.section("timeouts", reader::timeouts);
-        var protocol = reader.protocol(routes);
-        var validLimits = limits.orNull();
-        if (validLimits != null && validLimits.rates().handshakes() > 0 && !section.hasValue("tls")) {
-            section.addMistake("limits", RateLimitSettings.HANDSHAKES + " has no effect (expected: together with tls)");
+    /// What a running listener with these settings needs to have `next`.
+    public ListenerReload reloadTo(ListenerSettings next) {
+        if ((tls == null) != (next.tls == null)) {
+            return NEW_LISTENER;
         }
-        declare(section, name.orNull(), registry);
-        if (protocolName == ListenerProtocol.Name.UDP) {
-            registry.checkUdpAddressFree(section, "address", address.orNull());
-        } else {
-            registry.checkAddressFree(section, "address", address.orNull());
-        }
-        section.rejectUnknownKeys();
-        return new ListenerSettings(
-                name.get(),
-                protocol,
-                address.get(),
-                tls,
-                trustedProxies,
-                tokenRequirement,
-                routes,
-                limits.get(),
-                timeouts.get());
+        return Difference.between(KEYS, this, next).stream()
+                .map(ListenerReload::neededFor)
+                .max(Comparator.naturalOrder())
+                .orElse(AT_ONCE);
     }
 
-    private static void declare(ConfigSection section, @Nullable ListenerName name, ConfigUniquenessChecker registry) {
-        registry.checkUnique(section, "name", "listener name", name);
-        if (name != null) {
-            registry.declare(name);
+    private static Section<ListenerSettings> httpKeys() {
+        var tls = ListenerTlsSettings.key(true);
+        return COMMON.with(
+                SettingSyntax.TCP_ADDRESS.doc(
+                        "Where the listener accepts connections. Write an IPv6 address as `[address]:port`. With"
+                                + " port 0, the system chooses a port."),
+                tls,
+                IpRangeListReader.key("trusted_proxies")
+                        .tagged(AT_ONCE)
+                        .doc("Proxies whose information about the client's address is used: IP addresses, ranges, CIDR"
+                                + " blocks."),
+                tokenKey(EnumSet.complementOf(EnumSet.of(TokenRequirement.FIRST_LINE)))
+                        .check((token, values) -> checkToken(token, values.find(tls), values))
+                        .doc("Whether requests need an access token: as_cluster, required (even if the cluster requires"
+                                + " none), not_required, or client_certificate (that takes the token's place; needs"
+                                + " tls.client_ca_file)."),
+                RoutingRule.ROUTES.doc(
+                        "The routes that choose a cluster and a service for each request. The first one that"
+                                + " matches is used."),
+                RoutingRule.TARGET,
+                limitsKey(ListenerLimits.HTTP),
+                timeoutsKey(ListenerTimeouts.HTTP),
+                flat("protocol", HttpListenerSettings.KEYS));
+    }
+
+    private static Section<ListenerSettings> tcpKeys() {
+        var tls = ListenerTlsSettings.key(false);
+        var keys = COMMON.with(
+                SettingSyntax.TCP_ADDRESS.doc("Where the listener accepts connections, written as for HTTP."),
+                tls,
+                RoutingRule.ROUTES.doc(
+                        "The routes that choose a cluster and a service by the TLS server name. The first one that"
+                                + " matches is used."),
+                RoutingRule.TARGET,
+                TcpListenerSettings.PROXY_PROTOCOL,
+                flat("protocol", TcpListenerSettings.KEYS),
+                tokenKey(EnumSet.allOf(TokenRequirement.class))
+                        .check((token, values) -> checkToken(token, values.find(tls), values))
+                        .doc("How a client proves that it may connect. With `required`, it sends an HTTP `CONNECT`"
+                                + " request with `Proxy-Authorization: Bearer TOKEN` before its data. With `first_line`,"
+                                + " it sends the line `Bearer TOKEN`. With `client_certificate`, its certificate takes"
+                                + " the token's place. `as_cluster` means `required` if the cluster requires tokens,"
+                                + " which is a mistake with `framing` or `tls_passthrough`."),
+                limitsKey(ListenerLimits.TCP),
+                timeoutsKey(ListenerTimeouts.TCP));
+        return keys.derive(
+                        "trustedProxies",
+                        values -> values.get(TcpListenerSettings.PROXY_PROTOCOL).acceptFrom())
+                .getter("proxy_protocol", listener -> new ProxyProtocolSettings(listener.trustedProxies, Send.NONE));
+    }
+
+    private static Section<ListenerSettings> udpKeys() {
+        var udp = flat("protocol", UdpListenerSettings.KEYS).check(UdpListenerSettings::check);
+        var keys = COMMON.with(
+                SettingSyntax.LISTEN_ADDRESS
+                        .required()
+                        .check(ConfigUniquenessChecker::checkUdpAddressFree)
+                        .doc("Where the listener receives datagrams. With `0.0.0.0` or `[::]`, a reply leaves from the"
+                                + " address that the Device sent to."),
+                tokenKey(EnumSet.of(TokenRequirement.AS_CLUSTER, TokenRequirement.NOT_REQUIRED))
+                        .doc("Datagrams carry no token. If the cluster requires tokens, `as_cluster` is a mistake, and"
+                                + " the listener has to say `not_required`."),
+                RoutingRule.ROUTES.doc("Use `target` instead, as datagrams have nothing that a route could match."),
+                RoutingRule.TARGET,
+                udp);
+        return keys.fixed("tls", null)
+                .fixed("trustedProxies", List.of())
+                .derive("limits", values -> values.get(udp).listenerLimits())
+                .derive("timeouts", values -> values.get(udp).listenerTimeouts());
+    }
+
+    private static Key<TokenRequirement> tokenKey(Set<TokenRequirement> choices) {
+        return choice("token", List.copyOf(choices))
+                .orElse(TokenRequirement.AS_CLUSTER)
+                .in("tokenRequirement")
+                .tagged(AT_ONCE);
+    }
+
+    private static Key<ListenerLimits> limitsKey(Section<ListenerLimits> keys) {
+        return section("limits", keys)
+                .check(ListenerSettings::checkLimits)
+                .tagged(AT_ONCE)
+                .doc("Limits of this listener. Each holds for one gateway.");
+    }
+
+    private static Key<ListenerTimeouts> timeoutsKey(Section<ListenerTimeouts> keys) {
+        return section("timeouts", keys)
+                .tagged(NEW_CONNECTIONS)
+                .doc("How long the listener waits for clients and Directors.");
+    }
+
+    private static void declare(ListenerName name, Values values) {
+        var registry = ConfigUniquenessChecker.of(values);
+        registry.checkUnique(values.source(), "name", "listener name", name);
+        registry.declare(name);
+    }
+
+    /// @param tls null if the listener has none, or it has mistakes
+    private static void checkToken(TokenRequirement token, @Nullable ListenerTlsSettings tls, Values values) {
+        boolean passthrough = Boolean.TRUE.equals(values.find(TcpListenerSettings.PASSTHROUGH));
+        if (passthrough && (token == TokenRequirement.REQUIRED || token == TokenRequirement.FIRST_LINE)) {
+            values.mistake(
+                    "token",
+                    lowerCaseName(token)
+                            + " (expected: not_required with tls_passthrough, as the gateway cannot read TLS)");
+        }
+        boolean withoutClientCa = tls == null ? !values.has("tls") : tls.clientAuthorities() == null;
+        if (token == TokenRequirement.CLIENT_CERTIFICATE && withoutClientCa) {
+            values.mistake("token", "client_certificate (expected: together with tls.client_ca_file)");
+        }
+    }
+
+    private static void checkLimits(ListenerLimits limits, Values values) {
+        if (limits.rates().handshakes() > 0 && !values.has("tls")) {
+            values.mistake("limits", RateLimitSettings.HANDSHAKES + " has no effect (expected: together with tls)");
         }
     }
 }

@@ -1,18 +1,12 @@
 package dev.usher.gateway.core.config.listener;
 
-import dev.usher.foundation.configreader.ConfigSection;
+import static dev.usher.foundation.setting.Keys.duration;
+
+import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Section;
 import java.time.Duration;
 
 /// Timeouts of a listener.
-///
-/// @param handshake for the TLS handshake
-/// @param header from the first byte of a request to the end of its headers; by TCP for the PROXY header and the token
-/// @param idle between two requests, two pieces of a body, or any two bytes of a TCP connection
-/// @param connect for a connection to a Director
-/// @param response from the end of a request to the first byte of its response; by TCP the idle time once one side has
-///     ended its output
-/// @param body for a request's body of known length, plus what [ListenerLimits#bodyBytesPerSecondMin] adds
-/// @param read how long a client may leave a response waiting
 public record ListenerTimeouts(
         Duration handshake,
         Duration header,
@@ -21,35 +15,52 @@ public record ListenerTimeouts(
         Duration response,
         Duration body,
         Duration read) {
-    private static final Duration MIN = Duration.ofMillis(10);
+
     private static final Duration BODY_DEFAULT = Duration.ofSeconds(30);
     private static final Duration READ_DEFAULT = Duration.ofSeconds(60);
+
+    private static final Key<Duration> HANDSHAKE =
+            duration("handshake", "10s", "10ms", "5m").doc("How long a client may take for the TLS handshake.");
+    private static final Key<Duration> HEADER = duration("header", "10s", "10ms", "5m");
+    private static final Key<Duration> CONNECT =
+            duration("connect", "2s", "10ms", "5m").doc("How long the gateway may take to connect to a Director.");
+    private static final Key<Duration> RESPONSE = duration("response", "60s", "10ms", "1d");
+
+    static final Section<ListenerTimeouts> HTTP = Section.of(
+            ListenerTimeouts.class,
+            duration("body", "10ms", "1d")
+                    .orElse(BODY_DEFAULT)
+                    .doc("How long a client may take for a body with `Content-Length`, plus the time that"
+                            + " `limits.min_body_rate` adds. Time in which the gateway does not read is not counted."),
+            duration("read", "10ms", "1d")
+                    .orElse(READ_DEFAULT)
+                    .doc("How long a client may leave a response unread; not for gRPC and WebSockets."),
+            HANDSHAKE,
+            HEADER.doc("How long a client may take from the first byte of a request to the end of its headers."),
+            duration("idle", "5m", "10ms", "1d")
+                    .doc("The longest pause between two requests, two parts of a body, or two frames of a WebSocket."),
+            CONNECT,
+            RESPONSE.doc("From the end of a request to the first byte of its response. It also ends gRPC calls whose"
+                    + " own deadline is later, and limits how long a WebSocket that the gateway closes may"
+                    + " take to deliver its last messages to the Director."));
+
+    /// Devices may be silent for hours, and lose a message if their connection was closed meanwhile.
+    static final Section<ListenerTimeouts> TCP = Section.of(
+                    ListenerTimeouts.class,
+                    HANDSHAKE,
+                    HEADER.doc("How long a client may take to finish a PROXY header that it has begun, and to send the"
+                            + " token."),
+                    duration("idle", "1d", "10ms", "365d")
+                            .doc(
+                                    "A connection is closed after this time without a byte in either direction. A Device that"
+                                            + " has vanished is noticed after 4 minutes in any case."),
+                    CONNECT,
+                    RESPONSE.doc("Without framing, this time replaces `idle` once one side has ended its output."))
+            .fixed("body", BODY_DEFAULT)
+            .fixed("read", READ_DEFAULT);
 
     /// With the default times for slow HTTP clients.
     public ListenerTimeouts(Duration handshake, Duration header, Duration idle, Duration connect, Duration response) {
         this(handshake, header, idle, connect, response, BODY_DEFAULT, READ_DEFAULT);
-    }
-
-    static ListenerTimeouts readForHttp(ConfigSection section) {
-        var body = section.duration("body", BODY_DEFAULT, MIN, Duration.ofDays(1));
-        var read = section.duration("read", READ_DEFAULT, MIN, Duration.ofDays(1));
-        var common = readCommon(section, Duration.ofMinutes(5), Duration.ofDays(1));
-        return new ListenerTimeouts(
-                common.handshake, common.header, common.idle, common.connect, common.response, body, read);
-    }
-
-    /// Devices may be silent for hours, and lose a message if their connection was closed meanwhile.
-    static ListenerTimeouts readForTcp(ConfigSection section) {
-        return readCommon(section, Duration.ofDays(1), Duration.ofDays(365));
-    }
-
-    private static ListenerTimeouts readCommon(ConfigSection section, Duration idleDefault, Duration idleMax) {
-        var handshake = section.duration("handshake", Duration.ofSeconds(10), MIN, Duration.ofMinutes(5));
-        var header = section.duration("header", Duration.ofSeconds(10), MIN, Duration.ofMinutes(5));
-        var idle = section.duration("idle", idleDefault, MIN, idleMax);
-        var connect = section.duration("connect", Duration.ofSeconds(2), MIN, Duration.ofMinutes(5));
-        var response = section.duration("response", Duration.ofSeconds(60), MIN, Duration.ofDays(1));
-        section.rejectUnknownKeys();
-        return new ListenerTimeouts(handshake, header, idle, connect, response);
     }
 }

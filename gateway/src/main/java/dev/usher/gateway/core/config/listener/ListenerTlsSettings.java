@@ -1,7 +1,15 @@
 package dev.usher.gateway.core.config.listener;
 
-import dev.usher.foundation.configreader.ConfigSection;
-import dev.usher.gateway.core.config.listener.ListenerSettings.TokenRequirement;
+import static dev.usher.foundation.setting.Keys.file;
+import static dev.usher.foundation.setting.Keys.list;
+import static dev.usher.foundation.setting.Keys.optionalSection;
+import static dev.usher.foundation.setting.Keys.value;
+import static dev.usher.foundation.setting.Keys.values;
+import static dev.usher.gateway.core.config.listener.ListenerReload.NEW_CONNECTIONS;
+
+import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Section;
+import dev.usher.foundation.setting.Values;
 import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import java.nio.file.Path;
 import java.util.List;
@@ -9,10 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Certificates, versions and ciphers of a listener, and the certificates that it asks of clients.
 ///
-/// @param certificates chosen by the server name that the client requests; the first one when none matches
-/// @param clientAuthorities a PEM file; each client needs a certificate from one of them. Null if none is asked for
-/// @param revocationLists a file with CRLs of these authorities; null for none
-/// @param ciphers for TLS 1.2, the preferred one first
 /// @param servesHttp whether HTTP/2 and HTTP/1.1 are offered by ALPN
 public record ListenerTlsSettings(
         List<CertificateFileSettings> certificates,
@@ -27,9 +31,39 @@ public record ListenerTlsSettings(
         TLS_1_3
     }
 
+    private static final Key<MinVersion> MIN_VERSION = value(
+                    "min_version",
+                    "\"1.2\", \"1.3\"",
+                    ListenerTlsSettings::parseVersion,
+                    version -> version == MinVersion.TLS_1_2 ? "1.2" : "1.3")
+            .orElse(MinVersion.TLS_1_2)
+            .doc("The oldest TLS version accepted: \"1.2\" or \"1.3\".");
+
+    private static final Section<ListenerTlsSettings> KEYS = Section.of(
+            ListenerTlsSettings.class,
+            file("client_ca_file")
+                    .in("clientAuthorities")
+                    .doc("Certificate authorities in PEM. With this key, each client must present a certificate that"
+                            + " one of them has signed. On an HTTP listener, Directors get its subject as"
+                            + " `X-Usher-Client-Subject`."),
+            file("crl_file")
+                    .in("revocationLists")
+                    .check((_, values) -> checkRevocationLists(values))
+                    .doc("Revocation lists in PEM or DER, signed by the authorities of `client_ca_file`."),
+            list("certificates", CertificateFileSettings.KEYS_WITH_OCSP)
+                    .required("at least one of {cert_file, key_file}")
+                    .doc("The certificates of the listener. It presents the one for the server name that the client"
+                            + " requests, or the first one if none matches."),
+            MIN_VERSION,
+            values("ciphers", CipherSuite.EXPECTED, CipherSuite::parse)
+                    .check(ListenerTlsSettings::checkCiphers)
+                    .doc("The cipher suites of TLS 1.2, the preferred one first, by IANA's or OpenSSL's names, such"
+                            + " as [ECDHE-ECDSA-AES256-GCM-SHA384]. If empty, the six with ECDHE and AES-GCM or"
+                            + " ChaCha20."));
+
     public ListenerTlsSettings {
         certificates = List.copyOf(certificates);
-        ciphers = List.copyOf(ciphers);
+        ciphers = ciphers.isEmpty() ? CipherSuite.DEFAULTS : List.copyOf(ciphers);
     }
 
     /// For HTTP, without client certificates.
@@ -37,53 +71,28 @@ public record ListenerTlsSettings(
         this(certificates, minVersion, null, null, CipherSuite.DEFAULTS, true);
     }
 
-    static ListenerTlsSettings readForHttp(ConfigSection section) {
-        return read(section, true);
+    /// The key `tls` of a listener.
+    static Key<ListenerTlsSettings> key(boolean servesHttp) {
+        return optionalSection("tls", KEYS.fixed("servesHttp", servesHttp))
+                .tagged(NEW_CONNECTIONS)
+                .doc("The certificates with which the listener terminates TLS; without this section it accepts"
+                        + " plain connections. The files are loaded again within 5 seconds of a change.");
     }
 
-    static ListenerTlsSettings readForTcp(ConfigSection section) {
-        return read(section, false);
-    }
-
-    private static ListenerTlsSettings read(ConfigSection section, boolean servesHttp) {
-        var clientAuthorities = CertificateFileSettings.optionalFile(section, "client_ca_file");
-        var revocationLists = CertificateFileSettings.optionalFile(section, "crl_file");
-        if (section.hasValue("crl_file") && !section.hasValue("client_ca_file")) {
-            section.addMistake("crl_file", "has no effect (expected: together with client_ca_file)");
+    private static void checkRevocationLists(Values values) {
+        if (!values.has("client_ca_file")) {
+            values.mistake("crl_file", "has no effect (expected: together with client_ca_file)");
         }
-        var certificates = section.list("certificates", CertificateFileSettings::readWithOcsp);
-        var minVersion =
-                section.value("min_version", "\"1.2\", \"1.3\"", ListenerTlsSettings::parseVersion, MinVersion.TLS_1_2);
-        if (section.count("certificates") == 0) {
-            section.addMistake("certificates", "missing (expected: at least one of {cert_file, key_file})");
-        }
-        var ciphers = readCiphers(section, minVersion);
-        section.rejectUnknownKeys();
-        return new ListenerTlsSettings(
-                certificates, minVersion, clientAuthorities, revocationLists, ciphers, servesHttp);
     }
 
-    private static List<CipherSuite> readCiphers(ConfigSection section, MinVersion minVersion) {
-        var ciphers = section.values("ciphers", CipherSuite.EXPECTED, CipherSuite::parse);
-        if (!ciphers.isEmpty() && minVersion == MinVersion.TLS_1_3) {
-            section.addMistake("ciphers", "has no effect (expected: min_version \"1.2\"; those of TLS 1.3 are fixed)");
+    private static void checkCiphers(List<CipherSuite> ciphers, Values values) {
+        if (!ciphers.isEmpty() && values.get(MIN_VERSION) == MinVersion.TLS_1_3) {
+            values.mistake("ciphers", "has no effect (expected: min_version \"1.2\"; those of TLS 1.3 are fixed)");
         }
         ciphers.stream()
                 .filter(suite -> !suite.isStrong())
-                .forEach(suite -> section.addWarning(
+                .forEach(suite -> values.warning(
                         "ciphers", suite.openSslName() + " is weak; offer it only to clients that have no other"));
-        return ciphers.isEmpty() ? CipherSuite.DEFAULTS : ciphers;
-    }
-
-    /// Adds a mistake if `token: client_certificate` would let in clients without one.
-    ///
-    /// @param tls null if the listener has none, or it has mistakes
-    static void checkClientCertificates(
-            ConfigSection listener, @Nullable ListenerTlsSettings tls, TokenRequirement token) {
-        boolean withoutClientCa = tls == null ? !listener.hasValue("tls") : tls.clientAuthorities() == null;
-        if (token == TokenRequirement.CLIENT_CERTIFICATE && withoutClientCa) {
-            listener.addMistake("token", "client_certificate (expected: together with tls.client_ca_file)");
-        }
     }
 
     private static MinVersion parseVersion(String text) {

@@ -1,12 +1,13 @@
 package dev.usher.gateway.core.config.listener;
 
-import dev.usher.foundation.configreader.ConfigSection;
+import static dev.usher.foundation.setting.Keys.value;
+
 import dev.usher.foundation.configreader.TypedText;
+import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Section;
 
 /// How often clients may do something at one listener of one gateway, each per second. A second's worth may be used
 /// at once.
-///
-/// @param handshakes TLS handshakes that the gateway answers
 public record RateLimitSettings(
         int connections, int connectionsPerSource, int handshakes, int requestsPerSource, int requestsPerToken) {
 
@@ -22,18 +23,33 @@ public record RateLimitSettings(
 
     private static final int RATE_MAX = 10_000_000;
 
-    /// Leaves the other keys of the section to the caller.
-    static RateLimitSettings read(ConfigSection limits, boolean hasRequests) {
-        return new RateLimitSettings(
-                rate(limits, CONNECTIONS),
-                rate(limits, CONNECTIONS_PER_SOURCE),
-                rate(limits, HANDSHAKES),
-                hasRequests ? rate(limits, REQUESTS_PER_SOURCE) : UNLIMITED,
-                hasRequests ? rate(limits, REQUESTS_PER_TOKEN) : UNLIMITED);
-    }
+    private static final Section<RateLimitSettings> COMMON = Section.of(
+            RateLimitSettings.class,
+            rate(CONNECTIONS, "connections")
+                    .doc("How many new connections are accepted in a second; further ones are closed. Of this and"
+                            + " the other rates, a second's worth may be used at once."),
+            rate(CONNECTIONS_PER_SOURCE, "connectionsPerSource")
+                    .doc("How many new connections one address may open in a second. Trusted proxies are exempt."),
+            rate(HANDSHAKES, "handshakes")
+                    .doc("How many TLS handshakes may begin in a second; further connections are closed before"
+                            + " theirs begins. It needs `tls`."));
 
-    private static int rate(ConfigSection limits, String key) {
-        return limits.value(key, "1.." + RATE_MAX + ", or unlimited", RateLimitSettings::parseRate, UNLIMITED);
+    static final Section<RateLimitSettings> HTTP = COMMON.with(
+            rate(REQUESTS_PER_SOURCE, "requestsPerSource")
+                    .doc("How many authorised requests one address may send in a second. Further ones get 429 and"
+                            + " `Retry-After`."),
+            rate(REQUESTS_PER_TOKEN, "requestsPerToken")
+                    .doc("How many requests may come in a second with one token or, without a token, with one"
+                            + " subject of a client certificate."));
+
+    static final Section<RateLimitSettings> TCP =
+            COMMON.fixed("requestsPerSource", UNLIMITED).fixed("requestsPerToken", UNLIMITED);
+
+    private static Key<Integer> rate(String name, String component) {
+        var expected = "1.." + RATE_MAX + ", or unlimited";
+        return value(name, expected, RateLimitSettings::parseRate, rate -> rate == UNLIMITED ? "unlimited" : rate)
+                .orElse(UNLIMITED)
+                .in(component);
     }
 
     private static int parseRate(String text) {

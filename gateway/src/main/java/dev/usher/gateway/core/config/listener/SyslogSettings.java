@@ -1,30 +1,40 @@
 package dev.usher.gateway.core.config.listener;
 
-import dev.usher.foundation.configreader.ConfigSection;
+import static dev.usher.foundation.setting.Keys.bool;
+import static dev.usher.foundation.setting.Keys.choice;
+import static dev.usher.foundation.setting.Keys.duration;
+import static dev.usher.foundation.setting.Keys.intSize;
+import static dev.usher.foundation.setting.Keys.section;
+
+import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Section;
 import java.time.Duration;
 
 /// How a TCP listener finds syslog messages, and how long it keeps them.
-///
-/// @param spread whether the messages of one connection are dealt out to all Directors
-/// @param resend whether messages that a failed Director may not have read are sent again
-/// @param messageBytesMax longer messages are truncated
-/// @param queueBytes how much of one connection may wait for a Director before it is no longer read
-/// @param queueTimeout how long messages wait while no Director is healthy
-/// @param windowBytes how much is written to a Director before it has to confirm
-/// @param confirmInterval how long after a message a Director has to confirm at the latest
-/// @param confirmTimeout how long a Director may take to read or to confirm
 public record SyslogSettings(
-        Framing framing,
-        DirectorFraming directorFraming,
-        boolean spread,
-        boolean resend,
-        int messageBytesMax,
-        int queueBytes,
-        Duration queueTimeout,
-        int windowBytes,
-        Duration confirmInterval,
-        Duration confirmTimeout) {
-    private static final Duration MIN = Duration.ofMillis(100);
+        Framing framing, DirectorFraming directorFraming, boolean spread, boolean resend, Messages messages) {
+
+    static final Key<Framing> FRAMING = choice("framing", Framing.NONE)
+            .doc("Where syslog messages end. `auto` decides by the first messages, lets a NUL end a line"
+                    + " too, and finds messages without line ends. With `none`, bytes are relayed both ways,"
+                    + " a connection ends with its Director, and `director_framing`, `spread`, `resend` and"
+                    + " `messages` are not allowed.");
+
+    static final Section<SyslogSettings> KEYS = Section.of(
+            SyslogSettings.class,
+            FRAMING,
+            withFraming(choice("director_framing", DirectorFraming.AS_RECEIVED))
+                    .doc("The framing for Directors: as_received, octet_counted, or lf, for which a line feed within"
+                            + " a message becomes a space."),
+            withFraming(bool("spread", false))
+                    .doc("Deals the messages of each connection out to all Directors; their order is lost."),
+            withFraming(choice("resend", Resend.ON))
+                    .map(resend -> resend == Resend.ON, on -> on ? Resend.ON : Resend.OFF)
+                    .doc("on: messages that a failed Director may not have read are sent again, and some arrive"
+                            + " twice. off: they are not, and some are lost."),
+            withFraming(section("messages", Messages.KEYS))
+                    .orElse(Messages.KEYS.defaults())
+                    .doc("Limits for the messages of one connection."));
 
     /// Where one message ends and the next begins (RFC 6587).
     public enum Framing {
@@ -46,21 +56,71 @@ public record SyslogSettings(
         OCTET_COUNTED
     }
 
-    /// Reads the section `messages`.
-    static SyslogSettings read(
-            ConfigSection section, Framing framing, DirectorFraming directorFraming, boolean spread, boolean resend) {
-        var settings = new SyslogSettings(
-                framing,
-                directorFraming,
-                spread,
-                resend,
-                Math.toIntExact(section.size("max_size", 64 << 10, 480, 1 << 20)),
-                Math.toIntExact(section.size("queue_size", 4 << 20, 1 << 10, 1 << 30)),
-                section.duration("queue_timeout", Duration.ofMinutes(5), MIN, Duration.ofDays(1)),
-                Math.toIntExact(section.size("resend_window", 8 << 20, 1 << 10, 1 << 30)),
-                section.duration("confirm_interval", Duration.ofSeconds(30), MIN, Duration.ofDays(1)),
-                section.duration("confirm_timeout", Duration.ofSeconds(60), MIN, Duration.ofDays(1)));
-        section.rejectUnknownKeys();
-        return settings;
+    private enum Resend {
+        ON,
+        OFF
+    }
+
+    record Messages(
+            int messageBytesMax,
+            int queueBytes,
+            Duration queueTimeout,
+            int windowBytes,
+            Duration confirmInterval,
+            Duration confirmTimeout) {
+        static final Section<Messages> KEYS = Section.of(
+                Messages.class,
+                intSize("max_size", "64KiB", "480B", "1MiB")
+                        .in("messageBytesMax")
+                        .doc("Messages that are longer are truncated. The origin that `syslog_header` inserts counts"
+                                + " too."),
+                intSize("queue_size", "4MiB", "1KiB", "1GiB")
+                        .in("queueBytes")
+                        .doc("How much may wait for a Director before the Device is no longer read."),
+                duration("queue_timeout", "5m", "100ms", "1d")
+                        .doc(
+                                "If no Director takes a message for this long and the queue is full, the Device's"
+                                        + " connection is closed. The queue of a closed connection is dropped after this time."),
+                intSize("resend_window", "8MiB", "1KiB", "1GiB")
+                        .in("windowBytes")
+                        .doc("After this many bytes, the Director has to confirm what it got. For that the gateway ends"
+                                + " its output, waits for the Director to close, and connects again. This is about the"
+                                + " most that is sent twice after a failure."),
+                duration("confirm_interval", "30s", "100ms", "1d")
+                        .doc("The Director also has to confirm after this time. Keep it below the Director's own idle"
+                                + " timeout."),
+                duration("confirm_timeout", "60s", "100ms", "1d")
+                        .doc("If a Director neither reads nor confirms for this long, the connection's messages go to"
+                                + " another one."));
+    }
+
+    public int messageBytesMax() {
+        return messages.messageBytesMax;
+    }
+
+    public int queueBytes() {
+        return messages.queueBytes;
+    }
+
+    public Duration queueTimeout() {
+        return messages.queueTimeout;
+    }
+
+    public int windowBytes() {
+        return messages.windowBytes;
+    }
+
+    public Duration confirmInterval() {
+        return messages.confirmInterval;
+    }
+
+    public Duration confirmTimeout() {
+        return messages.confirmTimeout;
+    }
+
+    private static <T> Key<T> withFraming(Key<T> key) {
+        return key.onlyIf(
+                values -> values.get(FRAMING) != Framing.NONE,
+                "has no effect (expected: together with framing: lf, octet_counted or auto)");
     }
 }

@@ -1,23 +1,95 @@
 package dev.usher.gateway.core.config.listener;
 
+import static dev.usher.foundation.configreader.ConfigMistakeWording.lowerCaseName;
+import static dev.usher.foundation.setting.Keys.choice;
+import static dev.usher.foundation.setting.Keys.duration;
+import static dev.usher.foundation.setting.Keys.intSize;
+import static dev.usher.foundation.setting.Keys.integer;
+import static dev.usher.foundation.setting.Keys.section;
+import static dev.usher.foundation.setting.Keys.size;
+import static dev.usher.gateway.core.config.listener.ListenerReload.AT_ONCE;
+
+import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Section;
+import dev.usher.foundation.setting.Values;
 import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
 
 /// The settings that only a listener with `protocol: udp` has. Its sessions count as the connections of
 /// [ListenerLimits]; [ListenerTimeouts] has their idle time, and the time for a reply as `response`.
-///
-/// @param receiveBufferBytes asked of the kernel for each socket
-/// @param batchDelay how long datagrams collect in the kernel while they arrive in quick succession; may be zero
-/// @param queueBytes how much may wait for a Director, on each socket
-/// @param queueTimeout how long datagrams wait for a Director
 public record UdpListenerSettings(
         SessionMode session,
+        FlowProtocol flow,
+        Limits limits,
+        Timeouts timeouts,
         Flows flows,
         SourceAddressMode sourceAddress,
         int receiveBufferBytes,
-        Duration batchDelay,
-        int queueBytes,
-        Duration queueTimeout)
+        Duration batchDelay)
         implements ListenerProtocol {
+
+    private static final Key<FlowProtocol> FLOW = choice("flow", FlowProtocol.NONE)
+            .doc("netflow_v9, ipfix, sflow, or auto for all of them and NetFlow v5: each observation domain"
+                    + " of an exporter is a session, and one Director gets them all, templates first. Needs"
+                    + " session: source.");
+
+    static final Section<UdpListenerSettings> KEYS = Section.of(
+            UdpListenerSettings.class,
+            choice("session", SessionMode.SOURCE)
+                    .doc("none: each datagram goes to the next Director. source: those of one address and port go to"
+                            + " one Director. request_reply: as source, and the Director's replies go back."),
+            FLOW,
+            section("limits", Limits.KEYS).doc("Limits of this listener. Each holds for one gateway."),
+            section("timeouts", Timeouts.KEYS).doc("How long the listener waits for clients and Directors."),
+            section("templates", Flows.KEYS.derive("protocol", values -> values.get(FLOW)))
+                    .in("flows")
+                    .doc("The cache of templates, options templates and options data; only with flow."),
+            choice("source_address", List.copyOf(EnumSet.complementOf(EnumSet.of(SourceAddressMode.PROXY_V1))))
+                    .orElse(SourceAddressMode.NONE)
+                    .doc("How Directors learn the Device's address: none, proxy_v2 (a header before each datagram),"
+                            + " syslog_header (not for flows) or transparent (needs CAP_NET_ADMIN, and sessions)."
+                            + " With none, flow collectors mix exporters up."),
+            intSize("receive_buffer", "8MiB", "64KiB", "512MiB")
+                    .in("receiveBufferBytes")
+                    .doc("The receive buffer that the gateway asks of the kernel for each socket; it has one socket"
+                            + " for each event loop. Without `CAP_NET_ADMIN`, the kernel grants at most"
+                            + " `net.core.rmem_max`."),
+            duration("batch_delay", "1ms", "0s", "20ms")
+                    .doc("While datagrams arrive in quick succession, they are read at this interval, which saves"
+                            + " most of the CPU time. At most 1ms is used for each MiB of receive buffer."));
+
+    /// As the file has them; the session limits in force are those of [ListenerLimits].
+    record Limits(int sessions, int sessionsPerSource, int queueSize) {
+        static final Section<Limits> KEYS = Section.of(
+                Limits.class,
+                integer("sessions", 10_000, 1, 1_000_000)
+                        .tagged(AT_ONCE)
+                        .doc("How many sessions may be open. Each has a socket, so the gateway uses at most half of its"
+                                + " limit of open files for them."),
+                integer("sessions_per_source", 1_000, 1, 1_000_000)
+                        .tagged(AT_ONCE)
+                        .doc("How many sessions one address may have."),
+                intSize("queue_size", "8MiB", "512KiB", "1GiB")
+                        .doc("How many bytes of datagrams may wait for Directors, for each event loop. One session may"
+                                + " use a quarter of it."));
+    }
+
+    record Timeouts(Duration idle, Duration reply, Duration queue) {
+        static final Section<Timeouts> KEYS = Section.of(
+                Timeouts.class,
+                duration("idle", "100ms", "1d")
+                        .orElse("`1h` with `flow`, else `1m`", Timeouts::defaultIdle)
+                        .doc("A session ends after this time without a datagram."),
+                duration("reply", "5s", "100ms", "1d")
+                        .doc("With request_reply, how long a drain or a shutdown waits for a reply."),
+                duration("queue", "10s", "100ms", "1d").doc("How long datagrams wait while no Director takes them."));
+
+        /// An exporter's templates end with its session, and it may not repeat them for half an hour.
+        private static Duration defaultIdle(Values values) {
+            return values.get(FLOW) == FlowProtocol.NONE ? Duration.ofMinutes(1) : Duration.ofHours(1);
+        }
+    }
 
     /// Which datagrams belong together.
     public enum SessionMode {
@@ -39,10 +111,29 @@ public record UdpListenerSettings(
         AUTO
     }
 
-    /// @param bytesPerExporter limit of the templates that are kept for one exporter
-    /// @param bytes the same for all exporters of the listener together
-    /// @param refresh how often a Director gets an exporter's templates again
-    public record Flows(FlowProtocol protocol, int bytesPerExporter, long bytes, Duration refresh) {}
+    /// The flow protocol, and the cache of its templates.
+    public record Flows(FlowProtocol protocol, int bytesPerExporter, long bytes, Duration refresh) {
+        private static final Section<Flows> KEYS = Section.of(
+                Flows.class,
+                intSize("size_per_exporter", "64KiB", "1KiB", "1MiB")
+                        .in("bytesPerExporter")
+                        .doc("How much of the cache one observation domain of one exporter may use."),
+                size("size", "32MiB", "2KiB", "1GiB")
+                        .in("bytes")
+                        .doc("The size of the whole cache. Exporters that began less than a second ago may use only the"
+                                + " first half."),
+                duration("refresh", "1m", "100ms", "1d")
+                        .doc("How often a Director gets the templates again, in case it was restarted unnoticed."));
+    }
+
+    /// How much may wait for a Director, on each socket.
+    public int queueBytes() {
+        return limits.queueSize;
+    }
+
+    public Duration queueTimeout() {
+        return timeouts.queue;
+    }
 
     @Override
     public boolean carriesTokens() {
@@ -54,5 +145,47 @@ public record UdpListenerSettings(
         return session != SessionMode.REQUEST_REPLY
                 && flows.protocol == FlowProtocol.NONE
                 && sourceAddress != SourceAddressMode.TRANSPARENT;
+    }
+
+    ListenerLimits listenerLimits() {
+        return new ListenerLimits(limits.sessions, limits.sessionsPerSource, 0, Long.MAX_VALUE);
+    }
+
+    ListenerTimeouts listenerTimeouts() {
+        return new ListenerTimeouts(Duration.ZERO, Duration.ZERO, timeouts.idle, Duration.ZERO, timeouts.reply);
+    }
+
+    /// Reports keys that contradict each other.
+    void check(Values values) {
+        if (RoutingRule.allOf(values).stream().anyMatch(route -> !route.match().equals(RouteMatch.ALL))) {
+            values.mistake("routes", "a match (expected: one target, as a datagram has no host, path or header)");
+        }
+        if (flow != FlowProtocol.NONE && session != SessionMode.SOURCE) {
+            values.mistake(
+                    "session",
+                    lowerCaseName(session)
+                            + " (expected: source with flow, as an exporter's records need its templates)");
+        }
+        if (values.has("templates") && (flow == FlowProtocol.NONE || flow == FlowProtocol.SFLOW)) {
+            values.mistake("templates", "has no effect (expected: together with flow: netflow_v9, ipfix or auto)");
+        }
+        if (sourceAddress == SourceAddressMode.SYSLOG_HEADER && flow != FlowProtocol.NONE) {
+            values.mistake(
+                    "source_address",
+                    "syslog_header (expected: none, proxy_v2 or transparent, as flows are not syslog)");
+        }
+        if (sourceAddress == SourceAddressMode.NONE && flow != FlowProtocol.NONE) {
+            values.warning(
+                    "flow",
+                    lowerCaseName(flow)
+                            + " without source_address: collectors see one address for all exporters, and can mix up"
+                            + " their templates and sampling rates (expected: source_address: transparent, or proxy_v2)");
+        }
+        if (sourceAddress == SourceAddressMode.TRANSPARENT && session == SessionMode.NONE) {
+            values.mistake(
+                    "session",
+                    "none (expected: source or request_reply with source_address: transparent, which needs a socket for"
+                            + " each Device)");
+        }
     }
 }

@@ -1,20 +1,23 @@
 package dev.usher.gateway.core.config.process;
 
+import static dev.usher.foundation.setting.Keys.list;
+import static dev.usher.foundation.setting.Keys.optionalSection;
+import static dev.usher.foundation.setting.Keys.section;
+import static dev.usher.foundation.setting.Keys.values;
+
 import dev.usher.foundation.address.HostAndPort;
-import dev.usher.foundation.configreader.ConfigSection;
-import dev.usher.foundation.configreader.TypedText;
+import dev.usher.foundation.setting.Section;
+import dev.usher.foundation.setting.Values;
 import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import dev.usher.gateway.core.config.shared.ConfigUniquenessChecker;
 import dev.usher.gateway.core.config.shared.IpRangeListReader;
+import dev.usher.gateway.core.config.shared.SettingSyntax;
 import dev.usher.gateway.core.net.IpRange;
 import dev.usher.gateway.core.net.TypedIpRange;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Configuration of the management API, which also serves health endpoints and metrics.
-///
-/// @param tls null for plain HTTP, which is allowed on loopback addresses only
-/// @param trustedProxies proxies whose `X-Forwarded-For` is used
 public record AdminSettings(
         HostAndPort address,
         @Nullable CertificateFileSettings tls,
@@ -23,7 +26,30 @@ public record AdminSettings(
         List<UserSettings> users,
         LoginSessionSettings sessions) {
 
-    private static final HostAndPort DEFAULT_ADDRESS = new HostAndPort("127.0.0.1", 8480);
+    public static final Section<AdminSettings> KEYS = Section.of(
+            AdminSettings.class,
+            SettingSyntax.LISTEN_ADDRESS
+                    .orElse(new HostAndPort("127.0.0.1", 8480))
+                    .check(AdminSettings::checkAddress)
+                    .needsRestart()
+                    .doc("Where the gateway listens for operators, scripts and probes. An address other than"
+                            + " loopback needs `tls`."),
+            optionalSection("tls", CertificateFileSettings.KEYS)
+                    .needsRestart()
+                    .doc("The certificate with which the admin address serves HTTPS. With it, HTTP/2 is offered"
+                            + " beside HTTP/1.1."),
+            values("trusted_proxies", IpRangeListReader.EXPECTED, TypedIpRange::parse)
+                    .needsRestart()
+                    .doc("Proxies whose X-Forwarded-For and Host are trusted: IP addresses, ranges or CIDR blocks."),
+            list("api_tokens", ApiTokenSettings.KEYS)
+                    .doc("Tokens for scripts; `usher token new --name NAME --api EMAIL` generates one with its"
+                            + " entry."),
+            list("users", UserSettings.KEYS)
+                    .doc("People who may log in. With a store but neither users nor api_tokens, the first start"
+                            + " creates the user admin@localhost and prints its password once. The password's hash"
+                            + " is stored in first-user.json beside a SQLite database, or in PostgreSQL for all"
+                            + " gateways. This user is valid until this list has an entry."),
+            section("sessions", LoginSessionSettings.KEYS).needsRestart().doc("When login sessions end."));
 
     public AdminSettings {
         trustedProxies = List.copyOf(trustedProxies);
@@ -31,18 +57,10 @@ public record AdminSettings(
         users = List.copyOf(users);
     }
 
-    public static AdminSettings read(ConfigSection section, ConfigUniquenessChecker registry) {
-        var address = section.value("address", HostAndPort.EXPECTED, TypedText::parseListenAddress, DEFAULT_ADDRESS);
-        var tls = section.optionalSection("tls", CertificateFileSettings::read);
-        var trustedProxies = section.values("trusted_proxies", IpRangeListReader.EXPECTED, TypedIpRange::parse);
-        var apiTokens = section.list("api_tokens", token -> ApiTokenSettings.read(token, registry));
-        var users = section.list("users", user -> UserSettings.read(user, registry));
-        var sessions = section.section("sessions", LoginSessionSettings::read);
-        registry.checkAddressFree(section, "address", address);
-        if (!address.isLoopback() && !section.hasValue("tls")) {
-            section.addMistake("address", address + " (expected: a loopback address, or a tls section)");
+    private static void checkAddress(HostAndPort address, Values values) {
+        ConfigUniquenessChecker.checkTcpAddressFree(address, values);
+        if (!address.isLoopback() && !values.has("tls")) {
+            values.mistake("address", address + " (expected: a loopback address, or a tls section)");
         }
-        section.rejectUnknownKeys();
-        return new AdminSettings(address, tls, trustedProxies, apiTokens, users, sessions.get());
     }
 }

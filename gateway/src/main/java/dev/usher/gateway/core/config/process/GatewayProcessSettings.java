@@ -1,26 +1,24 @@
 package dev.usher.gateway.core.config.process;
 
+import static dev.usher.foundation.setting.Keys.duration;
+import static dev.usher.foundation.setting.Keys.integer;
+import static dev.usher.foundation.setting.Keys.optionalSection;
+import static dev.usher.foundation.setting.Keys.path;
+import static dev.usher.foundation.setting.Keys.section;
+import static dev.usher.foundation.setting.Keys.value;
+
 import dev.usher.foundation.address.NameSyntax;
-import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.foundation.setting.Section;
 import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /// The settings of the gateway process itself.
-///
-/// @param dataDir where the gateway stores its own files
-/// @param notReadyPeriod how long `/readyz` reports "not ready" before listeners close
-/// @param drainTimeout how long exchanges in flight may then take to finish
-/// @param clientCertificate what it presents to Directors that ask for a certificate; null for none
-/// @param deviceAccounts of how many source addresses each TCP and UDP listener keeps an account
-/// @param zone where it runs; empty for none
-/// @param explainHistory how many refusals, and how many other exchanges of each event loop, `explain` remembers
 public record GatewayProcessSettings(
         String name,
         Path dataDir,
-        Duration notReadyPeriod,
-        Duration drainTimeout,
+        Shutdown shutdown,
         @Nullable CertificateFileSettings clientCertificate,
         int deviceAccounts,
         String zone,
@@ -30,36 +28,49 @@ public record GatewayProcessSettings(
     public static final int DEVICE_ACCOUNTS_DEFAULT = 10_000;
     public static final int EXPLAIN_HISTORY_DEFAULT = 1_000;
 
-    private record Shutdown(Duration readyDelay, Duration drainTimeout) {
-        static Shutdown read(ConfigSection section) {
-            var readyDelay =
-                    section.duration("ready_delay", Duration.ofSeconds(5), Duration.ZERO, Duration.ofMinutes(5));
-            var drainTimeout =
-                    section.duration("drain_timeout", Duration.ofSeconds(30), Duration.ZERO, Duration.ofHours(1));
-            section.rejectUnknownKeys();
-            return new Shutdown(readyDelay, drainTimeout);
-        }
+    public static final Section<GatewayProcessSettings> KEYS = Section.of(
+            GatewayProcessSettings.class,
+            value("name", NameSyntax.EXPECTED, NameSyntax::parse)
+                    .orElse("usher")
+                    .doc("The name of this gateway in logs and for other gateways. It may be written as"
+                            + " `${env:NAME}` or `${file:path}`."),
+            path("data_dir", "data")
+                    .doc("Folder for the gateway's own files: the socket for usher reload and --takeover; with a"
+                            + " store, a copy of it, used when the gateway starts while the store is away."),
+            section("shutdown", Shutdown.KEYS).doc("What happens on SIGTERM."),
+            optionalSection("client_certificate", CertificateFileSettings.KEYS)
+                    .doc("What the gateway presents to Directors that ask for a certificate, also in health checks."
+                            + " Loaded again when its files change."),
+            integer("device_accounts", DEVICE_ACCOUNTS_DEFAULT, 1, 100_000)
+                    .doc("For how many source addresses each TCP and UDP listener keeps an account of their traffic,"
+                            + " which `usher get devices` shows. Traffic of further addresses is relayed all the"
+                            + " same."),
+            value("zone", NameSyntax.EXPECTED, NameSyntax::parse)
+                    .orElse("")
+                    .doc("The zone in which this gateway runs, for clusters with `prefer_local_zone`. It may be"
+                            + " written as `${env:NAME}` or `${file:path}`."),
+            section("load_shedding", LoadSheddingSettings.KEYS)
+                    .doc("When the gateway counts as overloaded. It then answers a part of what its heaviest sources"
+                            + " send with 503 and `Retry-After`."),
+            integer("explain_history", EXPLAIN_HISTORY_DEFAULT, 0, 100_000)
+                    .doc("How many refusals `usher explain` remembers, and as many other exchanges for each event"
+                            + " loop."));
+
+    public record Shutdown(Duration readyDelay, Duration drainTimeout) {
+        static final Section<Shutdown> KEYS = Section.of(
+                Shutdown.class,
+                duration("ready_delay", "5s", "0s", "5m")
+                        .doc("How long /readyz reports \"not ready\" before the listeners close."),
+                duration("drain_timeout", "30s", "0s", "1h")
+                        .doc("How long requests in flight may then take to finish; also those of a listener that a"
+                                + " reload ends."));
     }
 
-    public static GatewayProcessSettings read(ConfigSection section) {
-        var name = section.optional("name", NameSyntax.EXPECTED, NameSyntax::parse);
-        var dataDir = section.path("data_dir", "data");
-        var shutdown = section.section("shutdown", Shutdown::read);
-        var clientCertificate = section.optionalSection("client_certificate", CertificateFileSettings::read);
-        var deviceAccounts = section.integer("device_accounts", DEVICE_ACCOUNTS_DEFAULT, 1, 100_000);
-        var zone = section.optional("zone", NameSyntax.EXPECTED, NameSyntax::parse);
-        var loadShedding = section.section("load_shedding", LoadSheddingSettings::read);
-        var explainHistory = section.integer("explain_history", EXPLAIN_HISTORY_DEFAULT, 0, 100_000);
-        section.rejectUnknownKeys();
-        return new GatewayProcessSettings(
-                name == null ? "usher" : name,
-                dataDir,
-                shutdown.get().readyDelay,
-                shutdown.get().drainTimeout,
-                clientCertificate,
-                deviceAccounts,
-                zone == null ? "" : zone,
-                loadShedding.get(),
-                explainHistory);
+    public Duration notReadyPeriod() {
+        return shutdown.readyDelay;
+    }
+
+    public Duration drainTimeout() {
+        return shutdown.drainTimeout;
     }
 }

@@ -1,20 +1,22 @@
 package dev.usher.gateway.core.config.process;
 
-import dev.usher.foundation.configreader.ConfigSection;
+import static dev.usher.foundation.setting.Keys.duration;
+import static dev.usher.foundation.setting.Keys.integer;
+
+import dev.usher.foundation.setting.Section;
 import java.time.Duration;
 
 /// When a gateway counts as overloaded, and refuses a part of what its heaviest clients send.
-///
-/// @param eventLoopLag how late an event loop must be, several times in a row; zero for never
-/// @param heapPercent how full the heap must be after a garbage collection; 0 for never
 public record LoadSheddingSettings(Duration eventLoopLag, int heapPercent) {
-    public static final LoadSheddingSettings DEFAULT = new LoadSheddingSettings(Duration.ofMillis(500), 90);
+    static final Section<LoadSheddingSettings> KEYS = Section.of(
+            LoadSheddingSettings.class,
+            duration("event_loop_lag", "500ms", "0s", "10s")
+                    .doc("The gateway is overloaded when an event loop is this late three times in a row, and has"
+                            + " used a processor for a quarter of this time before each. `0s` switches this check"
+                            + " off."),
+            integer("heap_percent", 90, 0, 99)
+                    .doc("The gateway is overloaded when this percentage of the heap stays in use after a full"
+                            + " garbage collection. `0` switches this check off."));
 
-    static LoadSheddingSettings read(ConfigSection section) {
-        var settings = new LoadSheddingSettings(
-                section.duration("event_loop_lag", DEFAULT.eventLoopLag, Duration.ZERO, Duration.ofSeconds(10)),
-                section.integer("heap_percent", DEFAULT.heapPercent, 0, 99));
-        section.rejectUnknownKeys();
-        return settings;
-    }
+    public static final LoadSheddingSettings DEFAULT = KEYS.defaults();
 }

@@ -1,13 +1,24 @@
 package dev.usher.gateway.core.config.process;
 
-import dev.usher.foundation.configreader.ConfigSection;
+import static dev.usher.foundation.setting.Keys.choice;
+import static dev.usher.foundation.setting.Keys.path;
+import static dev.usher.foundation.setting.Keys.section;
+import static dev.usher.foundation.setting.Keys.string;
+import static dev.usher.foundation.setting.Keys.text;
+
+import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Section;
+import dev.usher.foundation.setting.Values;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /// Formats of the process log and the access log, and the access log's file.
-///
-/// @param accessLog null for no access log
-public record LogSettings(Format format, @Nullable AccessLogSettings accessLog) {
+public record LogSettings(Format format, Access access) {
+
+    public static final Section<LogSettings> KEYS = Section.of(
+            LogSettings.class,
+            choice("format", Format.TEXT).doc("Format of the process log, which goes to standard error: text or json."),
+            section("access", Access.KEYS).doc("The access log: one line for each request."));
 
     public enum Format {
         TEXT,
@@ -19,39 +30,44 @@ public record LogSettings(Format format, @Nullable AccessLogSettings accessLog) 
     /// @param file null for standard output
     public record AccessLogSettings(Format format, @Nullable Path file) {}
 
-    private enum AccessFormat {
+    enum AccessFormat {
         TEXT,
         JSON,
         OFF
     }
 
-    private static final String STDOUT = "stdout";
+    record Access(AccessFormat format, @Nullable Path file) {
+        static final Section<Access> KEYS = Section.of(
+                Access.class,
+                choice("format", AccessFormat.TEXT)
+                        .doc("The format of the [access log](access-log.md); `off` switches it off."),
+                new Key<>("file", text("text that is not blank"), Access::readFile)
+                        .defaultNote("`stdout`")
+                        .doc("The file that the access log is appended to, or `stdout` for standard output."));
 
-    public static LogSettings read(ConfigSection section) {
-        var format = section.choice("format", Format.TEXT);
-        var access = section.section("access", LogSettings::readAccess);
-        section.rejectUnknownKeys();
-        return new LogSettings(format, access.get().log);
+        Access {
+            file = format == AccessFormat.OFF ? null : file;
+        }
+
+        private static @Nullable Path readFile(Values values, String key) {
+            var name = string(key).read(values.source());
+            if (name == null || name.matches("(?i)stdout|-")) {
+                return null;
+            }
+            if (name.matches("(?i)stderr|off|none|false")) {
+                values.mistake(
+                        key, name + " (expected: stdout, ./" + name + " for a file of that name, or format: off)");
+            }
+            return path(key).read(values.source());
+        }
     }
 
-    /// Wraps settings that may be null, as a section's reader must not return null.
-    private record OptionalAccessLog(@Nullable AccessLogSettings log) {}
-
-    private static OptionalAccessLog readAccess(ConfigSection section) {
-        var format = section.choice("format", AccessFormat.TEXT);
-        var name = section.string("file", STDOUT);
-        var stdout = name.equalsIgnoreCase(STDOUT) || name.equals("-");
-        if (name.matches("(?i)stderr|off|none|false")) {
-            section.addMistake(
-                    "file", name + " (expected: stdout, ./" + name + " for a file of that name, or format: off)");
-        }
-        var file = stdout ? null : section.path("file").orNull();
-        section.rejectUnknownKeys();
-        return new OptionalAccessLog(
-                switch (format) {
-                    case TEXT -> new AccessLogSettings(Format.TEXT, file);
-                    case JSON -> new AccessLogSettings(Format.JSON, file);
-                    case OFF -> null;
-                });
+    /// Null for no access log.
+    public @Nullable AccessLogSettings accessLog() {
+        return switch (access.format) {
+            case TEXT -> new AccessLogSettings(Format.TEXT, access.file);
+            case JSON -> new AccessLogSettings(Format.JSON, access.file);
+            case OFF -> null;
+        };
     }
 }

@@ -1,27 +1,28 @@
 package dev.usher.gateway.core.config.process;
 
-import dev.usher.foundation.configreader.ConfigSection;
+import static dev.usher.foundation.setting.Keys.duration;
+
 import dev.usher.foundation.configreader.DurationAndSizeFormat;
+import dev.usher.foundation.setting.Section;
+import dev.usher.foundation.setting.Values;
 import java.time.Duration;
 
 /// Timeouts of operators' login sessions.
-///
-/// @param idle ends a session after this time without a request
-/// @param absolute ends a session after this time in any case
 public record LoginSessionSettings(Duration idle, Duration absolute) {
 
-    private static final Duration MIN = Duration.ofMinutes(1);
+    static final Section<LoginSessionSettings> KEYS = Section.of(
+                    LoginSessionSettings.class,
+                    duration("idle", "30m", "1m", "1d").doc("A login session ends after this time without a request."),
+                    duration("absolute", "12h", "1m", "7d")
+                            .doc("A login session ends this long after the login, even if it is in use."))
+            .check(LoginSessionSettings::check);
 
-    static LoginSessionSettings read(ConfigSection section) {
-        var idle = section.duration("idle", Duration.ofMinutes(30), MIN, Duration.ofDays(1));
-        var absolute = section.duration("absolute", Duration.ofHours(12), MIN, Duration.ofDays(7));
+    private void check(Values values) {
         if (idle.compareTo(absolute) > 0) {
-            section.addMistake(
+            values.mistake(
                     "idle",
                     DurationAndSizeFormat.format(idle) + " (expected: at most absolute, "
                             + DurationAndSizeFormat.format(absolute) + ")");
         }
-        section.rejectUnknownKeys();
-        return new LoginSessionSettings(idle, absolute);
     }
 }

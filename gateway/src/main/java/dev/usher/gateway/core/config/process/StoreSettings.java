@@ -1,9 +1,16 @@
 package dev.usher.gateway.core.config.process;
 
+import static dev.usher.foundation.setting.Keys.duration;
+import static dev.usher.foundation.setting.Keys.flat;
+import static dev.usher.foundation.setting.Keys.secret;
+
 import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.foundation.configreader.SecretText;
 import dev.usher.foundation.configreader.TypedText;
 import dev.usher.foundation.configreader.UnclearValueException;
+import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Section;
+import dev.usher.foundation.setting.Values;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLDecoder;
@@ -19,17 +26,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Database location, encryption key, and maximum age of the store copy.
-///
-/// @param secretKey encrypts private keys in the store; null for a key in a file beside a SQLite file
-/// @param copyValidFor maximum age of the store copy with which a gateway starts while the store is
-/// unavailable
 public record StoreSettings(
         DatabaseLocation databaseLocation, @Nullable SecretText secretKey, Duration copyValidFor) {
 
     /// Long enough for an outage over night.
     static final Duration DEFAULT_COPY_VALID_FOR = Duration.ofDays(1);
-
-    private static final Duration COPY_VALID_MAX = Duration.ofDays(365);
 
     public StoreSettings(DatabaseLocation databaseLocation, @Nullable SecretText secretKey) {
         this(databaseLocation, secretKey, DEFAULT_COPY_VALID_FOR);
@@ -67,34 +68,54 @@ public record StoreSettings(
     private static final List<String> SSL_MODES =
             List.of("disable", "allow", "prefer", "require", "verify-ca", "verify-full");
 
-    public static StoreSettings read(ConfigSection section) {
-        var url = section.hasValue("url") ? section.textWithSecrets("url").orNull() : new SecretText(DEFAULT_URL);
-        var password = section.optionalPassword("password");
-        var secretKey = readKey(section);
-        var location = section.asRequired(url == null ? null : parseLocation(section, url.reveal(), password));
-        var validLocation = location.orNull();
-        if (validLocation instanceof DatabaseLocation.Sqlite && password != null) {
-            section.addWarning("password", "has no effect, as a SQLite file has none");
+    private static final Key<SecretText> URL = secret("url", ConfigSection::optionalTextWithSecrets)
+            .defaultNote("`" + DEFAULT_URL + "`")
+            .doc("The database. Write `sqlite:path` for one gateway, or"
+                    + " `postgresql://user@host:port/database` for several, with the optional parameters"
+                    + " `sslmode`, `sslrootcert`, `sslcert`, `sslkey` and `currentSchema`.");
+    private static final Key<SecretText> PASSWORD = secret("password", ConfigSection::optionalPassword)
+            .doc("The password for PostgreSQL, unless `url` contains it.");
+
+    public static final Section<StoreSettings> KEYS = Section.of(
+            StoreSettings.class,
+            flat(
+                    "databaseLocation",
+                    Section.of(DatabaseLocation.class, URL, PASSWORD)
+                            .builtBy(StoreSettings::readLocation)
+                            .getter("url", _ -> null)
+                            .getter("password", _ -> null)),
+            secret("secret_key")
+                    .check(StoreSettings::checkKey)
+                    .defaultNote("required for PostgreSQL")
+                    .doc("Encrypts private keys in the store: 32 random bytes as 64 hexadecimal digits or in base64,"
+                            + " the same for all gateways of the store. Required for PostgreSQL; for SQLite a key is"
+                            + " generated in a file beside the database."),
+            duration("copy_valid_for", "0s", "365d")
+                    .orElse(DEFAULT_COPY_VALID_FOR)
+                    .doc("A gateway that starts while the store is away serves its own copy, in which tokens revoked"
+                            + " since are still valid. An older copy than this is not used: its clusters answer 503"
+                            + " until the store is back. 0s: the copy is never used."));
+
+    private static @Nullable DatabaseLocation readLocation(Values values) {
+        var url = values.has("url") ? values.find(URL) : new SecretText(DEFAULT_URL);
+        var password = values.find(PASSWORD);
+        var location = url == null ? null : parseLocation(values.source(), url.reveal(), password);
+        if (location instanceof DatabaseLocation.Sqlite && password != null) {
+            values.warning("password", "has no effect, as a SQLite file has none");
         }
-        if (validLocation instanceof DatabaseLocation.Postgresql && !section.hasValue("secret_key")) {
-            section.addMistake(
+        if (location instanceof DatabaseLocation.Postgresql && !values.has("secret_key")) {
+            values.mistake(
                     "secret_key", "missing (expected: " + StoreKeyFormat.EXPECTED + ", the same for all gateways)");
         }
-        var copyValidFor = section.duration("copy_valid_for", DEFAULT_COPY_VALID_FOR, Duration.ZERO, COPY_VALID_MAX);
-        section.rejectUnknownKeys();
-        return new StoreSettings(location.get(), secretKey, copyValidFor);
+        return location;
     }
 
-    private static @Nullable SecretText readKey(ConfigSection section) {
-        var key = section.optionalSecret("secret_key");
-        if (key != null) {
-            try {
-                StoreKeyFormat.parse(key.reveal());
-            } catch (IllegalArgumentException problem) {
-                section.addMistake("secret_key", String.valueOf(problem.getMessage()));
-            }
+    private static void checkKey(SecretText key, Values values) {
+        try {
+            StoreKeyFormat.parse(key.reveal());
+        } catch (IllegalArgumentException problem) {
+            values.mistake("secret_key", String.valueOf(problem.getMessage()));
         }
-        return key;
     }
 
     private static @Nullable DatabaseLocation parseLocation(

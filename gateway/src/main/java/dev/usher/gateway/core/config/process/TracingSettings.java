@@ -1,19 +1,20 @@
 package dev.usher.gateway.core.config.process;
 
+import static dev.usher.foundation.setting.Keys.map;
+import static dev.usher.foundation.setting.Keys.secret;
+import static dev.usher.foundation.setting.Keys.value;
+
 import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.foundation.configreader.SecretText;
+import dev.usher.foundation.setting.Section;
+import dev.usher.foundation.setting.Values;
 import dev.usher.gateway.core.config.PemCertificates;
 import java.net.URI;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Where spans are sent by OTLP over HTTP, and how many.
-///
-/// @param sampleRatio the share of new traces that are recorded; a trace that is continued keeps its own decision
-/// @param headers sent with each export, such as for authentication
-/// @param authorities PEM, to verify the endpoint with; null for those that Java trusts
 public record TracingSettings(
         URI endpoint,
         double sampleRatio,
@@ -24,24 +25,33 @@ public record TracingSettings(
     private static final Pattern HEADER_NAME = Pattern.compile("[A-Za-z0-9_-]+");
     private static final Pattern HEADER_VALUE = Pattern.compile("[ -~]+");
 
+    public static final Section<TracingSettings> KEYS = Section.of(
+            TracingSettings.class,
+            value("endpoint", ENDPOINT_EXPECTED, TracingSettings::parseEndpoint)
+                    .required()
+                    .doc("The URL that spans are sent to. If it has no path, `/v1/traces` is added."),
+            value("sample_ratio", "0..1, such as 0.01", TracingSettings::parseRatio, ratio -> ratio)
+                    .orElse(0.01)
+                    .doc("The share of new traces that are recorded. A request with traceparent keeps its own"
+                            + " decision."),
+            map("headers", name -> name, "", secret("", TracingSettings::readHeader))
+                    .secret()
+                    .doc("HTTP headers that are sent with each export."),
+            secret("ca", ConfigSection::optionalPem)
+                    .in("authorities")
+                    .check(TracingSettings::checkAuthorities)
+                    .doc("PEM. The authorities to verify the endpoint with, in place of those that Java trusts."));
+
     public TracingSettings {
         headers = Map.copyOf(headers);
     }
 
-    public static TracingSettings read(ConfigSection section) {
-        var endpoint = section.value("endpoint", ENDPOINT_EXPECTED, TracingSettings::parseEndpoint);
-        double ratio = section.value("sample_ratio", "0..1, such as 0.01", TracingSettings::parseRatio, 0.01);
-        var headers = section.section("headers", TracingSettings::readHeaders);
-        var authorities = section.optionalPem("ca");
-        if (authorities != null) {
-            try {
-                PemCertificates.parse(authorities.reveal());
-            } catch (IllegalArgumentException _) {
-                section.addMistake("ca", "(not shown) (expected: certificates in PEM)");
-            }
+    private static void checkAuthorities(SecretText authorities, Values values) {
+        try {
+            PemCertificates.parse(authorities.reveal());
+        } catch (IllegalArgumentException _) {
+            values.mistake("ca", "(not shown) (expected: certificates in PEM)");
         }
-        section.rejectUnknownKeys();
-        return new TracingSettings(endpoint.get(), ratio, headers.get(), authorities);
     }
 
     /// Without a path, the one of the OTLP specification is meant.
@@ -63,19 +73,13 @@ public record TracingSettings(
         throw new IllegalArgumentException("out of range");
     }
 
-    private static Map<String, SecretText> readHeaders(ConfigSection section) {
-        var headers = new HashMap<String, SecretText>();
-        for (var name : section.keys()) {
-            var value = section.textWithSecrets(name).orNull();
-            if (!HEADER_NAME.matcher(name).matches()) {
-                section.addMistake(name, "not a header name (expected: letters, digits, '-' or '_')");
-            } else if (value != null && !HEADER_VALUE.matcher(value.reveal()).matches()) {
-                section.addMistake(name, "(not shown) (expected: one line of ASCII)");
-            } else if (value != null) {
-                headers.put(name, value);
-            }
+    private static @Nullable SecretText readHeader(ConfigSection section, String name) {
+        var value = section.textWithSecrets(name).orNull();
+        if (!HEADER_NAME.matcher(name).matches()) {
+            section.addMistake(name, "not a header name (expected: letters, digits, '-' or '_')");
+        } else if (value != null && !HEADER_VALUE.matcher(value.reveal()).matches()) {
+            section.addMistake(name, "(not shown) (expected: one line of ASCII)");
         }
-        section.rejectUnknownKeys();
-        return headers;
+        return value;
     }
 }

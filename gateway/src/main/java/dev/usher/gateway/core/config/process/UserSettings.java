@@ -1,6 +1,11 @@
 package dev.usher.gateway.core.config.process;
 
+import static dev.usher.foundation.setting.Keys.text;
+
 import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Section;
+import dev.usher.foundation.setting.Values;
 import dev.usher.gateway.core.config.shared.ConfigUniquenessChecker;
 import dev.usher.gateway.core.model.PasswordHash;
 import dev.usher.gateway.core.model.Permission;
@@ -9,45 +14,42 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// One configured operator who may log in.
-///
-/// @param email unique, ignoring case
 public record UserSettings(String email, PasswordHash hash, Set<Permission> permissions) {
+
+    static final Section<UserSettings> KEYS = Section.of(
+            UserSettings.class,
+            ApiTokenSettings.EMAIL
+                    .check(UserSettings::checkUnique)
+                    .doc("The address with which the user logs in. It must be unique, ignoring case."),
+            new Key<>("password_hash", text(ConfigSection.SECRET_EXPECTED), UserSettings::readHash)
+                    .required()
+                    .secret()
+                    .in("hash")
+                    .doc("The output of `usher password`, or `${file:path}` or `${env:NAME}` with it."),
+            ApiTokenSettings.PERMISSIONS.doc("What the user may do, with the same permissions as for API tokens."));
 
     public UserSettings {
         permissions = Set.copyOf(permissions);
     }
 
-    static UserSettings read(ConfigSection section, ConfigUniquenessChecker registry) {
-        var email = section.value("email", "an e-mail address", ApiTokenSettings::parseEmail);
-        var secret = section.secret("password_hash");
-        var permissions = ApiTokenSettings.readPermissions(section);
-        var text = secret.orNull();
-        var hash = text == null ? null : parseHash(section, text.reveal());
-        var address = email.orNull();
-        registry.checkUnique(
-                section,
-                "email",
-                "e-mail address of a user",
-                address == null ? null : address.toLowerCase(Locale.ROOT));
-        section.rejectUnknownKeys();
-        secret.get();
-        return new UserSettings(email.get(), hash == null ? PLACEHOLDER : hash, permissions);
+    private static void checkUnique(String email, Values values) {
+        ConfigUniquenessChecker.of(values)
+                .checkUnique(values.source(), "email", "e-mail address of a user", email.toLowerCase(Locale.ROOT));
     }
 
-    /// Stands in for an invalid hash, whose mistake is already reported.
-    private static final PasswordHash PLACEHOLDER =
-            PasswordHash.of(PasswordHash.Cost.DEFAULT, new byte[16], new byte[32]);
-
-    private static @Nullable PasswordHash parseHash(ConfigSection section, String text) {
+    private static @Nullable PasswordHash readHash(Values values, String key) {
+        var text = values.source().optionalSecret(key);
+        if (text == null) {
+            return null;
+        }
         try {
-            var hash = PasswordHash.parse(text);
+            var hash = PasswordHash.parse(text.reveal());
             if (hash.cost().weak()) {
-                section.addWarning(
-                        "password_hash", "passwords can be guessed fast (expected: a cost such as m=65536,t=3,p=1)");
+                values.warning(key, "passwords can be guessed fast (expected: a cost such as m=65536,t=3,p=1)");
             }
             return hash;
         } catch (IllegalArgumentException _) {
-            section.addMistake("password_hash", "(not shown) (expected: " + PasswordHash.EXPECTED + ")");
+            values.mistake(key, "(not shown) (expected: " + PasswordHash.EXPECTED + ")");
             return null;
         }
     }

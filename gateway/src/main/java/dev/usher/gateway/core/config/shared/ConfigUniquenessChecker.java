@@ -2,6 +2,7 @@ package dev.usher.gateway.core.config.shared;
 
 import dev.usher.foundation.address.HostAndPort;
 import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.foundation.setting.Values;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.ServiceName;
@@ -34,6 +35,11 @@ public final class ConfigUniquenessChecker {
     private final Set<ListenerName> listenerNames = new HashSet<>();
     private final List<ServiceReference> serviceReferences = new ArrayList<>();
 
+    /// The checker of the file that `values` are read from.
+    public static ConfigUniquenessChecker of(Values values) {
+        return values.context(ConfigUniquenessChecker.class);
+    }
+
     /// Adds a mistake when another section has `value` already.
     ///
     /// @param scope what has to be unique, as in `listener name`
@@ -59,23 +65,20 @@ public final class ConfigUniquenessChecker {
         return otherPath == null;
     }
 
-    public void checkAddressFree(ConfigSection section, String key, @Nullable HostAndPort address) {
-        checkFree(tcpBindings, section, key, address);
+    public static void checkTcpAddressFree(HostAndPort address, Values values) {
+        checkFree(of(values).tcpBindings, values.source(), address);
     }
 
-    public void checkUdpAddressFree(ConfigSection section, String key, @Nullable HostAndPort address) {
-        checkFree(udpBindings, section, key, address);
+    public static void checkUdpAddressFree(HostAndPort address, Values values) {
+        checkFree(of(values).udpBindings, values.source(), address);
     }
 
-    private static void checkFree(
-            List<Binding> bindings, ConfigSection section, String key, @Nullable HostAndPort address) {
-        if (address == null) {
-            return;
-        }
+    private static void checkFree(List<Binding> bindings, ConfigSection section, HostAndPort address) {
         for (var other : bindings) {
             if (address.conflictsWith(other.address)) {
                 section.addMistake(
-                        key, address + " (expected: a free address; " + other.path + " has " + other.address + ")");
+                        "address",
+                        address + " (expected: a free address; " + other.path + " has " + other.address + ")");
                 return;
             }
         }

@@ -1,6 +1,10 @@
 package dev.usher.gateway.core.config.shared;
 
+import static dev.usher.foundation.setting.Keys.list;
+import static dev.usher.foundation.setting.Keys.text;
+
 import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.foundation.setting.Key;
 import dev.usher.gateway.core.net.IpRange;
 import dev.usher.gateway.core.net.TypedIpRange;
 import java.util.HashMap;
@@ -19,6 +23,10 @@ public final class IpRangeListReader {
     private final Map<Bounds, String> textsByBounds = new HashMap<>();
 
     private IpRangeListReader() {}
+
+    public static Key<List<IpRange>> key(String name) {
+        return list(name, text(EXPECTED), (values, key) -> read(values.source(), key));
+    }
 
     public static List<IpRange> read(ConfigSection section, String key) {
         var reader = new IpRangeListReader();

@@ -1,7 +1,15 @@
 package dev.usher.gateway.core.config.shared;
 
+import static dev.usher.foundation.setting.Keys.text;
+import static dev.usher.foundation.setting.Keys.value;
+
+import dev.usher.foundation.address.HostAndPort;
+import dev.usher.foundation.configreader.TypedText;
+import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Values;
 import dev.usher.gateway.core.model.TokenDigest;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /// The text forms of values that several sections have.
 public final class SettingSyntax {
@@ -10,7 +18,25 @@ public final class SettingSyntax {
     public static final String PATH_EXPECTED = "a path that starts with /, without ?, # or spaces";
     private static final int PATH_MAX = 1024;
 
+    /// An address that the gateway binds.
+    public static final Key<HostAndPort> LISTEN_ADDRESS =
+            value("address", HostAndPort.EXPECTED, TypedText::parseListenAddress);
+
+    /// A required one that no other TCP socket of the file has.
+    public static final Key<HostAndPort> TCP_ADDRESS =
+            LISTEN_ADDRESS.required().check(ConfigUniquenessChecker::checkTcpAddressFree);
+
+    /// Mistakes do not show its value, which may be the token itself.
+    public static final Key<TokenDigest> DIGEST =
+            new Key<>("digest", text(DIGEST_EXPECTED), SettingSyntax::readDigest).required();
+
     private SettingSyntax() {}
+
+    private static @Nullable TokenDigest readDigest(Values values, String key) {
+        return values.source()
+                .redactedValue(key, DIGEST_EXPECTED, SettingSyntax::parseDigest)
+                .orNull();
+    }
 
     public static TokenDigest parseDigest(String text) {
         return TokenDigest.parse(text.toLowerCase(Locale.ROOT));

@@ -77,7 +77,8 @@ class ControlChannelSettingsTest {
                 + "tls: {cert_file: certs/gateway.crt, key_file: certs/gateway.key}}";
         return ConfigReader.parseYaml("gateway.yaml", yaml, folder, ENVIRONMENT::get, root -> {
                     var control = root.section(
-                            "control", section -> ControlChannelSettings.read(section, new ConfigUniquenessChecker()));
+                            "control",
+                            section -> ControlChannelSettings.KEYS.read(section, new ConfigUniquenessChecker()));
                     root.rejectUnknownKeys();
                     return control.get();
                 })

@@ -86,7 +86,7 @@ class StoreSettingsTest {
 
     private StoreSettings read(String text) {
         return ConfigReader.parseYaml("gateway.yaml", "store: " + text, folder, _ -> null, root -> {
-                    var store = root.section("store", StoreSettings::read);
+                    var store = root.section("store", StoreSettings.KEYS::read);
                     root.rejectUnknownKeys();
                     return store.get();
                 })
