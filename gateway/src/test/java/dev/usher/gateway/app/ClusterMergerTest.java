@@ -10,12 +10,12 @@ import dev.usher.gateway.control.store.SidecarAssignmentRow;
 import dev.usher.gateway.control.store.StoreChangeCounters;
 import dev.usher.gateway.control.store.StoreCopy;
 import dev.usher.gateway.control.store.TokenRow;
-import dev.usher.gateway.core.config.ClusterAccessSettings;
-import dev.usher.gateway.core.config.ClusterPolicies;
-import dev.usher.gateway.core.config.ClusterSettings;
-import dev.usher.gateway.core.config.ClusterTls;
-import dev.usher.gateway.core.config.DirectorSettings;
 import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.core.config.cluster.ClusterAccessSettings;
+import dev.usher.gateway.core.config.cluster.ClusterPolicies;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ClusterTls;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;
@@ -121,8 +121,7 @@ class ClusterMergerTest {
         var directors = new ArrayList<>(copy.directors());
         directors.set(
                 0,
-                new DirectorRow(
-                        first.name(), first.type(), first.address(), first.port(), Map.of(), false, null, false, 2, 1));
+                new DirectorRow(SampleSettings.director(first.name(), first.address(), first.port(), Map.of()).withEnabled(false), first.type(), null, false, 2, 1));
 
         var clusters = merge(copy.with(directors, copy.clusters(), copy.overrides()));
 
@@ -203,17 +202,7 @@ class ClusterMergerTest {
 
     private static StoreCopy stored(ClusterRow cluster, TokenRow token) {
         var directors = cluster.directors().stream()
-                .map(member -> new DirectorRow(
-                        member.name(),
-                        ManagementMode.SELF_MANAGED,
-                        member.address(),
-                        member.coordinationPort(),
-                        Map.of(),
-                        true,
-                        null,
-                        false,
-                        1,
-                        1))
+                .map(member -> new DirectorRow(SampleSettings.director(member.name(), member.address(), member.coordinationPort(), Map.of()), ManagementMode.SELF_MANAGED, null, false, 1, 1))
                 .toList();
         return new StoreCopy(
                 directors, List.of(cluster), List.of(), List.of(token), List.of(), StoreChangeCounters.NONE, 1);
@@ -241,14 +230,7 @@ class ClusterMergerTest {
                 false,
                 ClusterTls.OFF,
                 IntStream.rangeClosed(1, 3)
-                        .mapToObj(number -> new DirectorSettings(
-                                new DirectorName("d-" + number),
-                                "127.0.0.1",
-                                9000 + 2 * number,
-                                100,
-                                "",
-                                Map.of(),
-                                true))
+                        .mapToObj(number -> SampleSettings.director(new DirectorName("d-" + number), "127.0.0.1", 9000 + 2 * number, Map.of()))
                         .toList(),
                 ClusterAccessSettings.OPEN,
                 policies);

@@ -1,12 +1,12 @@
 package dev.usher.gateway.testkit;
 
 import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.core.config.BalancingSettings;
-import dev.usher.gateway.core.config.ClusterPolicies.BalancingPolicy;
 import dev.usher.gateway.core.config.GatewayConfiguration;
-import dev.usher.gateway.core.config.RebalanceSettings;
-import dev.usher.gateway.core.config.RetrySettings;
-import dev.usher.gateway.core.config.ServiceSettings;
+import dev.usher.gateway.core.config.cluster.BalancingSettings;
+import dev.usher.gateway.core.config.cluster.ClusterPolicies.BalancingPolicy;
+import dev.usher.gateway.core.config.cluster.RebalanceSettings;
+import dev.usher.gateway.core.config.cluster.RetrySettings;
+import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.config.listener.HttpListenerSettings;
 import dev.usher.gateway.core.config.listener.HttpListenerSettings.ForwardedHeader;
 import dev.usher.gateway.core.config.listener.ListenerLimits;
@@ -344,18 +344,7 @@ public final class TestGatewayOptions {
                         trustedProxies,
                         configured.tokenRequirement());
         var check = SampleClusters.healthCheck(Duration.ofMillis(500), Duration.ofMillis(400));
-        var cluster = new Cluster(
-                SampleClusters.EU_WEST,
-                true,
-                directors,
-                clusterAllowList,
-                configured != null && !tokens.isEmpty(),
-                TokenDigestIndex.of(tokens),
-                balancing,
-                rebalance,
-                check,
-                retries,
-                Map.of(SampleClusters.HTTP, service));
+        var cluster = new Cluster(SampleClusters.EU_WEST, true, directors, clusterAllowList, configured != null && !tokens.isEmpty(), TokenDigestIndex.of(tokens), SampleSettings.policies(balancing, rebalance, check, retries), Map.of(SampleClusters.HTTP, service));
         return new ConfigurationSnapshot(
                 1, Map.of(listener, policyOfListener), Map.of(SampleClusters.EU_WEST, cluster));
     }

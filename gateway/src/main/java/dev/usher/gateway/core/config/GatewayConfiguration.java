@@ -12,6 +12,7 @@ import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.foundation.configreader.LoadedConfig;
 import dev.usher.foundation.setting.Key;
 import dev.usher.foundation.setting.Section;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.process.AdminSettings;
 import dev.usher.gateway.core.config.process.ControlChannelSettings;

@@ -9,8 +9,8 @@ import dev.usher.foundation.probe.ProbeTarget;
 import dev.usher.foundation.time.Eventually;
 import dev.usher.foundation.time.FreePorts;
 import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.core.config.ServiceSettings;
-import dev.usher.gateway.core.config.ServiceSettings.Protocol;
+import dev.usher.gateway.core.config.cluster.ServiceSettings;
+import dev.usher.gateway.core.config.cluster.ServiceSettings.Protocol;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.snapshot.DirectorTls;
 import dev.usher.gateway.data.state.MessageCounters;
@@ -227,7 +227,7 @@ class NamedDirectorIT {
         var gateway = options.start();
         gateway.changeDirector(
                 "d",
-                one -> new Director(one.cluster(), one.name(), host.toString(), one.services(), one.eligibility(), 0));
+                one -> new Director(one.cluster(), SampleSettings.director(one.name(), host.toString(), 8081, one.services()), one.eligibility(), 0, false));
         return gateway;
     }
 

@@ -27,6 +27,7 @@ import java.io.IOException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.UnaryOperator;
@@ -246,16 +247,7 @@ class ReauthorisationIT {
     }
 
     private static Cluster copyOf(Cluster cluster, boolean enabled, boolean tokensRequired, TokenDigestIndex tokens) {
-        return new Cluster(
-                cluster.name(),
-                enabled,
-                cluster.directors(),
-                cluster.allowList(),
-                tokensRequired,
-                tokens,
-                cluster.balancing().policy(),
-                cluster.health(),
-                cluster.retries());
+        return new Cluster(cluster.name(), enabled, cluster.directors(), cluster.allowList(), tokensRequired, tokens, cluster.policies(), Map.of());
     }
 
     private static UnaryOperator<ListenerPolicy> withTokenRequirement(TokenRequirement tokenRequirement) {

@@ -1,10 +1,11 @@
-package dev.usher.gateway.core.config;
+package dev.usher.gateway.core.config.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.usher.foundation.configreader.ConfigException;
-import dev.usher.gateway.core.config.ServiceSettings.Protocol;
+import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.core.config.cluster.ServiceSettings.Protocol;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.testkit.TestCertificates;
 import io.vertx.core.json.JsonObject;
@@ -157,8 +158,7 @@ class ServiceSettingsTest {
 
     private static ClusterPolicies withServices(Map<ServiceName, ServiceSettings> services) {
         var defaults = ClusterPolicies.DEFAULTS;
-        return new ClusterPolicies(
-                defaults.balancing(), defaults.rebalance(), defaults.health(), defaults.retry(), services, null);
+        return new ClusterPolicies(defaults.balancing(), defaults.health(), defaults.retry(), services, null);
     }
 
     private Map<ServiceName, ServiceSettings> read(String services) {
