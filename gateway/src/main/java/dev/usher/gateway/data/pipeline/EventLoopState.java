@@ -91,7 +91,7 @@ final class EventLoopState {
 
     /// Opens the pipe for splicing, unless it is open. To be called before a listener is bound, not on the event loop.
     void openSplicer() throws IOException {
-        var opened = splicer == null ? SocketSplicer.open() : null;
+        var opened = splicer == null ? SocketSplicer.open(eventLoopCount) : null;
         if (opened != null) {
             splicer = opened;
             eventLoop.terminationFuture().addListener(_ -> opened.close());

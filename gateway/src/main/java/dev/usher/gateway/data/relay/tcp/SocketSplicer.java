@@ -28,10 +28,6 @@ import org.jspecify.annotations.Nullable;
 /// *Confined to one event loop.*
 @SuppressWarnings("restricted")
 public final class SocketSplicer implements AutoCloseable {
-    /// Also the most that a stalled connection keeps of one read. By default Linux grants a pipe 1 MiB, and all pipes
-    /// of a user 64 MiB; those of all event loops take half of that at most.
-    private static final int PIPE_BYTES = Integer.highestOneBit(
-            Math.clamp((32 << 20) / Runtime.getRuntime().availableProcessors(), 64 << 10, 1 << 20));
 
     /// How often the pipe is filled before other connections have their turn.
     private static final int ROUNDS_MAX = 8;
@@ -40,13 +36,18 @@ public final class SocketSplicer implements AutoCloseable {
     private static final int SPLICE_F_MOVE_AND_NONBLOCK = 0x1 | 0x2;
     private static final int EAGAIN = 11;
 
+    /// Also the most that a stalled connection keeps of one read. By default Linux grants a pipe 1 MiB, and all pipes
+    /// of a user 64 MiB; those of all event loops take half of that at most.
+    private final int pipeBytes;
+
     private final MethodHandle splice;
     private final MemorySegment errno = Arena.ofAuto().allocate(Linker.Option.captureStateLayout());
     private final ByteBuffer discarded = ByteBuffer.allocateDirect(4096);
     private final FileDescriptor pipeOutput;
     private final FileDescriptor pipeInput;
 
-    private SocketSplicer() throws IOException {
+    private SocketSplicer(int eventLoops) throws IOException {
+        this.pipeBytes = Integer.highestOneBit(Math.clamp((32 << 20) / eventLoops, 64 << 10, 1 << 20));
         var linker = Linker.nativeLinker();
         this.splice = linker.downcallHandle(
                 linker.defaultLookup().findOrThrow("splice"),
@@ -63,8 +64,8 @@ public final class SocketSplicer implements AutoCloseable {
     /// Takes some milliseconds; not for an event loop.
     ///
     /// @return null without the native transport of Linux
-    public static @Nullable SocketSplicer open() throws IOException {
-        return Epoll.isAvailable() ? new SocketSplicer() : null;
+    public static @Nullable SocketSplicer open(int eventLoops) throws IOException {
+        return Epoll.isAvailable() ? new SocketSplicer(eventLoops) : null;
     }
 
     /// If the kernel refuses, the pipe works with its 64 KiB.
@@ -74,7 +75,7 @@ public final class SocketSplicer implements AutoCloseable {
                 FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT),
                 Linker.Option.firstVariadicArg(2));
         try {
-            fcntl.invoke(pipeInput.intValue(), F_SETPIPE_SZ, PIPE_BYTES);
+            fcntl.invoke(pipeInput.intValue(), F_SETPIPE_SZ, pipeBytes);
         } catch (Throwable impossible) {
             throw new IllegalStateException("fcntl", impossible);
         }
@@ -88,7 +89,7 @@ public final class SocketSplicer implements AutoCloseable {
         for (int round = 0;
                 round < ROUNDS_MAX && from.isPlainAndOpen() && to.isPlainAndOpen() && to.pendingBytes() == 0;
                 round++) {
-            long read = splice(descriptor(from), pipeInput.intValue(), PIPE_BYTES);
+            long read = splice(descriptor(from), pipeInput.intValue(), pipeBytes);
             if (read <= 0) {
                 // Netty finds the end of the input itself, but the kernel reports an error only once.
                 failOnError(from, read);
