@@ -1,6 +1,7 @@
 package dev.usher.gateway.app;
 
 import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.core.config.listener.ListenerReload;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.SourceAddressMode;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings;
@@ -62,7 +63,8 @@ final class ListenerChange {
         this.dependencies = dependencies;
         this.ending = new ArrayList<>(running);
         for (var settings : next) {
-            var kept = findEnding(old -> old.settings().name().equals(settings.name()) && old.canBecome(settings));
+            var kept = findEnding(old -> old.settings().name().equals(settings.name())
+                    && old.settings().reloadTo(settings) != ListenerReload.NEW_LISTENER);
             ending.remove(kept);
             planned.add(new Planned(settings, kept));
         }

@@ -121,7 +121,14 @@ class ClusterMergerTest {
         var directors = new ArrayList<>(copy.directors());
         directors.set(
                 0,
-                new DirectorRow(SampleSettings.director(first.name(), first.address(), first.port(), Map.of()).withEnabled(false), first.type(), null, false, 2, 1));
+                new DirectorRow(
+                        SampleSettings.director(first.name(), first.address(), first.port(), Map.of())
+                                .withEnabled(false),
+                        first.type(),
+                        null,
+                        false,
+                        2,
+                        1));
 
         var clusters = merge(copy.with(directors, copy.clusters(), copy.overrides()));
 
@@ -202,7 +209,13 @@ class ClusterMergerTest {
 
     private static StoreCopy stored(ClusterRow cluster, TokenRow token) {
         var directors = cluster.directors().stream()
-                .map(member -> new DirectorRow(SampleSettings.director(member.name(), member.address(), member.coordinationPort(), Map.of()), ManagementMode.SELF_MANAGED, null, false, 1, 1))
+                .map(member -> new DirectorRow(
+                        SampleSettings.director(member.name(), member.address(), member.coordinationPort(), Map.of()),
+                        ManagementMode.SELF_MANAGED,
+                        null,
+                        false,
+                        1,
+                        1))
                 .toList();
         return new StoreCopy(
                 directors, List.of(cluster), List.of(), List.of(token), List.of(), StoreChangeCounters.NONE, 1);
@@ -230,7 +243,8 @@ class ClusterMergerTest {
                 false,
                 ClusterTls.OFF,
                 IntStream.rangeClosed(1, 3)
-                        .mapToObj(number -> SampleSettings.director(new DirectorName("d-" + number), "127.0.0.1", 9000 + 2 * number, Map.of()))
+                        .mapToObj(number -> SampleSettings.director(
+                                new DirectorName("d-" + number), "127.0.0.1", 9000 + 2 * number, Map.of()))
                         .toList(),
                 ClusterAccessSettings.OPEN,
                 policies);

@@ -35,7 +35,12 @@ public final class SampleClusters {
 
     /// An eligible Director of `eu-west` that serves `http` at `port` of 127.0.0.1.
     public static Director director(String name, int port) {
-        return new Director(EU_WEST, SampleSettings.director(new DirectorName(name), "127.0.0.1", 8081, Map.of(HTTP, port)), Eligibility.ELIGIBLE, 0, false);
+        return new Director(
+                EU_WEST,
+                SampleSettings.director(new DirectorName(name), "127.0.0.1", 8081, Map.of(HTTP, port)),
+                Eligibility.ELIGIBLE,
+                0,
+                false);
     }
 
     /// The endpoint of the Director's service `http`.
@@ -64,12 +69,28 @@ public final class SampleClusters {
     }
 
     public static Cluster cluster(BalancingPolicy policy, HealthSettings check, List<Director> directors) {
-        return new Cluster(EU_WEST, true, directors, null, false, TokenDigestIndex.EMPTY, SampleSettings.policies(policy, check, RetrySettings.DEFAULT), Map.of());
+        return new Cluster(
+                EU_WEST,
+                true,
+                directors,
+                null,
+                false,
+                TokenDigestIndex.EMPTY,
+                SampleSettings.policies(policy, check, RetrySettings.DEFAULT),
+                Map.of());
     }
 
     /// The same cluster after all its tokens were revoked.
     public static Cluster withoutTokens(Cluster cluster) {
-        return new Cluster(cluster.name(), cluster.enabled(), cluster.directors(), cluster.allowList(), cluster.tokensRequired(), TokenDigestIndex.EMPTY, cluster.policies(), Map.of());
+        return new Cluster(
+                cluster.name(),
+                cluster.enabled(),
+                cluster.directors(),
+                cluster.allowList(),
+                cluster.tokensRequired(),
+                TokenDigestIndex.EMPTY,
+                cluster.policies(),
+                Map.of());
     }
 
     /// A snapshot with these clusters and no listeners.
@@ -101,11 +122,25 @@ public final class SampleClusters {
 
     public static Cluster cluster(BalancingSettings balancing, List<Director> directors) {
         var check = healthCheck(Duration.ofMillis(500), Duration.ofMillis(400));
-        return new Cluster(EU_WEST, true, directors, null, false, TokenDigestIndex.EMPTY, SampleSettings.policies(balancing, RebalanceSettings.DEFAULT, check, RetrySettings.DEFAULT), Map.of());
+        return new Cluster(
+                EU_WEST,
+                true,
+                directors,
+                null,
+                false,
+                TokenDigestIndex.EMPTY,
+                SampleSettings.policies(balancing, RebalanceSettings.DEFAULT, check, RetrySettings.DEFAULT),
+                Map.of());
     }
 
     /// The same Director with another weight and zone.
     public static Director placed(Director director, int weight, boolean inLocalZone) {
-        return new Director(director.cluster(), SampleSettings.director(director.name(), director.address(), 8081, director.services(), Map.of("weight", weight)), director.eligibility(), director.drainUntilNanos(), inLocalZone);
+        return new Director(
+                director.cluster(),
+                SampleSettings.director(
+                        director.name(), director.address(), 8081, director.services(), Map.of("weight", weight)),
+                director.eligibility(),
+                director.drainUntilNanos(),
+                inLocalZone);
     }
 }

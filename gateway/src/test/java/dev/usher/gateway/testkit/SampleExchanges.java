@@ -75,7 +75,16 @@ public final class SampleExchanges {
                 Duration.ofSeconds(10),
                 2,
                 2);
-        return new Cluster(new ClusterName(name), enabled, List.of(), allowList, tokensRequired, tokens, SampleSettings.policies(ClusterPolicies.BalancingPolicy.LEAST_REQUESTS, healthCheck, RetrySettings.DEFAULT), Map.of());
+        return new Cluster(
+                new ClusterName(name),
+                enabled,
+                List.of(),
+                allowList,
+                tokensRequired,
+                tokens,
+                SampleSettings.policies(
+                        ClusterPolicies.BalancingPolicy.LEAST_REQUESTS, healthCheck, RetrySettings.DEFAULT),
+                Map.of());
     }
 
     /// Settings of a TLS listener that forwards no credentials, on a port that the system chooses.

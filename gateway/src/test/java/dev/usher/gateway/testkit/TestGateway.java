@@ -214,7 +214,15 @@ public final class TestGateway implements AutoCloseable {
 
     /// Publishes a snapshot in which the cluster has another allow-list and other tokens.
     public void changeAccess(@Nullable IpAllowList allowList, TokenDigestIndex tokens) {
-        changeCluster(cluster -> new Cluster(cluster.name(), cluster.enabled(), cluster.directors(), allowList, cluster.tokensRequired(), tokens, cluster.policies(), cluster.services()));
+        changeCluster(cluster -> new Cluster(
+                cluster.name(),
+                cluster.enabled(),
+                cluster.directors(),
+                allowList,
+                cluster.tokensRequired(),
+                tokens,
+                cluster.policies(),
+                cluster.services()));
     }
 
     public void changeDirector(StubDirector director, UnaryOperator<Director> change) {
@@ -222,9 +230,17 @@ public final class TestGateway implements AutoCloseable {
     }
 
     public void changeDirector(String name, UnaryOperator<Director> change) {
-        changeCluster(cluster -> new Cluster(cluster.name(), cluster.enabled(), cluster.directors().stream()
+        changeCluster(cluster -> new Cluster(
+                cluster.name(),
+                cluster.enabled(),
+                cluster.directors().stream()
                         .map(one -> one.name().toString().equals(name) ? change.apply(one) : one)
-                        .toList(), cluster.allowList(), cluster.tokensRequired(), cluster.tokens(), cluster.policies(), cluster.services()));
+                        .toList(),
+                cluster.allowList(),
+                cluster.tokensRequired(),
+                cluster.tokens(),
+                cluster.policies(),
+                cluster.services()));
     }
 
     /// Health, load and failure counts of `director`.

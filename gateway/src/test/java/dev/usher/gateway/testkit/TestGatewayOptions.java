@@ -344,7 +344,15 @@ public final class TestGatewayOptions {
                         trustedProxies,
                         configured.tokenRequirement());
         var check = SampleClusters.healthCheck(Duration.ofMillis(500), Duration.ofMillis(400));
-        var cluster = new Cluster(SampleClusters.EU_WEST, true, directors, clusterAllowList, configured != null && !tokens.isEmpty(), TokenDigestIndex.of(tokens), SampleSettings.policies(balancing, rebalance, check, retries), Map.of(SampleClusters.HTTP, service));
+        var cluster = new Cluster(
+                SampleClusters.EU_WEST,
+                true,
+                directors,
+                clusterAllowList,
+                configured != null && !tokens.isEmpty(),
+                TokenDigestIndex.of(tokens),
+                SampleSettings.policies(balancing, rebalance, check, retries),
+                Map.of(SampleClusters.HTTP, service));
         return new ConfigurationSnapshot(
                 1, Map.of(listener, policyOfListener), Map.of(SampleClusters.EU_WEST, cluster));
     }

@@ -107,7 +107,7 @@ public final class SnapshotBuilder {
 
     private Director director(ClusterName cluster, DirectorSettings settings) {
         boolean local = !localZone.isEmpty() && localZone.equals(settings.zone());
-return new Director(cluster, settings, Director.Eligibility.ELIGIBLE, 0, local);
+        return new Director(cluster, settings, Director.Eligibility.ELIGIBLE, 0, local);
     }
 
     private static Token token(AccessTokenSettings settings) {

@@ -1,6 +1,7 @@
 package dev.usher.gateway.core.config;
 
 import dev.usher.foundation.setting.Values;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.process.GatewayProcessSettings;
 import dev.usher.gateway.core.config.shared.ConfigUniquenessChecker;

@@ -45,13 +45,21 @@ public record Cluster(
         services = Map.copyOf(services);
     }
 
-    public BalancingSettings balancing() { return policies.balancing(); }
+    public BalancingSettings balancing() {
+        return policies.balancing();
+    }
 
-public RebalanceSettings rebalance() { return policies.rebalance(); }
+    public RebalanceSettings rebalance() {
+        return policies.rebalance();
+    }
 
-public HealthSettings health() { return policies.health(); }
+    public HealthSettings health() {
+        return policies.health();
+    }
 
-public RetrySettings retries() { return policies.retry(); }
+    public RetrySettings retries() {
+        return policies.retry();
+    }
 
     /// How to speak to the service of that name.
     public Service service(ServiceName service) {

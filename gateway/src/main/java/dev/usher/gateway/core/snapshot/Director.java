@@ -13,15 +13,28 @@ import java.util.Map;
 /// @param drainUntilNanos for [Eligibility#DRAINING], when exchanges still in flight are cut, by the
 /// monotonic clock; 0 otherwise
 /// @param inLocalZone whether it is in this gateway's zone
-public record Director(ClusterName cluster, DirectorSettings settings, Eligibility eligibility, long drainUntilNanos, boolean inLocalZone) {
+public record Director(
+        ClusterName cluster,
+        DirectorSettings settings,
+        Eligibility eligibility,
+        long drainUntilNanos,
+        boolean inLocalZone) {
 
-public DirectorName name() { return settings.name(); }
+    public DirectorName name() {
+        return settings.name();
+    }
 
-public String address() { return settings.address(); }
+    public String address() {
+        return settings.address();
+    }
 
-public Map<ServiceName, Integer> services() { return settings.services(); }
+    public Map<ServiceName, Integer> services() {
+        return settings.services();
+    }
 
-public int weight() { return settings.weight(); }
+    public int weight() {
+        return settings.weight();
+    }
 
     /// This Director with another eligibility, which is not [Eligibility#DRAINING].
     public Director withEligibility(Eligibility other) {

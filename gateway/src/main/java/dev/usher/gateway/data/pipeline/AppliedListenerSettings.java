@@ -1,11 +1,10 @@
 package dev.usher.gateway.data.pipeline;
 
+import dev.usher.gateway.core.config.listener.ListenerReload;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.data.limit.ListenerRateLimiters;
 import dev.usher.gateway.data.tls.ClientCertificateVerifier;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
-import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The settings of a listener at one time, with what was made from them. A connection keeps the one that it began
@@ -30,18 +29,7 @@ record AppliedListenerSettings(
                 next,
                 nextCertificates,
                 nextRates.equals(settings.limits().rates()) ? rates : new ListenerRateLimiters(nextRates, nowNanos),
-                fixedPerConnection(settings).equals(fixedPerConnection(next)) ? generation : generation + 1);
-    }
-
-    private static List<Object> fixedPerConnection(ListenerSettings settings) {
-        var limits = settings.limits();
-        return List.of(
-                settings.protocol(),
-                Optional.ofNullable(settings.tls()),
-                settings.timeouts(),
-                limits.headerBytes(),
-                limits.bodyBytes(),
-                limits.bodyBytesPerSecondMin());
+                settings.reloadTo(next) == ListenerReload.AT_ONCE ? generation : generation + 1);
     }
 
     /// Null if clients are not asked for a certificate.

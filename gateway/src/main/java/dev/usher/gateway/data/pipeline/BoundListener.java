@@ -1,9 +1,7 @@
 package dev.usher.gateway.data.pipeline;
 
 import dev.usher.foundation.time.Timers;
-import dev.usher.gateway.core.config.listener.HttpListenerSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
-import dev.usher.gateway.core.config.listener.TcpListenerSettings;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
 import java.io.IOException;
@@ -57,24 +55,8 @@ public final class BoundListener {
         socket.start();
     }
 
-    /// Whether [#update] can apply `next`. TCP connections and UDP sessions may last for months, so those that would
-    /// go on with another framing or without TLS get a new listener instead.
-    public boolean canBecome(ListenerSettings next) {
-        var now = settings();
-        return now.address().equals(next.address())
-                && switch (now.protocol()) {
-                    case HttpListenerSettings _ ->
-                        next.protocol() instanceof HttpListenerSettings && hasTls(now) == hasTls(next);
-                    case TcpListenerSettings tcp -> tcp.equals(next.protocol()) && hasTls(now) == hasTls(next);
-                    case UdpListenerSettings udp ->
-                        udp.equals(next.protocol()) && now.timeouts().equals(next.timeouts());
-                };
-    }
-
-    private static boolean hasTls(ListenerSettings settings) {
-        return settings.tls() != null;
-    }
-
+    /// Applies settings that need no new listener; see [ListenerSettings#reloadTo].
+    ///
     /// Limits of connections and rates hold at once. If other settings differ, HTTP clients are asked to reconnect
     /// after their next response; TCP connections keep their timeouts.
     public void update(ListenerSettings next, @Nullable ReloadableCertificates certificates) {

@@ -241,7 +241,13 @@ class CertificateAuthorityTest {
         var stored = new ClusterName("stored");
         var other = new DirectorName("director-2");
         store.change(changes -> {
-                    changes.put(new DirectorRow(SampleSettings.director(DIRECTOR, "127.0.0.1", 9001, Map.of()), ManagementMode.MANAGED, null, true, 1, 1));
+                    changes.put(new DirectorRow(
+                            SampleSettings.director(DIRECTOR, "127.0.0.1", 9001, Map.of()),
+                            ManagementMode.MANAGED,
+                            null,
+                            true,
+                            1,
+                            1));
                     changes.put(new ClusterRow(
                             ClusterFixtures.settings(
                                     stored,

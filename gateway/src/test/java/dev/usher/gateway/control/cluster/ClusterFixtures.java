@@ -80,6 +80,7 @@ public final class ClusterFixtures {
     }
 
     private static DirectorSettings directorSpec(int number) {
-        return SampleSettings.director(director(number), "127.0.0.1", 8081 + 2 * number, Map.of(new ServiceName("http"), 9000 + number));
+        return SampleSettings.director(
+                director(number), "127.0.0.1", 8081 + 2 * number, Map.of(new ServiceName("http"), 9000 + number));
     }
 }

@@ -151,8 +151,8 @@ class SidecarConfigWriterTest {
 
     @Test
     void storedAddressesAreWrittenWithoutOctalOctets() {
-        var director =
-                SampleSettings.director(ClusterFixtures.director(1), "010.000.100.010", 8081, Map.of(), Map.of("weight", 1));
+        var director = SampleSettings.director(
+                ClusterFixtures.director(1), "010.000.100.010", 8081, Map.of(), Map.of("weight", 1));
         var cluster = ClusterFixtures.cluster(3).withDirectors(List.of(director));
 
         assertThat(SidecarConfigWriter.write(cluster, List.of("[::ffff:10.0.0.011]:1", "a.010.example:1")))

@@ -90,7 +90,13 @@ final class TestClusterEditing {
     void markConfigured(String name) {
         var row = director(name);
         store.change(changes -> {
-                    changes.put(new DirectorRow(row.settings(), row.type(), row.enabledBeforeClusterDisabled(), true, row.revision(), row.createdEpochMillis()));
+                    changes.put(new DirectorRow(
+                            row.settings(),
+                            row.type(),
+                            row.enabledBeforeClusterDisabled(),
+                            true,
+                            row.revision(),
+                            row.createdEpochMillis()));
                     changes.logActivity(AUTHOR.activityEntry("Director", name, "Delivered", ""));
                     return name;
                 })

@@ -174,7 +174,12 @@ class SnapshotPublisherTest {
                 IpAllowList.of(List.of()),
                 ListenerSettings.TokenRequirement.AS_CLUSTER);
         var directors = IntStream.rangeClosed(1, 3)
-                .mapToObj(number -> new Director(CLUSTER, SampleSettings.director(director(number), "127.0.0.1", 8081, Map.of(HTTP, 9000 + number)), Eligibility.ELIGIBLE, 0, false))
+                .mapToObj(number -> new Director(
+                        CLUSTER,
+                        SampleSettings.director(director(number), "127.0.0.1", 8081, Map.of(HTTP, 9000 + number)),
+                        Eligibility.ELIGIBLE,
+                        0,
+                        false))
                 .toList();
         var health = new HealthSettings(
                 HealthSettings.CheckKind.HTTP,
@@ -186,7 +191,15 @@ class SnapshotPublisherTest {
                 2,
                 2);
         var token = new Token(new TokenName("branch"), new TokenDigest(1, 2, 3, 4), Long.MAX_VALUE, Set.of(), null);
-        var cluster = new Cluster(CLUSTER, true, directors, sources(), true, TokenDigestIndex.of(List.of(token)), SampleSettings.policies(ClusterPolicies.BalancingPolicy.LEAST_REQUESTS, health, RetrySettings.DEFAULT), Map.of());
+        var cluster = new Cluster(
+                CLUSTER,
+                true,
+                directors,
+                sources(),
+                true,
+                TokenDigestIndex.of(List.of(token)),
+                SampleSettings.policies(ClusterPolicies.BalancingPolicy.LEAST_REQUESTS, health, RetrySettings.DEFAULT),
+                Map.of());
         return new ConfigurationSnapshot(0, Map.of(LISTENER, listener), Map.of(CLUSTER, cluster), true);
     }
 

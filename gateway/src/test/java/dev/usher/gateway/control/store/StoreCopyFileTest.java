@@ -154,8 +154,22 @@ class StoreCopyFileTest {
         var director = new DirectorName("d-1");
         return new StoreCopy(
                 List.of(
-                        new DirectorRow(SampleSettings.director(director, "10.0.0.1", 8081, Map.of()).withEnabled(false), ManagementMode.MANAGED, true, true, 3, 5),
-                        new DirectorRow(SampleSettings.director(new DirectorName("d-2"), "", 0, Map.of(new ServiceName("http"), 80)), ManagementMode.SELF_MANAGED, null, false, 1, 6)),
+                        new DirectorRow(
+                                SampleSettings.director(director, "10.0.0.1", 8081, Map.of())
+                                        .withEnabled(false),
+                                ManagementMode.MANAGED,
+                                true,
+                                true,
+                                3,
+                                5),
+                        new DirectorRow(
+                                SampleSettings.director(
+                                        new DirectorName("d-2"), "", 0, Map.of(new ServiceName("http"), 80)),
+                                ManagementMode.SELF_MANAGED,
+                                null,
+                                false,
+                                1,
+                                6)),
                 List.of(new ClusterRow(
                         new ClusterSettings(
                                 WEST,
@@ -166,7 +180,8 @@ class StoreCopyFileTest {
                                 true,
                                 new ClusterTls(
                                         true, "chain", "ca", null, EncryptedSecret.of(new byte[] {1, 2, 3}), "former"),
-                                List.of(SampleSettings.director(director, "10.0.0.1", 8081, Map.of(new ServiceName("http"), 80))),
+                                List.of(SampleSettings.director(
+                                        director, "10.0.0.1", 8081, Map.of(new ServiceName("http"), 80))),
                                 new ClusterAccessSettings(
                                         new ClusterAccessSettings.Restriction(
                                                 true, List.of(IpRange.parse("10.0.0.0/8"))),

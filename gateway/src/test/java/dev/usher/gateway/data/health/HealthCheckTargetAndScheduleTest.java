@@ -64,7 +64,16 @@ class HealthCheckTargetAndScheduleTest {
                 2,
                 2);
         var director = SampleClusters.director("director-1", 1);
-        var cluster = new Cluster(SampleClusters.EU_WEST, true, List.of(director), null, false, TokenDigestIndex.EMPTY, SampleSettings.policies(BalancingSettings.DEFAULT, RebalanceSettings.DEFAULT, health, RetrySettings.DEFAULT), Map.of(new ServiceName(service), new Cluster.Service(Protocol.AUTO, tls)));
+        var cluster = new Cluster(
+                SampleClusters.EU_WEST,
+                true,
+                List.of(director),
+                null,
+                false,
+                TokenDigestIndex.EMPTY,
+                SampleSettings.policies(
+                        BalancingSettings.DEFAULT, RebalanceSettings.DEFAULT, health, RetrySettings.DEFAULT),
+                Map.of(new ServiceName(service), new Cluster.Service(Protocol.AUTO, tls)));
         return Objects.requireNonNull(HealthCheckTargetAndSchedule.checkFor(cluster, director, null))
                 .target();
     }

@@ -204,7 +204,16 @@ class HealthMonitorTest {
 
     @Test
     void aServiceWithoutHealthChecksReturnsWhenItsPortAcceptsConnections() {
-        var director = new Director(SampleClusters.EU_WEST, SampleSettings.director(new DirectorName("director-1"), "127.0.0.1", 8081, Map.of(SampleClusters.HTTP, 1, new ServiceName("push"), 77)), Director.Eligibility.ELIGIBLE, 0, false);
+        var director = new Director(
+                SampleClusters.EU_WEST,
+                SampleSettings.director(
+                        new DirectorName("director-1"),
+                        "127.0.0.1",
+                        8081,
+                        Map.of(SampleClusters.HTTP, 1, new ServiceName("push"), 77)),
+                Director.Eligibility.ELIGIBLE,
+                0,
+                false);
         apply(CHECK, List.of(director));
         pass(1);
         var push = directorStates.of(director).endpoint(new Address(new ServiceName("push"), "127.0.0.1", 77));
@@ -223,7 +232,13 @@ class HealthMonitorTest {
     @Test
     void aServiceWithTlsReturnsWhenItsTlsHandshakesSucceed() {
         var push = new ServiceName("push");
-        var director = new Director(SampleClusters.EU_WEST, SampleSettings.director(new DirectorName("director-1"), "127.0.0.1", 8081, Map.of(SampleClusters.HTTP, 1, push, 77)), Director.Eligibility.ELIGIBLE, 0, false);
+        var director = new Director(
+                SampleClusters.EU_WEST,
+                SampleSettings.director(
+                        new DirectorName("director-1"), "127.0.0.1", 8081, Map.of(SampleClusters.HTTP, 1, push, 77)),
+                Director.Eligibility.ELIGIBLE,
+                0,
+                false);
         applyWithTls(director, push, tls("wrong.internal"));
         pass(1);
         var endpoint = directorStates.of(director).endpoint(new Address(push, "127.0.0.1", 77));
@@ -250,7 +265,15 @@ class HealthMonitorTest {
         var cluster = SampleClusters.cluster(BalancingPolicy.LEAST_REQUESTS, CHECK, List.of(director));
         monitor.apply(SampleClusters.snapshot(
                 ++version,
-                new Cluster(cluster.name(), true, cluster.directors(), null, false, cluster.tokens(), cluster.policies(), Map.of(service, new Cluster.Service(ServiceSettings.Protocol.AUTO, tls)))));
+                new Cluster(
+                        cluster.name(),
+                        true,
+                        cluster.directors(),
+                        null,
+                        false,
+                        cluster.tokens(),
+                        cluster.policies(),
+                        Map.of(service, new Cluster.Service(ServiceSettings.Protocol.AUTO, tls)))));
     }
 
     @Test

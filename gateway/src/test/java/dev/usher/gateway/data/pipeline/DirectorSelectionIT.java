@@ -405,11 +405,27 @@ class DirectorSelectionIT {
     }
 
     private static Cluster restricted(Cluster cluster, String sources) {
-        return new Cluster(cluster.name(), true, cluster.directors(), SampleExchanges.sources(sources), cluster.tokensRequired(), cluster.tokens(), cluster.policies(), Map.of());
+        return new Cluster(
+                cluster.name(),
+                true,
+                cluster.directors(),
+                SampleExchanges.sources(sources),
+                cluster.tokensRequired(),
+                cluster.tokens(),
+                cluster.policies(),
+                Map.of());
     }
 
     private static Cluster changed(Cluster cluster, boolean enabled, Cluster like) {
-        return new Cluster(cluster.name(), enabled, like.directors(), like.allowList(), like.tokensRequired(), like.tokens(), like.policies(), Map.of());
+        return new Cluster(
+                cluster.name(),
+                enabled,
+                like.directors(),
+                like.allowList(),
+                like.tokensRequired(),
+                like.tokens(),
+                like.policies(),
+                Map.of());
     }
 
     private static StubDirector unresponsive() {

@@ -198,7 +198,13 @@ class LongLivedStreamsIT {
                 var client = connect(gateway)) {
             gateway.changeDirector(
                     director,
-                    one -> new Director(one.cluster(), SampleSettings.director(one.name(), one.address(), 8081, Map.of(new ServiceName("http"), 1)), one.eligibility(), 0, false));
+                    one -> new Director(
+                            one.cluster(),
+                            SampleSettings.director(
+                                    one.name(), one.address(), 8081, Map.of(new ServiceName("http"), 1)),
+                            one.eligibility(),
+                            0,
+                            false));
 
             assertThat(client.readToEnd()).isEqualTo(close(1012, "route_changed"));
         }
@@ -316,6 +322,14 @@ class LongLivedStreamsIT {
 
     private static Cluster copyOf(
             Cluster cluster, boolean enabled, @Nullable IpAllowList allowList, TokenDigestIndex tokens) {
-        return new Cluster(cluster.name(), enabled, cluster.directors(), allowList, cluster.tokensRequired(), tokens, cluster.policies(), Map.of());
+        return new Cluster(
+                cluster.name(),
+                enabled,
+                cluster.directors(),
+                allowList,
+                cluster.tokensRequired(),
+                tokens,
+                cluster.policies(),
+                Map.of());
     }
 }

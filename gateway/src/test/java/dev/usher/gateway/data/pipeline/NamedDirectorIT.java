@@ -227,7 +227,12 @@ class NamedDirectorIT {
         var gateway = options.start();
         gateway.changeDirector(
                 "d",
-                one -> new Director(one.cluster(), SampleSettings.director(one.name(), host.toString(), 8081, one.services()), one.eligibility(), 0, false));
+                one -> new Director(
+                        one.cluster(),
+                        SampleSettings.director(one.name(), host.toString(), 8081, one.services()),
+                        one.eligibility(),
+                        0,
+                        false));
         return gateway;
     }
 

@@ -247,7 +247,15 @@ class ReauthorisationIT {
     }
 
     private static Cluster copyOf(Cluster cluster, boolean enabled, boolean tokensRequired, TokenDigestIndex tokens) {
-        return new Cluster(cluster.name(), enabled, cluster.directors(), cluster.allowList(), tokensRequired, tokens, cluster.policies(), Map.of());
+        return new Cluster(
+                cluster.name(),
+                enabled,
+                cluster.directors(),
+                cluster.allowList(),
+                tokensRequired,
+                tokens,
+                cluster.policies(),
+                Map.of());
     }
 
     private static UnaryOperator<ListenerPolicy> withTokenRequirement(TokenRequirement tokenRequirement) {

@@ -148,7 +148,15 @@ class TokenTrafficIT {
         var tokens = cluster.tokens().tokens().stream()
                 .filter(token -> !token.digest().equals(ONE))
                 .toList();
-        return new Cluster(cluster.name(), cluster.enabled(), cluster.directors(), cluster.allowList(), cluster.tokensRequired(), TokenDigestIndex.of(tokens), cluster.policies(), Map.of());
+        return new Cluster(
+                cluster.name(),
+                cluster.enabled(),
+                cluster.directors(),
+                cluster.allowList(),
+                cluster.tokensRequired(),
+                TokenDigestIndex.of(tokens),
+                cluster.policies(),
+                Map.of());
     }
 
     private static TokenDigest digest(String value) {

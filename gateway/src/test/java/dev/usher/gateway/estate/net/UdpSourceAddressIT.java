@@ -180,7 +180,13 @@ class UdpSourceAddressIT {
                 .listener("protocol: udp, address: '0.0.0.0:514', " + yaml);
         var gateway = in("gw", options::start);
         gateway.changeDirector(
-                "a", one -> new Director(one.cluster(), SampleSettings.director(one.name(), DIRECTOR, 8081, one.services()), one.eligibility(), 0, false));
+                "a",
+                one -> new Director(
+                        one.cluster(),
+                        SampleSettings.director(one.name(), DIRECTOR, 8081, one.services()),
+                        one.eligibility(),
+                        0,
+                        false));
         return gateway;
     }
 

@@ -83,7 +83,8 @@ class NewClusterDirectorCandidatesTest {
     }
 
     private static DirectorRow director(boolean delivered) {
-        return new DirectorRow(SampleSettings.director(FREE, "127.0.0.1", 0, Map.of()), ManagementMode.MANAGED, null, delivered, 1, 0);
+        return new DirectorRow(
+                SampleSettings.director(FREE, "127.0.0.1", 0, Map.of()), ManagementMode.MANAGED, null, delivered, 1, 0);
     }
 
     private static ClusterRow cluster() {

@@ -33,11 +33,24 @@ public final class SampleRows {
     private SampleRows() {}
 
     static DirectorRow director(String name) {
-        return new DirectorRow(SampleSettings.director(new DirectorName(name), "10.0.0.1", 8081, Map.of(new ServiceName("http"), 9000)), ManagementMode.MANAGED, null, false, 1, 1_000);
+        return new DirectorRow(
+                SampleSettings.director(
+                        new DirectorName(name), "10.0.0.1", 8081, Map.of(new ServiceName("http"), 9000)),
+                ManagementMode.MANAGED,
+                null,
+                false,
+                1,
+                1_000);
     }
 
     static DirectorRow withRevision(DirectorRow director, long revision) {
-        return new DirectorRow(director.settings(), director.type(), director.enabledBeforeClusterDisabled(), director.configurationDelivered(), revision, director.createdEpochMillis());
+        return new DirectorRow(
+                director.settings(),
+                director.type(),
+                director.enabledBeforeClusterDisabled(),
+                director.configurationDelivered(),
+                revision,
+                director.createdEpochMillis());
     }
 
     public static ClusterRow cluster(String name, String... directors) {
@@ -60,7 +73,8 @@ public final class SampleRows {
     }
 
     private static DirectorSettings clusterDirector(String director) {
-        return SampleSettings.director(new DirectorName(director), "10.0.0.1", 8081, Map.of(new ServiceName("http"), 9000));
+        return SampleSettings.director(
+                new DirectorName(director), "10.0.0.1", 8081, Map.of(new ServiceName("http"), 9000));
     }
 
     static TokenRow token(String id, String cluster, String name, int digest) {

@@ -123,6 +123,14 @@ class UdpLimitsIT extends UdpFixture {
     }
 
     private static Cluster allowingOnly(Cluster cluster, String source) {
-        return new Cluster(cluster.name(), true, cluster.directors(), SampleExchanges.sources(source), false, cluster.tokens(), cluster.policies(), cluster.services());
+        return new Cluster(
+                cluster.name(),
+                true,
+                cluster.directors(),
+                SampleExchanges.sources(source),
+                false,
+                cluster.tokens(),
+                cluster.policies(),
+                cluster.services());
     }
 }

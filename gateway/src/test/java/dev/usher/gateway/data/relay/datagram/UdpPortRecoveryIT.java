@@ -23,7 +23,12 @@ class UdpPortRecoveryIT extends UdpFixture {
             var services = Map.of(SampleClusters.HTTP, http.port(), new ServiceName("syslog"), port);
             gateway.changeDirector(
                     http,
-                    one -> new Director(one.cluster(), SampleSettings.director(one.name(), one.address(), 8081, services), one.eligibility(), 0, false));
+                    one -> new Director(
+                            one.cluster(),
+                            SampleSettings.director(one.name(), one.address(), 8081, services),
+                            one.eligibility(),
+                            0,
+                            false));
             await("the port is ejected", () -> {
                 device.send(gateway, "refused");
                 return !gateway.ejected().isEmpty();

@@ -153,7 +153,12 @@ class UdpRelayIT extends UdpFixture {
         try (var gateway = one("session: source").start()) {
             gateway.changeDirector(
                     "a",
-                    one -> new Director(one.cluster(), SampleSettings.director(one.name(), "localhost", 8081, one.services()), one.eligibility(), 0, false));
+                    one -> new Director(
+                            one.cluster(),
+                            SampleSettings.director(one.name(), "localhost", 8081, one.services()),
+                            one.eligibility(),
+                            0,
+                            false));
 
             device.send(gateway, "message");
 

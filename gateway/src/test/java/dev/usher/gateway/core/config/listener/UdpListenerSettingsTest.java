@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class UdpListenerSettingsReaderTest {
+class UdpListenerSettingsTest {
     private static final String TARGET = "target: {cluster: eu-west, service: syslog}";
 
     @Test
