@@ -25,8 +25,10 @@ gateway:
   device_accounts: 10000
   # Where it runs, for clusters with prefer_local_zone; or ${env:NAME} or ${file:path} with it. Default: none.
   zone: eu-west-1a
-  # How many refusals `usher explain` remembers, and as many other exchanges for each processor. 0..100000. Default: 1000.
+  # How many refusals `usher explain` remembers, and as many other exchanges for each event loop. 0..100000. Default: 1000.
   explain_history: 1000
+  # How many threads relay traffic. 1..256. Default: one for each processor.
+  # event_loops: 4
   # When the gateway is overloaded, and answers a part of what its heaviest sources send with 503 and Retry-After.
   load_shedding:
     # An event loop is this late three times in a row; 0s for never. 0s..10s. Default: 500ms.
@@ -354,7 +356,7 @@ listeners:
     # How Directors learn the Device's address: none, proxy_v2 (a header before each datagram), syslog_header (not for
     # flows) or transparent (needs CAP_NET_ADMIN, and sessions). With none, flow collectors mix exporters up. Default: none.
     source_address: transparent
-    # Asked of the kernel for each socket, of which there is one for each processor. Without CAP_NET_ADMIN it grants at
+    # Asked of the kernel for each socket, of which there is one for each event loop. Without CAP_NET_ADMIN it grants at
     # most net.core.rmem_max. 64KiB..512MiB. Default: 8MiB.
     receive_buffer: 8MiB
     # While datagrams arrive in quick succession, they are read at this interval, which saves most of the CPU time. At
@@ -374,7 +376,7 @@ listeners:
       sessions: 10000
       # Sessions of one address. 1..1000000. Default: 1000.
       sessions_per_source: 1000
-      # What may wait for Directors, for each processor; one session gets a quarter. 512KiB..1GiB. Default: 8MiB.
+      # What may wait for Directors, for each event loop; one session gets a quarter. 512KiB..1GiB. Default: 8MiB.
       queue_size: 8MiB
     # Timeouts.
     timeouts:

@@ -8,6 +8,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.internal.VertxInternal;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Creates the Vert.x instances of the data plane and of the management API. Each has its own event loops,
 /// so that API requests delay no data plane connection.
@@ -18,9 +19,9 @@ final class EventLoopFactory {
 
     private EventLoopFactory() {}
 
-    /// Creates one event loop for each processor.
-    static Vertx forDataPlane() {
-        return Vertx.vertx(options(Runtime.getRuntime().availableProcessors()));
+    /// @param eventLoops null for one for each processor
+    static Vertx forDataPlane(@Nullable Integer eventLoops) {
+        return Vertx.vertx(options(eventLoops == null ? Runtime.getRuntime().availableProcessors() : eventLoops));
     }
 
     static Vertx forManagementApi(ServerSockets sockets, List<HostAndPort> addresses) {

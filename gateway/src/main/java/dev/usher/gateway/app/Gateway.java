@@ -118,7 +118,8 @@ final class Gateway {
         }
         var holds = new DirectorHolds(clusterStates, storeComponents == null ? null : storeComponents.store(), ticker);
         var vertx = stoppedBy(
-                EventLoopFactory.forDataPlane(), loops -> loops.close().await());
+                EventLoopFactory.forDataPlane(configuration.gateway().eventLoops()),
+                loops -> loops.close().await());
         this.adminServer = stoppedBy(AdminServerLifecycle.of(configuration, sockets), AdminServerLifecycle::close);
         var accessLog = stoppedBy(AccessLog.open(configuration.log().accessLog()), AccessLog::close);
         this.controlChannel = stoppedBy(

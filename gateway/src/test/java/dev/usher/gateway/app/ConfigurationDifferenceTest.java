@@ -56,6 +56,7 @@ class ConfigurationDifferenceTest {
     @ParameterizedTest
     @CsvSource({
         "name: edge,                        name: other,          gateway: changed",
+        "name: edge,                        'name: edge, event_loops: 3', gateway: changed",
         "127.0.0.1:8480,                    127.0.0.1:8490,       admin.address: changed",
         "idle: 30m,                         idle: 31m,            admin.sessions: changed",
         "store: {},                         store: {url: 'sqlite:x.db'}, store: changed",

@@ -106,7 +106,8 @@ class GatewayConfigurationTest {
                         10_000,
                         "eu-west-1a",
                         LoadSheddingSettings.DEFAULT,
-                        1_000));
+                        1_000,
+                        null));
         assertThat(configuration.metricsAddress()).isEqualTo(new HostAndPort("127.0.0.1", 9464));
         assertThat(configuration.log().format()).isEqualTo(LogSettings.Format.TEXT);
         assertThat(configuration.log().accessLog()).isEqualTo(new AccessLogSettings(LogSettings.Format.JSON, null));

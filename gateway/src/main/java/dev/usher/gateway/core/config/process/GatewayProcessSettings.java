@@ -23,7 +23,8 @@ public record GatewayProcessSettings(
         int deviceAccounts,
         String zone,
         LoadSheddingSettings loadShedding,
-        int explainHistory) {
+        int explainHistory,
+        @Nullable Integer eventLoops) {
 
     public static final int DEVICE_ACCOUNTS_DEFAULT = 10_000;
     public static final int EXPLAIN_HISTORY_DEFAULT = 1_000;
@@ -54,7 +55,11 @@ public record GatewayProcessSettings(
                             + " send with 503 and `Retry-After`."),
             integer("explain_history", EXPLAIN_HISTORY_DEFAULT, 0, 100_000)
                     .doc("How many refusals `usher explain` remembers, and as many other exchanges for each event"
-                            + " loop."));
+                            + " loop."),
+            integer("event_loops", 1, 256)
+                    .defaultNote("one for each processor")
+                    .doc("How many threads relay traffic. A UDP listener keeps its number of sockets in a takeover,"
+                            + " so it uses additional event loops only after a restart."));
 
     public record Shutdown(Duration readyDelay, Duration drainTimeout) {
         static final Section<Shutdown> KEYS = Section.of(
