@@ -122,7 +122,7 @@ class ClusterMergerTest {
         directors.set(
                 0,
                 new DirectorRow(
-                        SampleSettings.director(first.name(), first.address(), first.port(), Map.of())
+                        DirectorSettings.of(first.name(), first.address(), first.port(), Map.of())
                                 .withEnabled(false),
                         first.type(),
                         null,
@@ -210,7 +210,7 @@ class ClusterMergerTest {
     private static StoreCopy stored(ClusterRow cluster, TokenRow token) {
         var directors = cluster.directors().stream()
                 .map(member -> new DirectorRow(
-                        SampleSettings.director(member.name(), member.address(), member.coordinationPort(), Map.of()),
+                        DirectorSettings.of(member.name(), member.address(), member.coordinationPort(), Map.of()),
                         ManagementMode.SELF_MANAGED,
                         null,
                         false,
@@ -243,7 +243,7 @@ class ClusterMergerTest {
                 false,
                 ClusterTls.OFF,
                 IntStream.rangeClosed(1, 3)
-                        .mapToObj(number -> SampleSettings.director(
+                        .mapToObj(number -> DirectorSettings.of(
                                 new DirectorName("d-" + number), "127.0.0.1", 9000 + 2 * number, Map.of()))
                         .toList(),
                 ClusterAccessSettings.OPEN,

@@ -1,11 +1,13 @@
 package dev.usher.gateway.testkit;
 
 import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.core.config.cluster.BalancingPolicy;
 import dev.usher.gateway.core.config.cluster.BalancingSettings;
-import dev.usher.gateway.core.config.cluster.ClusterPolicies.BalancingPolicy;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.config.cluster.HealthSettings;
 import dev.usher.gateway.core.config.cluster.RebalanceSettings;
 import dev.usher.gateway.core.config.cluster.RetrySettings;
+import dev.usher.gateway.core.config.cluster.SampleSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ServiceName;
@@ -37,7 +39,7 @@ public final class SampleClusters {
     public static Director director(String name, int port) {
         return new Director(
                 EU_WEST,
-                SampleSettings.director(new DirectorName(name), "127.0.0.1", 8081, Map.of(HTTP, port)),
+                DirectorSettings.of(new DirectorName(name), "127.0.0.1", 8081, Map.of(HTTP, port)),
                 Eligibility.ELIGIBLE,
                 0,
                 false);
@@ -137,8 +139,8 @@ public final class SampleClusters {
     public static Director placed(Director director, int weight, boolean inLocalZone) {
         return new Director(
                 director.cluster(),
-                SampleSettings.director(
-                        director.name(), director.address(), 8081, director.services(), Map.of("weight", weight)),
+                DirectorSettings.of(director.name(), director.address(), 8081, director.services())
+                        .withBalancing(weight, ""),
                 director.eligibility(),
                 director.drainUntilNanos(),
                 inLocalZone);

@@ -1,9 +1,10 @@
 package dev.usher.gateway.testkit;
 
 import dev.usher.foundation.address.HostAndPort;
-import dev.usher.gateway.core.config.cluster.ClusterPolicies;
+import dev.usher.gateway.core.config.cluster.BalancingPolicy;
 import dev.usher.gateway.core.config.cluster.HealthSettings;
 import dev.usher.gateway.core.config.cluster.RetrySettings;
+import dev.usher.gateway.core.config.cluster.SampleSettings;
 import dev.usher.gateway.core.config.listener.HttpListenerSettings;
 import dev.usher.gateway.core.config.listener.ListenerLimits;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
@@ -82,8 +83,7 @@ public final class SampleExchanges {
                 allowList,
                 tokensRequired,
                 tokens,
-                SampleSettings.policies(
-                        ClusterPolicies.BalancingPolicy.LEAST_REQUESTS, healthCheck, RetrySettings.DEFAULT),
+                SampleSettings.policies(BalancingPolicy.LEAST_REQUESTS, healthCheck, RetrySettings.DEFAULT),
                 Map.of());
     }
 

@@ -47,11 +47,7 @@ public record GatewayConfiguration(
     private static final Key<GatewayProcessSettings> GATEWAY = section("gateway", GatewayProcessSettings.KEYS)
             .needsRestart()
             .doc("Settings of the gateway process itself.");
-    private static final Key<List<ClusterSettings>> CLUSTERS = list(
-                    "clusters",
-                    text(""),
-                    (values, key) -> values.source()
-                            .list(key, each -> ClusterSettings.read(each, ConfigUniquenessChecker.of(values))))
+    private static final Key<List<ClusterSettings>> CLUSTERS = list("clusters", ClusterSettings.KEYS)
             .itemsNamedBy("name")
             .doc("Groups of Directors that get the traffic.");
     private static final Section<HostAndPort> METRICS =

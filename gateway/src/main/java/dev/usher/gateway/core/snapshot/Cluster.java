@@ -50,7 +50,7 @@ public record Cluster(
     }
 
     public RebalanceSettings rebalance() {
-        return policies.rebalance();
+        return balancing().rebalance();
     }
 
     public HealthSettings health() {

@@ -8,9 +8,11 @@ import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.control.cluster.ClusterFixtures;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.HoldReason;
-import dev.usher.gateway.core.config.cluster.ClusterPolicies;
+import dev.usher.gateway.core.config.cluster.BalancingPolicy;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.config.cluster.HealthSettings;
 import dev.usher.gateway.core.config.cluster.RetrySettings;
+import dev.usher.gateway.core.config.cluster.SampleSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.RouteMatch;
 import dev.usher.gateway.core.config.listener.RoutingRule;
@@ -176,7 +178,7 @@ class SnapshotPublisherTest {
         var directors = IntStream.rangeClosed(1, 3)
                 .mapToObj(number -> new Director(
                         CLUSTER,
-                        SampleSettings.director(director(number), "127.0.0.1", 8081, Map.of(HTTP, 9000 + number)),
+                        DirectorSettings.of(director(number), "127.0.0.1", 8081, Map.of(HTTP, 9000 + number)),
                         Eligibility.ELIGIBLE,
                         0,
                         false))
@@ -198,7 +200,7 @@ class SnapshotPublisherTest {
                 sources(),
                 true,
                 TokenDigestIndex.of(List.of(token)),
-                SampleSettings.policies(ClusterPolicies.BalancingPolicy.LEAST_REQUESTS, health, RetrySettings.DEFAULT),
+                SampleSettings.policies(BalancingPolicy.LEAST_REQUESTS, health, RetrySettings.DEFAULT),
                 Map.of());
         return new ConfigurationSnapshot(0, Map.of(LISTENER, listener), Map.of(CLUSTER, cluster), true);
     }

@@ -7,6 +7,7 @@ import dev.usher.gateway.core.config.cluster.ClusterAccessSettings;
 import dev.usher.gateway.core.config.cluster.ClusterPolicies;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.ClusterTls;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
@@ -155,7 +156,7 @@ class StoreCopyFileTest {
         return new StoreCopy(
                 List.of(
                         new DirectorRow(
-                                SampleSettings.director(director, "10.0.0.1", 8081, Map.of())
+                                DirectorSettings.of(director, "10.0.0.1", 8081, Map.of())
                                         .withEnabled(false),
                                 ManagementMode.MANAGED,
                                 true,
@@ -163,7 +164,7 @@ class StoreCopyFileTest {
                                 3,
                                 5),
                         new DirectorRow(
-                                SampleSettings.director(
+                                DirectorSettings.of(
                                         new DirectorName("d-2"), "", 0, Map.of(new ServiceName("http"), 80)),
                                 ManagementMode.SELF_MANAGED,
                                 null,
@@ -180,7 +181,7 @@ class StoreCopyFileTest {
                                 true,
                                 new ClusterTls(
                                         true, "chain", "ca", null, EncryptedSecret.of(new byte[] {1, 2, 3}), "former"),
-                                List.of(SampleSettings.director(
+                                List.of(DirectorSettings.of(
                                         director, "10.0.0.1", 8081, Map.of(new ServiceName("http"), 80))),
                                 new ClusterAccessSettings(
                                         new ClusterAccessSettings.Restriction(

@@ -8,6 +8,7 @@ import dev.usher.gateway.core.config.cluster.HealthSettings;
 import dev.usher.gateway.core.config.cluster.HealthSettings.CheckKind;
 import dev.usher.gateway.core.config.cluster.RebalanceSettings;
 import dev.usher.gateway.core.config.cluster.RetrySettings;
+import dev.usher.gateway.core.config.cluster.SampleSettings;
 import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.config.cluster.ServiceSettings.Protocol;
 import dev.usher.gateway.core.model.ServiceName;

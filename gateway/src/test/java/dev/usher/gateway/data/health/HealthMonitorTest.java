@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.foundation.probe.ProbeResult;
 import dev.usher.foundation.probe.ProbeTarget;
 import dev.usher.foundation.time.FakeTicker;
-import dev.usher.gateway.core.config.cluster.ClusterPolicies.BalancingPolicy;
+import dev.usher.gateway.core.config.cluster.BalancingPolicy;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.config.cluster.HealthSettings;
 import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.model.DirectorName;
@@ -206,7 +207,7 @@ class HealthMonitorTest {
     void aServiceWithoutHealthChecksReturnsWhenItsPortAcceptsConnections() {
         var director = new Director(
                 SampleClusters.EU_WEST,
-                SampleSettings.director(
+                DirectorSettings.of(
                         new DirectorName("director-1"),
                         "127.0.0.1",
                         8081,
@@ -234,7 +235,7 @@ class HealthMonitorTest {
         var push = new ServiceName("push");
         var director = new Director(
                 SampleClusters.EU_WEST,
-                SampleSettings.director(
+                DirectorSettings.of(
                         new DirectorName("director-1"), "127.0.0.1", 8081, Map.of(SampleClusters.HTTP, 1, push, 77)),
                 Director.Eligibility.ELIGIBLE,
                 0,

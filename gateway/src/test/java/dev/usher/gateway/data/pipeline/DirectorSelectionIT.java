@@ -3,7 +3,7 @@ package dev.usher.gateway.data.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.core.config.cluster.ClusterPolicies.BalancingPolicy;
+import dev.usher.gateway.core.config.cluster.BalancingPolicy;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.data.state.DirectorHealth;

@@ -11,6 +11,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings.TokenRequirement;
 import dev.usher.gateway.core.config.listener.RouteMatch;
 import dev.usher.gateway.core.config.listener.RoutingRule;
@@ -200,8 +201,7 @@ class LongLivedStreamsIT {
                     director,
                     one -> new Director(
                             one.cluster(),
-                            SampleSettings.director(
-                                    one.name(), one.address(), 8081, Map.of(new ServiceName("http"), 1)),
+                            DirectorSettings.of(one.name(), one.address(), 8081, Map.of(new ServiceName("http"), 1)),
                             one.eligibility(),
                             0,
                             false));

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.app.Usher;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.testkit.JavaProcess;
 import dev.usher.gateway.testkit.TestGateway;
@@ -183,7 +184,7 @@ class UdpSourceAddressIT {
                 "a",
                 one -> new Director(
                         one.cluster(),
-                        SampleSettings.director(one.name(), DIRECTOR, 8081, one.services()),
+                        DirectorSettings.of(one.name(), DIRECTOR, 8081, one.services()),
                         one.eligibility(),
                         0,
                         false));

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.relay.datagram;
 
 import static dev.usher.gateway.testkit.ConnectionFaults.await;
 
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.testkit.LocalPorts;
@@ -25,7 +26,7 @@ class UdpPortRecoveryIT extends UdpFixture {
                     http,
                     one -> new Director(
                             one.cluster(),
-                            SampleSettings.director(one.name(), one.address(), 8081, services),
+                            DirectorSettings.of(one.name(), one.address(), 8081, services),
                             one.eligibility(),
                             0,
                             false));

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.data.relay.device.ProxyHeaderWriter;
@@ -155,7 +156,7 @@ class UdpRelayIT extends UdpFixture {
                     "a",
                     one -> new Director(
                             one.cluster(),
-                            SampleSettings.director(one.name(), "localhost", 8081, one.services()),
+                            DirectorSettings.of(one.name(), "localhost", 8081, one.services()),
                             one.eligibility(),
                             0,
                             false));
