@@ -1,4 +1,4 @@
-# Reference of all settings of a gateway.
+# A large example of a gateway's file. docs/reference/gateway-config.md and usher schema list every key.
 #
 # Durations are written as 500ms, 30s, 5m, 1h or 2d, sizes as 512B, 32KiB, 64MiB or 2GiB. Paths are relative to this file's
 # folder. Settings with a default may be left out; with "Default: none" the feature is then off. Unknown keys are errors.

@@ -1,5 +1,5 @@
 # The smallest gateway: plain HTTP on this machine, and three Directors.
-# gateway.yaml explains every setting.
+# gateway.yaml explains the settings.
 version: 1
 
 listeners:

@@ -1,5 +1,5 @@
 # A gateway before OpenTelemetry Collectors that receive OTLP by gRPC (port 4317) and by HTTP (port 4318).
-# gateway.yaml explains every setting.
+# gateway.yaml explains the settings.
 #
 # The health checks need the Collector's extension health_check, which answers GET / at port 13133 with 200 once the
 # Collector is ready. The receivers need an address too, as they listen only on localhost by default. In each Collector's

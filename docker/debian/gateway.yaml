@@ -1,4 +1,4 @@
-# The gateway of this machine. /usr/share/doc/usher/examples/gateway.yaml explains every setting.
+# The gateway of this machine. /usr/share/doc/usher/examples/gateway.yaml explains the settings.
 #
 #   systemctl enable --now usher-gateway    starts it; `journalctl -u usher-gateway` has the first user's password
 #   systemctl reload usher-gateway          applies changes of this file

@@ -1,4 +1,4 @@
-# The sidecar of this machine's Director. /usr/share/doc/usher/examples/sidecar.yaml explains every setting.
+# The sidecar of this machine's Director. /usr/share/doc/usher/examples/sidecar.yaml explains the settings.
 #
 # /usr/share/doc/usher/systemd.md shows how to fill it in from what `usher create director` prints. The files that it
 # names must be readable by the group usher.

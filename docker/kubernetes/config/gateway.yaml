@@ -1,4 +1,4 @@
-# One file for all gateways. config/gateway.yaml at the top of the repository explains every key.
+# One file for all gateways. config/gateway.yaml at the top of the repository explains the keys.
 version: 1
 
 gateway:

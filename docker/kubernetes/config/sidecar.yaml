@@ -1,4 +1,4 @@
-# One file for all sidecars; the gateways send the rest. config/sidecar.yaml at the top of the repository explains every key.
+# One file for all sidecars; the gateways send the rest. config/sidecar.yaml at the top of the repository explains the keys.
 version: 1
 data_dir: /var/lib/usher/sidecar
 

@@ -96,6 +96,7 @@ public final class Usher implements Runnable, CommandEnvironment.Provider {
                 new QuickstartCommand(),
                 new StartupCacheTrainingCommand(Usher::main),
                 new ValidateCommand(),
+                new SchemaCommand(),
                 new CertificateCommand(),
                 new StoreExportCommand(),
                 new TokenCommand(),

@@ -4,95 +4,79 @@ import static dev.usher.gateway.reference.MarkdownPage.code;
 import static dev.usher.gateway.reference.MarkdownPage.codes;
 import static dev.usher.gateway.reference.MarkdownPage.link;
 
-import dev.usher.gateway.upgrade.surface.ConfigFormat;
-import dev.usher.gateway.upgrade.surface.ConfigKey;
-import java.util.LinkedHashMap;
+import dev.usher.foundation.setting.FileSchema;
+import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Section;
+import dev.usher.foundation.setting.SettingsWriter;
+import dev.usher.foundation.setting.Shape;
+import dev.usher.gateway.upgrade.surface.DeclaredKeys;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// The page of one configuration file: a table for each section, with what the reader accepts and the comments of the
-/// reference file.
-record ConfigPage(ConfigFormat format, PageNotes notes) {
-    /// Sentences of a comment that the other columns say, or that only point to another comment.
-    private static final Pattern REPEATED =
-            Pattern.compile("Required\\.|Default: \\S+\\.|As for HTTP.*|Required for this kind\\."
-                    + "|\\d+\\w*\\.\\.\\d+\\w*(, or unlimited)?\\.");
-
-    private static final Pattern SENTENCE_END = Pattern.compile("(?<=[^.]\\.) (?=\\S)");
+/// The page of one configuration file: a table for each section, from the declarations of its keys.
+record ConfigPage(Section<?> root, PageNotes notes) {
 
     String text() {
         var page = new MarkdownPage(notes);
-        format.keys().stream()
-                .collect(Collectors.groupingBy(ConfigKey::section, LinkedHashMap::new, Collectors.toList()))
-                .forEach((section, keys) -> {
-                    page.heading(section.contains(".") ? 3 : 2, section.isEmpty() ? "Top level" : code(section));
-                    page.paragraph(notes.optional("sections", section));
-                    page.table(
-                            List.of("Key", "Value", "Default", "Meaning"),
-                            keys.stream()
-                                    .map(key -> List.of(code(key.name()), value(key), defaultOf(key), meaning(key)))
-                                    .toList());
-                });
+        DeclaredKeys.bySection(root).forEach((section, keys) -> {
+            page.heading(section.contains(".") ? 3 : 2, section.isEmpty() ? "Top level" : code(section));
+            page.table(
+                    List.of("Key", "Value", "Default", "Meaning"),
+                    keys.stream()
+                            .map(key -> row(DeclaredKeys.path(section, key), key))
+                            .toList());
+        });
         return page.text();
     }
 
-    private String value(ConfigKey key) {
-        return switch (key.type()) {
-            case BOOLEAN -> "`true`, `false`";
-            case INTEGER -> "number, " + key.expected();
-            case DURATION -> "duration, " + key.range();
-            case SIZE -> "size, " + key.range();
-            case CHOICE -> codes(key.choices());
-            case TEXT -> plain(key.expected());
-            case LIST -> "list; each item: " + plain(key.expected());
-            case SECTION -> sections(key, "section");
-            case SECTION_LIST -> sections(key, "list");
+    private static List<String> row(String path, Key<?> key) {
+        var restart = key.is(Key.Trait.NEEDS_RESTART) ? " A change needs a new process." : "";
+        return List.of(code(key.name()), value(path, key.shape()), defaultOf(key), key.description() + restart);
+    }
+
+    private static String value(String path, Shape shape) {
+        return switch (shape) {
+            case Shape.Scalar scalar -> scalar(scalar);
+            case Shape.ListOf(Shape.Scalar item) -> "list; each item: " + scalar(item);
+            case Shape.ListOf _ -> links("list", path, shape);
+            case Shape.MapOf(var value) -> "for each name: " + value(path + ".<name>", value);
+            case Shape.Nested _, Shape.Flat _ -> links("section", path, shape);
         };
     }
 
-    private static String plain(String text) {
-        return MarkdownPage.sentence(text).replaceFirst("\\.$", "").replaceAll("\\$\\{[^}]*}", "`$0`");
+    private static String scalar(Shape.Scalar scalar) {
+        var range = scalar.allowed().stream().distinct().map(Object::toString).collect(Collectors.joining(".."));
+        return switch (scalar.kind()) {
+            case BOOLEAN -> "`true`, `false`";
+            case INTEGER -> "number, " + range;
+            case DURATION -> "duration, " + range;
+            case SIZE -> "size, " + range;
+            case CHOICE -> codes(scalar.allowed());
+            case TEXT ->
+                MarkdownPage.sentence(scalar.expected())
+                        .replaceFirst("\\.$", "")
+                        .replaceAll("\\$\\{[^}]*}", "`$0`");
+        };
     }
 
-    /// Links to the table of the section, or to that of each of its kinds.
-    private String sections(ConfigKey key, String word) {
-        var kind = Pattern.compile(Pattern.quote(key.path()) + "(?:\\[(\\w*)])?");
-        return format.keys().stream()
-                .map(ConfigKey::section)
-                .distinct()
-                .filter(section -> kind.matcher(section).matches())
-                .map(section -> link((word + " " + kind.matcher(section).replaceFirst("$1")).strip(), section))
+    /// Links to the table of the section, or to that of each of its variants.
+    private static String links(String word, String path, Shape shape) {
+        return DeclaredKeys.sectionsAt(path, shape).keySet().stream()
+                .map(section -> link((word + section.substring(path.length()).replaceAll("\\W", " ")).strip(), section))
                 .collect(Collectors.joining(", "));
     }
 
-    private String defaultOf(ConfigKey key) {
-        var found = switch (key.defaultValue()) {
-            case ConfigKey.REQUIRED -> "required";
-            case ConfigKey.NO_DEFAULT -> "–";
-            default -> code(key.defaultValue());
-        };
-        return note("defaults", key, found);
-    }
-
-    private String meaning(ConfigKey key) {
-        var comment = format.comments().ofAllKinds(key.path()).stream()
-                .map(text -> SENTENCE_END
-                        .splitAsStream(text)
-                        .filter(sentence -> !REPEATED.matcher(sentence).matches())
-                        .collect(Collectors.joining(" ")))
-                .filter(text -> !text.isEmpty())
-                .findFirst()
-                .orElse("");
-        var markdown = MarkdownPage.sentence(comment)
-                .replaceAll("(?<!`)\\$\\{[^}]*}", "`$0`")
-                .replaceAll("\\bdocs/([\\w/-]+\\.md(#[\\w-]+)?)", "[docs/$1](../$1)");
-        return note("keys", key, markdown);
-    }
-
-    /// A note is for one path, or with `[]` for the sections of all kinds.
-    private String note(String group, ConfigKey key, String fromCode) {
-        var own = notes.optional(group, key.path());
-        return own.isEmpty() ? notes.required(group, key.path().replaceAll("\\[\\w+]", "[]"), fromCode) : own;
+    private static String defaultOf(Key<?> key) {
+        if (!key.defaultNote().isEmpty()) {
+            return key.defaultNote();
+        }
+        if (FileSchema.isRequired(key)) {
+            return "required";
+        }
+        var value = SettingsWriter.defaultOf(key);
+        if (value != null) {
+            return code(value);
+        }
+        return key.shape() instanceof Shape.ListOf(Shape.Scalar _) ? "`[]`" : "–";
     }
 }

@@ -1,30 +1,33 @@
 package dev.usher.gateway.upgrade.surface;
 
+import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Section;
+import dev.usher.foundation.setting.SettingsWriter;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Finds the default of a key: the value with which the reader makes the same settings as without the key. It tries the
-/// values that the reference file mentions, so a default that the file does not mention counts as none. *Immutable.*
+/// values that the example file mentions, and the declared default. *Immutable.*
 final class ConfigDefaultFinder {
-    private static final Pattern DOCUMENTED = Pattern.compile("Default: ([\\w.:/]+)\\.$");
     private static final Pattern NUMBER = Pattern.compile("\\b\\d\\w*");
     private static final int REMOVAL_ROUNDS_MAX = 4;
 
     /// The numbers in the reference file, with their units.
     private final List<String> numbers;
 
-    private final ConfigComments comments;
+    private final Map<String, Key<?>> declarations;
 
-    ConfigDefaultFinder(String referenceText, ConfigComments comments) {
+    ConfigDefaultFinder(String referenceText, Section<?> root) {
         this.numbers = NUMBER.matcher(referenceText)
                 .results()
                 .map(MatchResult::group)
                 .distinct()
                 .toList();
-        this.comments = comments;
+        this.declarations = DeclaredKeys.byPath(root);
     }
 
     /// @param location where `example` has the key, or would have it
@@ -74,10 +77,9 @@ final class ConfigDefaultFinder {
     }
 
     private Stream<String> candidates(ConfigKey key, String exampleValue) {
-        var documented = comments.ofAllKinds(key.path()).stream()
-                .flatMap(comment -> DOCUMENTED.matcher(comment).results())
-                .map(found -> found.group(1))
-                .filter(text -> !text.equals(ConfigKey.NO_DEFAULT));
+        var declared = Stream.ofNullable(declarations.get(key.path()))
+                .flatMap(declaration -> Stream.ofNullable(SettingsWriter.defaultOf(declaration)))
+                .map(Object::toString);
         var others = switch (key.type()) {
             case BOOLEAN -> List.of("false", "true");
             case INTEGER -> mentioned("\\d{1,9}");
@@ -88,8 +90,7 @@ final class ConfigDefaultFinder {
             case LIST, SECTION, SECTION_LIST -> List.of("[]");
         };
         var example = Stream.of(exampleValue).filter(text -> text.matches("[\\w./-]+") && !text.equals("null"));
-        return Stream.concat(Stream.concat(documented, example), others.stream())
-                .distinct();
+        return Stream.concat(Stream.concat(example, others.stream()), declared).distinct();
     }
 
     private List<String> mentioned(String regex) {

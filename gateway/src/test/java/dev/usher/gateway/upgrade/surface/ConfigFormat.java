@@ -1,5 +1,6 @@
 package dev.usher.gateway.upgrade.surface;
 
+import dev.usher.foundation.setting.Section;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.ReferenceConfigFiles;
 import dev.usher.gateway.testkit.TestCertificates;
@@ -12,8 +13,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/// The keys that the reader of a configuration file accepts, and the comments of its reference file.
-public record ConfigFormat(List<ConfigKey> keys, ConfigComments comments) {
+/// The keys that the reader of a configuration file accepts.
+public record ConfigFormat(List<ConfigKey> keys) {
 
     /// @param folder gets the files that the examples name
     static ConfigFormat ofGateway(Path folder) throws IOException {
@@ -23,7 +24,7 @@ public record ConfigFormat(List<ConfigKey> keys, ConfigComments comments) {
                 ProjectFiles.parseYaml(text),
                 changed -> GatewayConfiguration.parse("gateway.yaml", changed, folder, _ -> null)
                         .value());
-        return find(text, Map.of("listeners", "protocol"), List.of(example));
+        return find(GatewayConfiguration.KEYS, text, Map.of("listeners", "protocol"), List.of(example));
     }
 
     static ConfigFormat ofSidecar(Path folder) throws IOException {
@@ -37,13 +38,17 @@ public record ConfigFormat(List<ConfigKey> keys, ConfigComments comments) {
                 })
                 .with("gateways", JsonArray.of(gateway));
         var releases = JsonObject.of("driver", "release_dir", "directory", "releases", "run", JsonArray.of("run"));
-        return find(text, Map.of("update", "driver"), List.of(example, example.with("update", releases)));
+        return find(
+                SidecarSettings.KEYS,
+                text,
+                Map.of("update", "driver"),
+                List.of(example, example.with("update", releases)));
     }
 
-    private static ConfigFormat find(String text, Map<String, String> kindKeys, List<ConfigExample> examples) {
-        var comments = new ConfigComments(text, kindKeys);
-        return new ConfigFormat(
-                new ConfigKeyFinder(kindKeys, new ConfigDefaultFinder(text, comments)).find(examples), comments);
+    private static ConfigFormat find(
+            Section<?> root, String text, Map<String, String> kindKeys, List<ConfigExample> examples) {
+
+        return new ConfigFormat(new ConfigKeyFinder(kindKeys, new ConfigDefaultFinder(text, root)).find(examples));
     }
 
     SurfaceList list() {
