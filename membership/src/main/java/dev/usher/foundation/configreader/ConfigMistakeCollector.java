@@ -6,8 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Collects mistakes, warnings and deferred checks while one configuration is read. *Confined to one
-/// thread.*
+/// Collects mistakes and warnings while one configuration is read. *Confined to one thread.*
 final class ConfigMistakeCollector {
 
     private static final Comparator<ConfigMistake> BY_POSITION =
@@ -20,7 +19,6 @@ final class ConfigMistakeCollector {
     private final List<ConfigMistake> mistakes = new ArrayList<>();
     private final Set<ConfigPosition> reportedPositions = new HashSet<>();
     private final List<ConfigMistake> warnings = new ArrayList<>();
-    private final List<Runnable> deferredChecks = new ArrayList<>();
 
     ConfigMistakeCollector(String file) {
         this.file = file;
@@ -36,21 +34,6 @@ final class ConfigMistakeCollector {
     void warn(ConfigPosition position, String problem) {
         if (warnings.size() < COUNT_MAX) {
             warnings.add(mistake(position, problem));
-        }
-    }
-
-    void deferCheck(Runnable check) {
-        deferredChecks.add(check);
-    }
-
-    /// Runs the deferred checks, once the whole configuration was read.
-    void runDeferredChecks() {
-        for (var check : deferredChecks) {
-            try {
-                check.run();
-            } catch (ValueOrReportedMistake.IncompleteRecordException _) {
-                // The check needs a value whose mistake is already in the list.
-            }
         }
     }
 

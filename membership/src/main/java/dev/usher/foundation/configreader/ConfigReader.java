@@ -127,9 +127,7 @@ public final class ConfigReader {
             ConfigMistakeCollector mistakes,
             SecretResolver secrets,
             Function<ConfigSection, T> reader) {
-        var value = new ConfigSection(root.getValue(), new ConfigPosition("", 1, 1), mistakes, secrets).readBy(reader);
-        mistakes.runDeferredChecks();
-        return value;
+        return new ConfigSection(root.getValue(), new ConfigPosition("", 1, 1), mistakes, secrets).readBy(reader);
     }
 
     private static MappingNode parse(Path file) {

@@ -3,7 +3,6 @@ package dev.usher.foundation.configreader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -21,19 +20,11 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
 
-/// Typed, validating access to the keys of one section of a configuration. *Confined to one thread.*
-///
-/// ```java
-/// static Timeouts read(ConfigSection section) {
-///     var idle = section.duration("idle", IDLE_DEFAULT, IDLE_MIN, IDLE_MAX);
-///     var target = section.section("target", Target::read);
-///     section.rejectUnknownKeys();
-///     return new Timeouts(idle, target.get());
-/// }
-/// ```
+/// Access to the keys of one section of a configuration, for the declarations of `foundation.setting` and for their
+/// checks. *Confined to one thread.*
 ///
 /// A mistake does not stop the reading, so that all are reported at once: it is added to the list, and the
-/// key gives its default, or a [ValueOrReportedMistake] without a value. A reader calls [#rejectUnknownKeys] after
+/// key gives null, or a [ValueOrReportedMistake] without a value. A reader calls [#rejectUnknownKeys] after
 /// reading the last key and before the first [ValueOrReportedMistake#get]. A key without a value counts as absent.
 public final class ConfigSection {
 
@@ -109,56 +100,13 @@ public final class ConfigSection {
         return entries.containsKey(key);
     }
 
-    public boolean bool(String key, boolean fallback) {
-        return value(key, "true or false", ScalarParser::parseBoolean, fallback);
-    }
-
-    public int integer(String key, int fallback, int min, int max) {
-        return value(key, ConfigMistakeWording.range(min, max), integerParser(key, min, max), fallback);
-    }
-
-    public ValueOrReportedMistake<Integer> integer(String key, int min, int max) {
-        return value(key, ConfigMistakeWording.range(min, max), integerParser(key, min, max));
-    }
-
     public @Nullable Integer optionalInteger(String key, int min, int max) {
-        return optional(key, ConfigMistakeWording.range(min, max), integerParser(key, min, max));
-    }
-
-    private Function<String, Integer> integerParser(String key, int min, int max) {
-        return text -> {
+        return optional(key, ConfigMistakeWording.range(min, max), text -> {
             if (secrets.origin() == SecretResolver.Origin.FILE && TypedText.differsInOctal(text)) {
                 addWarning(key, "has a leading zero, but is read as a decimal number and not as an octal one");
             }
             return ScalarParser.requireInRange(TypedText.parseInteger(text), min, max);
-        };
-    }
-
-    public Duration duration(String key, Duration fallback, Duration min, Duration max) {
-        return value(
-                key,
-                DurationAndSizeFormat.format(min) + ".." + DurationAndSizeFormat.format(max)
-                        + ", with unit ms, s, m, h or d",
-                text -> ScalarParser.requireInRange(DurationAndSizeFormat.parseDuration(text), min, max),
-                fallback);
-    }
-
-    /// A size, in bytes.
-    public long size(String key, long fallback, long min, long max) {
-        return value(
-                key,
-                DurationAndSizeFormat.format(min) + ".." + DurationAndSizeFormat.format(max)
-                        + ", with unit B, KiB, MiB or GiB",
-                text -> ScalarParser.requireInRange(DurationAndSizeFormat.parseSize(text), min, max),
-                fallback);
-    }
-
-    public String string(String key, String fallback) {
-        return value(key, "text that is not blank", ScalarParser::requireNotBlank, fallback);
-    }
-
-    public ValueOrReportedMistake<String> string(String key) {
-        return value(key, "text that is not blank", ScalarParser::requireNotBlank);
+        });
     }
 
     /// A value that `parser` makes from its text, which has its references replaced and no spaces around it.
@@ -167,11 +115,6 @@ public final class ConfigSection {
     /// @param parser throws IllegalArgumentException if the text is invalid
     public <T> ValueOrReportedMistake<T> value(String key, String expected, Function<String, T> parser) {
         return required(key, expected, optional(key, expected, parser));
-    }
-
-    public <T> T value(String key, String expected, Function<String, T> parser, T fallback) {
-        var value = optional(key, expected, parser);
-        return value == null ? fallback : value;
     }
 
     /// Null if the value is absent or invalid.
@@ -196,38 +139,7 @@ public final class ConfigSection {
         return value(key, expected, ScalarParser.reporting(parser, _ -> "(not shown) (expected: " + expected + ")"));
     }
 
-    /// One constant of an enum, in any case.
-    ///
-    /// @param unsupported planned values, which cause a mistake of their own
-    public <E extends Enum<E>> E choice(String key, E fallback, String... unsupported) {
-        var chosen = optionalChoice(key, fallback.getDeclaringClass(), unsupported);
-        return chosen == null ? fallback : chosen;
-    }
-
-    public <E extends Enum<E>> ValueOrReportedMistake<E> choice(String key, Class<E> type, String... unsupported) {
-        return value(
-                key,
-                ConfigMistakeWording.choices(List.of(type.getEnumConstants())),
-                ScalarParser.constant(List.of(type.getEnumConstants()), unsupported));
-    }
-
-    public <E extends Enum<E>> @Nullable E optionalChoice(String key, Class<E> type, String... unsupported) {
-        return optional(
-                key,
-                ConfigMistakeWording.choices(List.of(type.getEnumConstants())),
-                ScalarParser.constant(List.of(type.getEnumConstants()), unsupported));
-    }
-
-    /// Wraps a value that the reader made itself; null if it added a mistake instead.
-    public <T> ValueOrReportedMistake<T> asRequired(@Nullable T value) {
-        return new ValueOrReportedMistake<>(value);
-    }
-
     /// A secret, written as `${file:path}`, `${env:NAME}` or the secret itself.
-    public ValueOrReportedMistake<SecretText> secret(String key) {
-        return required(key, SECRET_EXPECTED, optionalSecret(key));
-    }
-
     public @Nullable SecretText optionalSecret(String key) {
         return verbatim(key, SECRET_EXPECTED, secrets::resolve);
     }
@@ -248,11 +160,7 @@ public final class ConfigSection {
         return hasValue(key) ? redactedValue(key, SECRET_EXPECTED, parser).orNull() : null;
     }
 
-    /// Certificates or a private key in PEM, written like a [#secret].
-    public ValueOrReportedMistake<SecretText> pem(String key) {
-        return required(key, SECRET_EXPECTED, optionalPem(key));
-    }
-
+    /// Certificates or a private key in PEM, written like a secret.
     public @Nullable SecretText optionalPem(String key) {
         return verbatim(key, SECRET_EXPECTED, secrets::resolvePem);
     }
@@ -265,8 +173,8 @@ public final class ConfigSection {
     }
 
     /// A readable file; relative paths start at the configuration file's folder.
-    public ValueOrReportedMistake<Path> file(String key) {
-        return value(key, "a readable file", text -> {
+    public @Nullable Path file(String key) {
+        return optional(key, "a readable file", text -> {
             var file = resolvePath(text);
             if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
                 throw new IllegalArgumentException("not readable");
@@ -276,18 +184,7 @@ public final class ConfigSection {
     }
 
     /// A path that need not exist; relative ones start at the configuration file's folder.
-    public ValueOrReportedMistake<Path> path(String key) {
-        rejectBareTilde(key);
-        return value(key, "a path", this::resolvePath);
-    }
-
-    public Path path(String key, String fallback) {
-        rejectBareTilde(key);
-        return value(key, "a path", this::resolvePath, resolvePath(fallback));
-    }
-
-    /// Adds a mistake if the value is `~`, which looks like the home folder.
-    public void rejectBareTilde(String key) {
+    public @Nullable Path optionalPath(String key) {
         var entry = entries.get(key);
         if (entry != null
                 && entry.getValueNode() instanceof ScalarNode value
@@ -295,6 +192,7 @@ public final class ConfigSection {
                 && value.getValue().equals("~")) {
             addMistake(key, "~ means no value in YAML (expected: a path, such as ~/ for the home folder)");
         }
+        return optional(key, "a path", this::resolvePath);
     }
 
     /// Throws IllegalArgumentException if `text` is no path.
@@ -309,11 +207,6 @@ public final class ConfigSection {
                 node == null
                         ? new ConfigSection(List.of(), valuePosition(key), mistakes, secrets).readBy(reader)
                         : child(node, valuePosition(key), reader));
-    }
-
-    /// A section; null if it is absent, or if a required value in it is missing or invalid.
-    public <T> @Nullable T optionalSection(String key, Function<ConfigSection, T> reader) {
-        return hasValue(key) ? section(key, reader).orNull() : null;
     }
 
     /// A list of sections; empty if absent. Items with mistakes are left out.
@@ -383,11 +276,6 @@ public final class ConfigSection {
     /// Adds a warning about a value that is valid but dangerous.
     public void addWarning(String key, String problem) {
         mistakes.warn(valuePosition(key), problem);
-    }
-
-    /// Runs `check` after the whole document was read; it may call [#addMistake] and [#addWarning].
-    public void deferCheck(Runnable check) {
-        mistakes.deferCheck(check);
     }
 
     /// Adds a mistake for each key that was not read. Every reader calls it once, after the last key.
@@ -461,7 +349,7 @@ public final class ConfigSection {
     }
 
     /// Wraps what was read from an optional key, and adds a mistake if the key is absent.
-    public <T> ValueOrReportedMistake<T> required(String key, String expected, @Nullable T value) {
+    private <T> ValueOrReportedMistake<T> required(String key, String expected, @Nullable T value) {
         if (!hasValue(key)) {
             addMistake(key, "missing (expected: " + expected + ")");
         }

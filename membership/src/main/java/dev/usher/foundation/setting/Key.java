@@ -29,7 +29,6 @@ public final class Key<T> {
         SECRET,
         REMOVABLE,
         NEEDS_RESTART,
-        ALWAYS_WRITTEN,
         MERGED
     }
 
@@ -113,11 +112,6 @@ public final class Key<T> {
     /// A reload cannot change this key, nor any below it.
     public Key<T> needsRestart() {
         return with(Trait.NEEDS_RESTART);
-    }
-
-    /// Is written even where defaults are left out.
-    public Key<T> alwaysWritten() {
-        return with(Trait.ALWAYS_WRITTEN);
     }
 
     /// Over a base value, this section keeps the keys that are not given. Otherwise it is replaced as a whole.

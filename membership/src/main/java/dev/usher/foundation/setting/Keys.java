@@ -18,8 +18,6 @@ import org.jspecify.annotations.Nullable;
 /// Makes the [Key] for each type of value. Defaults and limits of durations and sizes are written as in a file.
 public final class Keys {
 
-    private static final String PATH_EXPECTED = "a path";
-
     private Keys() {}
 
     public static Key<Boolean> bool(String name, boolean fallback) {
@@ -114,17 +112,12 @@ public final class Keys {
     /// A readable file; relative paths start at the configuration file's folder.
     public static Key<Path> file(String name) {
         return new Key<>(
-                name,
-                text("a readable file"),
-                (values, key) -> values.has(key) ? values.source().file(key).orNull() : null);
+                name, text("a readable file"), (values, key) -> values.source().file(key));
     }
 
     /// A path that need not exist; relative ones start at the configuration file's folder.
     public static Key<Path> path(String name) {
-        return new Key<>(name, text(PATH_EXPECTED), (values, key) -> {
-            values.source().rejectBareTilde(key);
-            return values.source().optional(key, PATH_EXPECTED, values.source()::resolvePath);
-        });
+        return new Key<>(name, text("a path"), (values, key) -> values.source().optionalPath(key));
     }
 
     public static Key<Path> path(String name, String fallback) {

@@ -64,7 +64,7 @@ public record SettingsWriter(boolean defaults, boolean nulls, boolean secrets) {
                             && !key.is(Key.Trait.REQUIRED)
                             && Map.of().equals(written)
                     : Objects.equals(entry.value(), key.defaultValue());
-            boolean wanted = written == null ? nulls : defaults || !isDefault || key.is(Key.Trait.ALWAYS_WRITTEN);
+            boolean wanted = written == null ? nulls : defaults || !isDefault;
             if (wanted && (secrets || !key.is(Key.Trait.SECRET))) {
                 all.put(name, written);
             }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.usher.foundation.setting.Keys;
+import dev.usher.foundation.setting.Section;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,21 +29,17 @@ class ConfigReaderTest {
     }
 
     private record Route(String host, int port) {
-        static Route read(ConfigSection section) {
-            var host = section.value("host", "a host name", ConfigReaderTest::host);
-            var port = section.integer("port", 1, 65_535);
-            section.rejectUnknownKeys();
-            return new Route(host.get(), port.get());
-        }
+        static final Section<Route> KEYS = Section.of(
+                Route.class,
+                Keys.value("host", "a host name", ConfigReaderTest::host).required(),
+                Keys.integer("port", 1, 65_535).required());
     }
 
     private record Limits(int connections, long headerSize) {
-        static Limits read(ConfigSection section) {
-            var connections = section.integer("connections", 100, 1, 1_000);
-            var headerSize = section.size("header_size", 32 << 10, 1 << 10, 1 << 20);
-            section.rejectUnknownKeys();
-            return new Limits(connections, headerSize);
-        }
+        static final Section<Limits> KEYS = Section.of(
+                Limits.class,
+                Keys.integer("connections", 100, 1, 1_000),
+                Keys.size("header_size", "32KiB", "1KiB", "1MiB"));
     }
 
     private record SampleConfig(
@@ -55,17 +53,18 @@ class ConfigReaderTest {
             @Nullable Instant expires) {
 
         static SampleConfig read(ConfigSection section) {
-            var name = section.string("name");
-            var open = section.bool("open", true);
-            var idle = section.duration("idle", Duration.ofMinutes(5), Duration.ofSeconds(1), Duration.ofHours(1));
-            var colour = section.choice("colour", Colour.RED, "green");
-            var limits = section.section("limits", Limits::read);
-            var routes = section.list("routes", Route::read);
-            var hosts = section.values("hosts", "host names", ConfigReaderTest::host);
-            var expires = section.optional("expires", "an instant", DurationAndSizeFormat::parseInstant);
             section.rejectUnsupported("roof");
-            section.rejectUnknownKeys();
-            return new SampleConfig(name.get(), open, idle, colour, limits.get(), routes, hosts, expires);
+            return Section.of(
+                            SampleConfig.class,
+                            Keys.string("name").required(),
+                            Keys.bool("open", true),
+                            Keys.duration("idle", "5m", "1s", "1h"),
+                            Keys.choice("colour", Colour.RED, "green"),
+                            Keys.section("limits", Limits.KEYS),
+                            Keys.list("routes", Route.KEYS),
+                            Keys.values("hosts", "host names", ConfigReaderTest::host),
+                            Keys.value("expires", "an instant", DurationAndSizeFormat::parseInstant))
+                    .read(section);
         }
     }
 
@@ -261,14 +260,12 @@ class ConfigReaderTest {
     }
 
     @Test
-    void runsDeferredChecksAfterReading() {
-        Function<ConfigSection, String> reader = section -> {
-            section.deferCheck(() -> section.addMistake("name", "home (expected: away)"));
-            section.addWarning("name", "a dull name");
-            var name = section.string("name");
-            section.rejectUnknownKeys();
-            return name.get();
-        };
+    void aCheckReportsItsMistakeAtTheValue() {
+        Function<ConfigSection, String> reader =
+                Section.around(Keys.string("name")).check((name, values) -> {
+                    values.mistake("name", name + " (expected: away)");
+                    values.warning("name", "a dull name");
+                })::read;
 
         assertThatThrownBy(() -> ConfigReader.parseYaml("a.yaml", "name: home", folder, name -> null, reader))
                 .hasMessage("1. a.yaml:1:7: name: home (expected: away)");
@@ -277,10 +274,8 @@ class ConfigReaderTest {
     @Test
     void returnsWarnings() {
         Function<ConfigSection, String> reader = section -> {
-            var name = section.string("name");
             section.addWarning("name", "a dull name");
-            section.rejectUnknownKeys();
-            return name.get();
+            return Section.around(Keys.string("name")).read(section);
         };
 
         var loaded = ConfigReader.parseYaml("a.yaml", "name: home", folder, name -> null, reader);
@@ -296,11 +291,8 @@ class ConfigReaderTest {
     }
 
     private SecretText secret(String text, Map<String, String> environment) {
-        Function<ConfigSection, SecretText> reader = section -> {
-            var key = section.secret("key");
-            section.rejectUnknownKeys();
-            return key.get();
-        };
+        Function<ConfigSection, SecretText> reader =
+                Section.around(Keys.secret("key").required())::read;
         return ConfigReader.parseYaml("a.yaml", "key: " + text, folder, environment::get, reader)
                 .value();
     }

@@ -2,6 +2,8 @@ package dev.usher.foundation.configreader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.setting.Keys;
+import dev.usher.foundation.setting.Section;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -12,13 +14,14 @@ class JsonNodeParserTest {
 
     private record Room(String name, int seats, boolean open, Duration rest, List<String> guests) {
         static Room read(ConfigSection section) {
-            var name = section.string("name", "none");
-            var seats = section.integer("seats", 1, 1, 9);
-            var open = section.bool("open", false);
-            var rest = section.duration("rest", Duration.ZERO, Duration.ZERO, Duration.ofHours(1));
-            var guests = section.values("guests", "names", text -> text);
-            section.rejectUnknownKeys();
-            return new Room(name, seats, open, rest, guests);
+            return Section.of(
+                            Room.class,
+                            Keys.string("name").orElse("none"),
+                            Keys.integer("seats", 1, 1, 9),
+                            Keys.bool("open", false),
+                            Keys.duration("rest", "0s", "0s", "1h"),
+                            Keys.values("guests", "names", text -> text))
+                    .read(section);
         }
     }
 

@@ -2,6 +2,9 @@ package dev.usher.gateway.control.api;
 
 import dev.usher.foundation.configreader.ConfigReader;
 import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.foundation.configreader.DurationAndSizeFormat;
+import dev.usher.foundation.setting.Keys;
+import dev.usher.foundation.setting.Section;
 import dev.usher.gateway.control.api.ApiResponse.BodyError;
 import dev.usher.gateway.control.api.ApiResponse.Problem;
 import dev.usher.gateway.control.change.RuleViolationCollector;
@@ -51,9 +54,8 @@ record DrainRequestBody(Duration timeout, boolean force) {
     }
 
     private static DrainRequestBody read(ConfigSection section) {
-        var timeout = section.duration("timeout", TIMEOUT_DEFAULT, Duration.ZERO, TIMEOUT_MAX);
-        var force = section.bool("force", false);
-        section.rejectUnknownKeys();
-        return new DrainRequestBody(timeout, force);
+        var timeout = Keys.duration("timeout", "0s", DurationAndSizeFormat.format(TIMEOUT_MAX));
+        return Section.of(DrainRequestBody.class, timeout.orElse(TIMEOUT_DEFAULT), Keys.bool("force", false))
+                .read(section);
     }
 }

@@ -5,6 +5,7 @@ import dev.usher.foundation.setting.Section;
 import dev.usher.foundation.setting.SettingsWriter;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -78,8 +79,10 @@ final class ConfigDefaultFinder {
 
     private Stream<String> candidates(ConfigKey key, String exampleValue) {
         var declared = Stream.ofNullable(declarations.get(key.path()))
-                .flatMap(declaration -> Stream.ofNullable(SettingsWriter.defaultOf(declaration)))
-                .map(Object::toString);
+                .flatMap(declaration -> Stream.of(SettingsWriter.defaultOf(declaration), declaration.defaultNote()))
+                .filter(Objects::nonNull)
+                .map(value -> value.toString().replaceFirst("^`(.*)`$", "$1"))
+                .filter(text -> text.matches("[\\w.:/-]+"));
         var others = switch (key.type()) {
             case BOOLEAN -> List.of("false", "true");
             case INTEGER -> mentioned("\\d{1,9}");
