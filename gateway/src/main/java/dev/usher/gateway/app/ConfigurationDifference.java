@@ -63,7 +63,7 @@ record ConfigurationDifference(List<String> restartRequired, List<String> reload
     private static String describeInItem(Difference difference) {
         var path = difference.path();
         if (path.size() == 2) {
-            return difference.before() == null ? "new" : difference.after() == null ? "removed" : "changed";
+            return difference.old() == null ? "new" : difference.current() == null ? "removed" : "changed";
         }
         var inner = String.join(".", path.subList(2, Math.min(4, path.size())));
         if (NAMED_IN_FULL.contains(inner)) {

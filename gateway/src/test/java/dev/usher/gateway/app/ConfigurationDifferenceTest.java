@@ -75,6 +75,7 @@ class ConfigurationDifferenceTest {
         "not_required,                      as_cluster,           listener agents (token)",
         "{cluster: one,                     {cluster: two,        listener agents (routes)",
         "127.0.0.1:8081,                    127.0.0.1:8082,       listener others (address)",
+        "name: others,                      'name: others, protocol: tcp', listener others (protocol)",
         "connections: 7,                    connections: 8,       listener others (limits)",
         "limits: {connections: 7},          'limits: {connections: 7}, timeouts: {idle: 1s}', listener others (timeouts for new connections)",
         "192.0.2.1,                         192.0.2.2,            cluster two (access)",
@@ -95,6 +96,13 @@ class ConfigurationDifferenceTest {
         assertThat(difference.restartRequired()).isEmpty();
         assertThat(difference.reloadable())
                 .containsExactly("listener others (routes)", "cluster three (new)", "cluster two (removed)");
+    }
+
+    @Test
+    void findsAnotherOrderOfDirectors() {
+        var difference = difference(TEXT.replaceFirst("(.*b-1.*\n)(.*b-2.*\n)", "$2$1"));
+
+        assertThat(difference.reloadable()).containsExactly("cluster two (directors)");
     }
 
     @Test

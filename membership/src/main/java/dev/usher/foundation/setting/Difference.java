@@ -14,12 +14,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param path the keys from the top; an item of a list with [Key#itemsNamedBy] has its name there
 /// @param keys the declaration for each part of the path
-/// @param before as [SettingsWriter#IN_FORCE] writes it; null if it is absent or secret, and so is `after`
+/// @param old null if the key was absent
+/// @param current null if it is absent now
 public record Difference(
         List<String> path,
         List<Key<?>> keys,
-        @Nullable Object before,
-        @Nullable Object after) {
+        @Nullable Side old,
+        @Nullable Side current) {
 
     /// The innermost keys that differ. A section that only one side has is one difference, and so is a list
     /// whose items have no names.
@@ -32,12 +33,30 @@ public record Difference(
         return String.join(".", path);
     }
 
+    /// As [SettingsWriter#IN_FORCE] writes it; null if it is absent or secret, and so is [#after].
+    public @Nullable Object before() {
+        return shown(old);
+    }
+
+    public @Nullable Object after() {
+        return shown(current);
+    }
+
     public boolean secret() {
         return any(keys, Key.Trait.SECRET);
     }
 
     public boolean reloadable() {
         return !any(keys, Key.Trait.NEEDS_RESTART);
+    }
+
+    @Override
+    public String toString() {
+        return key() + ": " + before() + " to " + after();
+    }
+
+    private @Nullable Object shown(@Nullable Side side) {
+        return side == null || secret() ? null : SettingsWriter.IN_FORCE.write(side.shape, side.value);
     }
 
     private static boolean any(List<Key<?>> keys, Key.Trait trait) {
@@ -87,17 +106,12 @@ public record Difference(
         }
 
         private List<Difference> whole(@Nullable Side before, @Nullable Side after) {
-            return List.of(new Difference(path, keys, shown(before), shown(after)));
-        }
-
-        private @Nullable Object shown(@Nullable Side side) {
-            return side == null || any(keys, Key.Trait.SECRET)
-                    ? null
-                    : SettingsWriter.IN_FORCE.write(side.shape, side.value);
+            return List.of(new Difference(path, keys, before, after));
         }
     }
 
-    private record Side(Shape shape, Object value) {
+    /// A value that is written only on demand, as it may be a list of 100,000 tokens.
+    public record Side(Shape shape, Object value) {
 
         static @Nullable Side of(Section.@Nullable Entry entry) {
             var value = entry == null ? null : entry.key().shaped(entry.value());

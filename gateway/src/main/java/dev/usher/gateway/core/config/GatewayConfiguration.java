@@ -59,11 +59,11 @@ public record GatewayConfiguration(
                     optionalSection("store", StoreSettings.KEYS)
                             .readBy((root, key) -> readStore(root.source(), key))
                             .needsRestart()
-                            .doc(
-                                    "Database for what is created through the API (Directors, clusters, tokens), the activity"
-                                            + " log, the certificate authorities, and the enrolments and epoch of sidecars. `store:`"
-                                            + " with nothing below it is the SQLite file data/usher.db. Without the key there is no"
-                                            + " database, and the gateway serves only the clusters of this file."),
+                            .doc("Database for what is created through the API (Directors, clusters, tokens), the"
+                                    + " activity log, the certificate authorities, and the enrolments and epoch of"
+                                    + " sidecars. `store:` with nothing below it is the SQLite file data/usher.db."
+                                    + " Without the key there is no database, and the gateway serves only the"
+                                    + " clusters of this file."),
                     integer("version", VERSION, VERSION).required().doc("The version of this file format."),
                     GATEWAY,
                     section("admin", AdminSettings.KEYS)
@@ -79,9 +79,8 @@ public record GatewayConfiguration(
                     section("log", LogSettings.KEYS).needsRestart().doc("The process log and the access log."),
                     optionalSection("tracing", TracingSettings.KEYS)
                             .needsRestart()
-                            .doc(
-                                    "A span for each authorised HTTP request, sent by OTLP over HTTP. Without it, traceparent"
-                                            + " is passed on unchanged."),
+                            .doc("A span for each authorised HTTP request, sent by OTLP over HTTP. Without it,"
+                                    + " traceparent is passed on unchanged."),
                     list("listeners", ListenerSettings.KEYS.check(CrossSectionChecks::addListener))
                             .required("at least one listener")
                             .itemsNamedBy("name")

@@ -1,5 +1,5 @@
-/// The gateway's configuration file: one record for each YAML section, with its defaults and checks. API
-/// request bodies use the same readers.
+/// The gateway's configuration file as a whole, and the checks across its sections. The sections are declared in
+/// `process`, `listener` and `cluster`, which do not know each other.
 ///
 /// Read by `app`, which starts the gateway with it, and by `control.publish`, which makes the first
 /// snapshot of it.

@@ -55,11 +55,7 @@ public record AccessTokenSettings(
     static final Section<AccessTokenSettings> KEYS = Section.of(
                     AccessTokenSettings.class,
                     uniqueInCluster(NAME),
-                    uniqueInCluster(new Key<>(
-                                    "digest",
-                                    Keys.text(SettingSyntax.DIGEST_EXPECTED),
-                                    AccessTokenSettings::readDigest))
-                            .doc("SHA-256 of the whole token."),
+                    uniqueInCluster(SettingSyntax.DIGEST),
                     EXPIRES,
                     SOURCES,
                     LISTENERS
@@ -79,12 +75,6 @@ public record AccessTokenSettings(
             var scope = "token " + key.name() + " in " + path.substring(0, path.lastIndexOf('.'));
             values.context(ConfigUniquenessChecker.class).checkUnique(values.source(), key.name(), scope, value);
         });
-    }
-
-    private static @Nullable TokenDigest readDigest(Values values, String key) {
-        return values.source()
-                .redactedValue(key, SettingSyntax.DIGEST_EXPECTED, SettingSyntax::parseDigest)
-                .orNull();
     }
 
     /// The key must be there, but without a value it means `unlimited`.

@@ -1,9 +1,9 @@
 package dev.usher.gateway.core.config.cluster;
 
+import dev.usher.foundation.configreader.ConfigMistakeWording;
 import dev.usher.foundation.setting.Keys;
 import dev.usher.foundation.setting.Section;
 import dev.usher.foundation.setting.Values;
-import dev.usher.gateway.core.config.shared.SettingSyntax;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
@@ -98,7 +98,7 @@ public record BalancingSettings(
         /// As in the configuration file.
         @Override
         public String toString() {
-            return kind == Kind.HEADER ? "header:" + header : SettingSyntax.lowerCaseName(kind);
+            return kind == Kind.HEADER ? "header:" + header : ConfigMistakeWording.lowerCaseName(kind);
         }
     }
 

@@ -25,8 +25,7 @@ final class ClusterKeys {
     }
 
     static Key<List<IpRange>> sources() {
-        var item = Keys.text(IpRangeListReader.EXPECTED, IpRange::text);
-        return Keys.list("sources", item, (values, key) -> IpRangeListReader.read(values.source(), key));
+        return IpRangeListReader.key("sources");
     }
 
     /// A text that its record holds as empty if there is none.

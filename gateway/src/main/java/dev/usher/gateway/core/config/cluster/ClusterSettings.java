@@ -79,7 +79,6 @@ public record ClusterSettings(
             Keys.list("directors", DIRECTOR_IN_FILE)
                     .check((_, values) -> checkCount(values))
                     .required()
-                    .itemsNamedBy("name")
                     .doc("The Directors of the cluster, an odd number from 3 to 15."),
             Keys.section("access", ClusterAccessSettings.KEYS).doc("Who may use this cluster."),
             Keys.flat("policies", ClusterPolicies.KEYS));

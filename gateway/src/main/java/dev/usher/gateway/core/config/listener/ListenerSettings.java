@@ -69,9 +69,9 @@ public record ListenerSettings(
     public static final Section<ListenerSettings> KEYS = Section.selectedBy(
                     ListenerSettings.class,
                     choice("protocol", ListenerProtocol.Name.HTTP)
-                            .doc("What the listener accepts. `http` covers HTTP/1.1, HTTP/2, gRPC and WebSocket; `tcp`"
-                                    + " covers syslog and any other stream; `udp` covers syslog, flows and SNMP, and needs"
-                                    + " Linux."),
+                            .doc("What the listener accepts. `http` covers HTTP/1.1, HTTP/2, gRPC and WebSocket;"
+                                    + " `tcp` covers syslog and any other stream; `udp` covers syslog, flows and"
+                                    + " SNMP, and needs Linux."),
                     listener -> listener.protocol.name())
             .variant(ListenerProtocol.Name.HTTP, httpKeys())
             .variant(ListenerProtocol.Name.TCP, tcpKeys())
@@ -142,10 +142,10 @@ public record ListenerSettings(
                 tokenKey(EnumSet.allOf(TokenRequirement.class))
                         .check((token, values) -> checkToken(token, values.find(tls), values))
                         .doc("How a client proves that it may connect. With `required`, it sends an HTTP `CONNECT`"
-                                + " request with `Proxy-Authorization: Bearer TOKEN` before its data. With `first_line`,"
-                                + " it sends the line `Bearer TOKEN`. With `client_certificate`, its certificate takes"
-                                + " the token's place. `as_cluster` means `required` if the cluster requires tokens,"
-                                + " which is a mistake with `framing` or `tls_passthrough`."),
+                                + " request with `Proxy-Authorization: Bearer TOKEN` before its data. With"
+                                + " `first_line`, it sends the line `Bearer TOKEN`. With `client_certificate`, its"
+                                + " certificate takes the token's place. `as_cluster` means `required` if the"
+                                + " cluster requires tokens, which is a mistake with `framing` or `tls_passthrough`."),
                 limitsKey(ListenerLimits.TCP),
                 timeoutsKey(ListenerTimeouts.TCP));
         return keys.derive(

@@ -51,9 +51,8 @@ public record ListenerTimeouts(
                     HEADER.doc("How long a client may take to finish a PROXY header that it has begun, and to send the"
                             + " token."),
                     duration("idle", "1d", "10ms", "365d")
-                            .doc(
-                                    "A connection is closed after this time without a byte in either direction. A Device that"
-                                            + " has vanished is noticed after 4 minutes in any case."),
+                            .doc("A connection is closed after this time without a byte in either direction. A"
+                                    + " Device that has vanished is noticed after 4 minutes in any case."),
                     CONNECT,
                     RESPONSE.doc("Without framing, this time replaces `idle` once one side has ended its output."))
             .fixed("body", BODY_DEFAULT)

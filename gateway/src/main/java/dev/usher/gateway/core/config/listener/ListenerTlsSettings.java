@@ -4,10 +4,10 @@ import static dev.usher.foundation.setting.Keys.file;
 import static dev.usher.foundation.setting.Keys.list;
 import static dev.usher.foundation.setting.Keys.optionalSection;
 import static dev.usher.foundation.setting.Keys.value;
-import static dev.usher.foundation.setting.Keys.values;
 import static dev.usher.gateway.core.config.listener.ListenerReload.NEW_CONNECTIONS;
 
 import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Keys;
 import dev.usher.foundation.setting.Section;
 import dev.usher.foundation.setting.Values;
 import dev.usher.gateway.core.config.shared.CertificateFileSettings;
@@ -55,7 +55,7 @@ public record ListenerTlsSettings(
                     .doc("The certificates of the listener. It presents the one for the server name that the client"
                             + " requests, or the first one if none matches."),
             MIN_VERSION,
-            values("ciphers", CipherSuite.EXPECTED, CipherSuite::parse)
+            Keys.values("ciphers", CipherSuite.EXPECTED, CipherSuite::parse)
                     .check(ListenerTlsSettings::checkCiphers)
                     .doc("The cipher suites of TLS 1.2, the preferred one first, by IANA's or OpenSSL's names, such"
                             + " as [ECDHE-ECDSA-AES256-GCM-SHA384]. If empty, the six with ECDHE and AES-GCM or"

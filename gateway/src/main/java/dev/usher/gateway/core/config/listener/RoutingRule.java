@@ -23,9 +23,8 @@ public record RoutingRule(RouteMatch match, ClusterName cluster, ServiceName ser
                     RoutingRule.class,
                     value("cluster", NameSyntax.EXPECTED, ClusterName::new)
                             .required()
-                            .doc(
-                                    "A cluster of this file or, with a store, one that is created by the console, the command"
-                                            + " line or the API. That one need not exist yet."),
+                            .doc("A cluster of this file or, with a store, one that is created by the console, the"
+                                    + " command line or the API. That one need not exist yet."),
                     value("service", NameSyntax.EXPECTED, ServiceName::new)
                             .required()
                             .doc("A service that all Directors of the cluster have."))

@@ -78,9 +78,9 @@ public record SyslogSettings(
                         .in("queueBytes")
                         .doc("How much may wait for a Director before the Device is no longer read."),
                 duration("queue_timeout", "5m", "100ms", "1d")
-                        .doc(
-                                "If no Director takes a message for this long and the queue is full, the Device's"
-                                        + " connection is closed. The queue of a closed connection is dropped after this time."),
+                        .doc("If no Director takes a message for this long and the queue is full, the Device's"
+                                + " connection is closed. The queue of a closed connection is dropped after this"
+                                + " time."),
                 intSize("resend_window", "8MiB", "1KiB", "1GiB")
                         .in("windowBytes")
                         .doc("After this many bytes, the Director has to confirm what it got. For that the gateway ends"

@@ -3,9 +3,9 @@ package dev.usher.gateway.core.config.process;
 import static dev.usher.foundation.setting.Keys.list;
 import static dev.usher.foundation.setting.Keys.optionalSection;
 import static dev.usher.foundation.setting.Keys.section;
-import static dev.usher.foundation.setting.Keys.values;
 
 import dev.usher.foundation.address.HostAndPort;
+import dev.usher.foundation.setting.Keys;
 import dev.usher.foundation.setting.Section;
 import dev.usher.foundation.setting.Values;
 import dev.usher.gateway.core.config.shared.CertificateFileSettings;
@@ -38,7 +38,7 @@ public record AdminSettings(
                     .needsRestart()
                     .doc("The certificate with which the admin address serves HTTPS. With it, HTTP/2 is offered"
                             + " beside HTTP/1.1."),
-            values("trusted_proxies", IpRangeListReader.EXPECTED, TypedIpRange::parse)
+            Keys.values("trusted_proxies", IpRangeListReader.EXPECTED, TypedIpRange::parse)
                     .needsRestart()
                     .doc("Proxies whose X-Forwarded-For and Host are trusted: IP addresses, ranges or CIDR blocks."),
             list("api_tokens", ApiTokenSettings.KEYS)

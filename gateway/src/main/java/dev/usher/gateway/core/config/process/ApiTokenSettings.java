@@ -1,11 +1,11 @@
 package dev.usher.gateway.core.config.process;
 
 import static dev.usher.foundation.setting.Keys.value;
-import static dev.usher.foundation.setting.Keys.values;
 
 import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.configreader.TypedText;
 import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Keys;
 import dev.usher.foundation.setting.Section;
 import dev.usher.foundation.setting.Values;
 import dev.usher.gateway.core.config.shared.ConfigUniquenessChecker;
@@ -30,7 +30,7 @@ public record ApiTokenSettings(TokenName name, String email, TokenDigest digest,
 
     static final Key<String> EMAIL =
             value("email", "an e-mail address", ApiTokenSettings::parseEmail).required();
-    static final Key<Set<Permission>> PERMISSIONS = values(
+    static final Key<Set<Permission>> PERMISSIONS = Keys.values(
                     "permissions",
                     PERMISSION_NAMES,
                     text -> Permission.valueOf(TypedText.keyword(text).toUpperCase(Locale.ROOT)))
@@ -44,7 +44,7 @@ public record ApiTokenSettings(TokenName name, String email, TokenDigest digest,
                     .check(unique("name"))
                     .doc("The name of the API token, unique in this list."),
             EMAIL.doc("Who is responsible for it; shown in the activity log."),
-            SettingSyntax.DIGEST.check(unique("digest")).doc("SHA-256 of the whole token."),
+            SettingSyntax.DIGEST.check(unique("digest")),
             PERMISSIONS.doc("What the token may do. A permission is `CLUSTER_`, `DIRECTOR_` or `DEVICE_`, followed by"
                     + " `READ`, `CREATE`, `UPDATE` or `DELETE`."));
 

@@ -25,10 +25,10 @@ public final class IpRangeListReader {
     private IpRangeListReader() {}
 
     public static Key<List<IpRange>> key(String name) {
-        return list(name, text(EXPECTED), (values, key) -> read(values.source(), key));
+        return list(name, text(EXPECTED, IpRange::text), (values, key) -> read(values.source(), key));
     }
 
-    public static List<IpRange> read(ConfigSection section, String key) {
+    private static List<IpRange> read(ConfigSection section, String key) {
         var reader = new IpRangeListReader();
         if (section.count(key) > COUNT_MAX) {
             section.addMistake(key, section.count(key) + " sources (expected: at most " + COUNT_MAX + ")");

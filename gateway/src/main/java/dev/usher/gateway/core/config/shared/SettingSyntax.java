@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The text forms of values that several sections have.
 public final class SettingSyntax {
-    public static final String DIGEST_EXPECTED =
+    private static final String DIGEST_EXPECTED =
             "sha256: and 64 lower-case hex digits, as `usher token new` prints them";
     public static final String PATH_EXPECTED = "a path that starts with /, without ?, # or spaces";
     private static final int PATH_MAX = 1024;
@@ -27,19 +27,16 @@ public final class SettingSyntax {
             LISTEN_ADDRESS.required().check(ConfigUniquenessChecker::checkTcpAddressFree);
 
     /// Mistakes do not show its value, which may be the token itself.
-    public static final Key<TokenDigest> DIGEST =
-            new Key<>("digest", text(DIGEST_EXPECTED), SettingSyntax::readDigest).required();
+    public static final Key<TokenDigest> DIGEST = new Key<>("digest", text(DIGEST_EXPECTED), SettingSyntax::readDigest)
+            .required()
+            .doc("SHA-256 of the whole token.");
 
     private SettingSyntax() {}
 
     private static @Nullable TokenDigest readDigest(Values values, String key) {
         return values.source()
-                .redactedValue(key, DIGEST_EXPECTED, SettingSyntax::parseDigest)
+                .redactedValue(key, DIGEST_EXPECTED, text -> TokenDigest.parse(text.toLowerCase(Locale.ROOT)))
                 .orNull();
-    }
-
-    public static TokenDigest parseDigest(String text) {
-        return TokenDigest.parse(text.toLowerCase(Locale.ROOT));
     }
 
     public static String parsePath(String text) {
@@ -49,9 +46,5 @@ public final class SettingSyntax {
             throw new IllegalArgumentException("not a path");
         }
         return text;
-    }
-
-    public static String lowerCaseName(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT);
     }
 }
