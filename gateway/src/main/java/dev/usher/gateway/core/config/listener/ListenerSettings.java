@@ -63,6 +63,7 @@ public record ListenerSettings(
             .check(ListenerSettings::declare)
             .doc("The name of the listener in logs, metrics and tokens. It must be unique.");
     private static final Section<ListenerSettings> COMMON = Section.of(ListenerSettings.class, NAME)
+            .checkKeys(RoutingRule::check)
             .derive("routes", RoutingRule::allOf)
             .getter("target", _ -> null);
 

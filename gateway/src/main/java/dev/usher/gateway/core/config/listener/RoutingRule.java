@@ -48,7 +48,7 @@ public record RoutingRule(RouteMatch match, ClusterName cluster, ServiceName ser
             .getter("target", route -> route);
 
     static final Key<List<RoutingRule>> ROUTES =
-            list("routes", KEYS).check(RoutingRule::check).tagged(AT_ONCE).defaultNote("this or `target`");
+            list("routes", KEYS).tagged(AT_ONCE).defaultNote("this or `target`");
     static final Key<RoutingRule> TARGET = optionalSection("target", TARGET_KEYS)
             .tagged(AT_ONCE)
             .defaultNote("this or `routes`")
@@ -60,7 +60,8 @@ public record RoutingRule(RouteMatch match, ClusterName cluster, ServiceName ser
         return target == null ? listener.get(ROUTES) : List.of(target);
     }
 
-    private static void check(List<RoutingRule> routes, Values listener) {
+    static void check(Values listener) {
+        var routes = listener.get(ROUTES);
         var hasRoutes = listener.source().count("routes") > 0;
         if (hasRoutes && listener.has("target")) {
             listener.mistake("target", "routes and target (expected: only one of them)");
