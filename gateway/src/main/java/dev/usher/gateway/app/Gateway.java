@@ -10,10 +10,17 @@ import dev.usher.gateway.app.reload.ConfigurationReloader;
 import dev.usher.gateway.app.takeover.LostMessages;
 import dev.usher.gateway.app.takeover.ReloadResult;
 import dev.usher.gateway.control.channel.ControlChannelServer;
+import dev.usher.gateway.control.cluster.DirectorHolds;
 import dev.usher.gateway.control.reconcile.StoreComponents;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
+import dev.usher.gateway.data.drain.DirectorDrainer;
+import dev.usher.gateway.data.health.HealthMonitor;
+import dev.usher.gateway.data.observability.AccessLog;
 import dev.usher.gateway.data.observability.GatewayMeters;
+import dev.usher.gateway.data.pipeline.DataPlane;
+import dev.usher.gateway.data.pipeline.DataPlaneDependencies;
+import dev.usher.gateway.data.pipeline.EventLoopWatchdog;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,6 +30,7 @@ import java.util.Deque;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -76,7 +84,7 @@ final class Gateway {
         if (storeComponents != null) {
             stops.push(storeComponents::close);
         }
-        var vertx = EventLoopFactory.forDataPlane();
+        var vertx = EventLoopFactory.forDataPlane(configuration.gateway().eventLoops());
         stops.push(() -> vertx.close().await());
         var adminBuilder = new AdminBuilder(context);
         var dataBuilder = new DataPlaneBuilder(context);

@@ -98,6 +98,7 @@ public final class Usher extends CommandGroup implements CommandEnvironment.Prov
                 new SidecarCommand(),
                 new QuickstartCommand(),
                 new ValidateCommand(),
+                new SchemaCommand(),
                 new CertificateCommand(),
                 new StoreExportCommand(),
                 new TokenCommand(),

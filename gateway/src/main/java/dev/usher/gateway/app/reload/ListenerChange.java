@@ -2,6 +2,7 @@ package dev.usher.gateway.app.reload;
 
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.app.process.SystemInstantSource;
+import dev.usher.gateway.core.config.listener.ListenerReload;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.SourceAddressMode;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings;
@@ -63,7 +64,8 @@ public final class ListenerChange {
         this.dependencies = dependencies;
         this.ending = new ArrayList<>(running);
         for (var settings : next) {
-            var kept = findEnding(old -> old.settings().name().equals(settings.name()) && old.canBecome(settings));
+            var kept = findEnding(old -> old.settings().name().equals(settings.name())
+                    && old.settings().reloadTo(settings) != ListenerReload.NEW_LISTENER);
             ending.remove(kept);
             planned.add(new Planned(settings, kept));
         }

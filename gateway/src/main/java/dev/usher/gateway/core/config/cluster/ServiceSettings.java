@@ -6,7 +6,6 @@ import dev.usher.foundation.setting.Key;
 import dev.usher.foundation.setting.Keys;
 import dev.usher.foundation.setting.Section;
 import dev.usher.foundation.setting.Values;
-import dev.usher.gateway.core.config.PemCertificates;
 import org.jspecify.annotations.Nullable;
 
 /// How gateways speak to one service of a cluster's Directors.
@@ -98,7 +97,7 @@ public record ServiceSettings(Protocol protocol, @Nullable Tls tls) {
     private static @Nullable String readAuthorities(Values values, String key) {
         var text = values.source().optionalPem(key);
         try {
-            return text == null ? null : PemCertificates.format(PemCertificates.parse(text.reveal()));
+            return text == null ? null : Pem.format(Pem.parse(text.reveal()));
         } catch (IllegalArgumentException problem) {
             values.mistake(key, String.valueOf(problem.getMessage()));
             return null;

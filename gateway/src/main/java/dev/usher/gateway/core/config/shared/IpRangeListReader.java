@@ -1,6 +1,10 @@
 package dev.usher.gateway.core.config.shared;
 
+import static dev.usher.foundation.setting.Keys.list;
+import static dev.usher.foundation.setting.Keys.text;
+
 import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.foundation.setting.Key;
 import dev.usher.gateway.core.net.IpRange;
 import dev.usher.gateway.core.net.TypedIpRange;
 import java.util.HashMap;
@@ -20,7 +24,11 @@ public final class IpRangeListReader {
 
     private IpRangeListReader() {}
 
-    public static List<IpRange> read(ConfigSection section, String key) {
+    public static Key<List<IpRange>> key(String name) {
+        return list(name, text(EXPECTED, IpRange::text), (values, key) -> read(values.source(), key));
+    }
+
+    private static List<IpRange> read(ConfigSection section, String key) {
         var reader = new IpRangeListReader();
         if (section.count(key) > COUNT_MAX) {
             section.addMistake(key, section.count(key) + " sources (expected: at most " + COUNT_MAX + ")");
