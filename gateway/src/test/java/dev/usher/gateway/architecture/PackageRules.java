@@ -142,7 +142,7 @@ record PackageRules(String root) {
                             "foundation.time")),
             Map.entry(
                     "gateway.control.condition",
-                    List.of("gateway.core", "gateway.control.cluster", "gateway.control.store")),
+                    List.of("membership.protocol", "gateway.core", "gateway.control.cluster", "gateway.control.store")),
             Map.entry(
                     "gateway.control.monitoring",
                     List.of(
@@ -252,8 +252,8 @@ record PackageRules(String root) {
             Map.entry("membership.app", List.of("membership", "foundation")));
 
     /// Packages that every other one may import.
-    private static final List<String> IMPORTED_EVERYWHERE =
-            List.of("foundation.address", "foundation.log", "foundation.pem", "foundation.crypto", "foundation.setting");
+    private static final List<String> IMPORTED_EVERYWHERE = List.of(
+            "foundation.address", "foundation.log", "foundation.pem", "foundation.crypto", "foundation.setting");
 
     private static final Map<String, List<String>> LIBRARY_IMPORTERS = Map.ofEntries(
             Map.entry("com.cronutils", List.of("gateway.core.config")),

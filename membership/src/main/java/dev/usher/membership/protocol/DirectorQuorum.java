@@ -10,8 +10,12 @@ public record DirectorQuorum(int present, int configured) {
         return directors >= 3 && directors <= 15 && directors % 2 == 1;
     }
 
+    public static int majorityOf(int directors) {
+        return directors / 2 + 1;
+    }
+
     public int required() {
-        return configured / 2 + 1;
+        return majorityOf(configured);
     }
 
     public boolean reached() {

@@ -5,6 +5,7 @@ import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
 import dev.usher.foundation.configreader.ConfigReader;
 import dev.usher.foundation.configreader.TypedText;
 import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.membership.protocol.DirectorQuorum;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -125,7 +126,7 @@ final class CreateCommand {
                 split = ",",
                 paramLabel = "DIRECTOR",
                 converter = NameConverter.class,
-                description = "An odd number, 3 to 15.")
+                description = "The Directors: " + DirectorQuorum.EXPECTED_SIZE + ".")
         private List<String> directors = new ArrayList<>();
 
         @Option(

@@ -42,7 +42,8 @@ public final class OpenApiYaml {
             Keys.section("token", AccessTokenRequestBody.KEYS),
             Keys.section("rollout", RolloutStartRequestBody.KEYS));
 
-    public static final ApiResponse RESPONSE = new TextResponse(200, "application/yaml", withSettings(read()), Map.of());
+    public static final ApiResponse RESPONSE =
+            new TextResponse(200, "application/yaml", withSettings(read()), Map.of());
 
     private OpenApiYaml() {}
 

@@ -1,7 +1,6 @@
 package dev.usher.gateway.control.authentication;
 
 import dev.usher.foundation.files.DurableFile;
-import dev.usher.gateway.control.authentication.Argon2;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.core.config.process.AdminSettings;

@@ -4,6 +4,7 @@ import dev.usher.gateway.control.condition.Condition.Severity;
 import dev.usher.gateway.control.condition.Condition.State;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.RolloutProgress;
+import dev.usher.membership.protocol.DirectorQuorum;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -129,7 +130,7 @@ public record ClusterConditionRules(
     }
 
     private int majority() {
-        return directors.size() / 2 + 1;
+        return DirectorQuorum.majorityOf(directors.size());
     }
 
     /// The finding about its rollout alone, which a more severe one may hide in [#condition].

@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.balance;
 
-import dev.usher.gateway.core.config.ListenerProtocol;
-import dev.usher.gateway.core.config.TcpListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerProtocol;
+import dev.usher.gateway.core.config.listener.TcpListenerSettings;
 import dev.usher.gateway.core.exchange.HashKeys;
 
 /// What [DirectorPicker#choose] needs to know of an exchange. Sets of Directors are bit sets of their indexes.

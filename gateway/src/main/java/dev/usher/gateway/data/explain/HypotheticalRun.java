@@ -23,7 +23,6 @@ import dev.usher.gateway.data.admit.ConnectionAdmission;
 import dev.usher.gateway.data.balance.DirectorQuery;
 import dev.usher.gateway.data.balance.DirectorQuery.Traffic;
 import dev.usher.gateway.data.decision.DecisionRecord;
-import dev.usher.gateway.data.explain.ExplanationBuilder;
 import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.relay.http.message.ErrorResponse;

@@ -18,7 +18,6 @@ import dev.usher.gateway.data.decision.DecisionHistory;
 import dev.usher.gateway.data.decision.DecisionRecord;
 import dev.usher.gateway.data.decision.DecisionRecordBuilder;
 import dev.usher.gateway.data.environment.DataPlaneDependencies;
-import dev.usher.gateway.data.ingress.ConnectionLimiter;
 import dev.usher.gateway.data.limit.ListenerRateLimiters;
 import dev.usher.gateway.data.observability.ListenerMeters;
 import dev.usher.gateway.data.relay.http.message.ErrorResponse;

@@ -39,8 +39,8 @@ final class TcpExchangeRegistry implements RelayGroup {
     }
 
     /// Opens the pipe for splicing, unless it is open. To be called before a listener is bound, not on the event loop.
-    void openSplicer(EventLoop eventLoop) throws IOException {
-        var opened = splicer == null ? SocketSplicer.open() : null;
+    void openSplicer(EventLoop eventLoop, int eventLoopCount) throws IOException {
+        var opened = splicer == null ? SocketSplicer.open(eventLoopCount) : null;
         if (opened != null) {
             splicer = opened;
             eventLoop.terminationFuture().addListener(_ -> opened.close());

@@ -44,7 +44,7 @@ public final class TcpPipeline {
             UrgentByte.prepare();
         } else if (listener.setup().certificates() == null) {
             for (var each : registries.entrySet()) {
-                each.getValue().openSplicer(each.getKey().eventLoop);
+                each.getValue().openSplicer(each.getKey().eventLoop, registries.size());
             }
         }
     }

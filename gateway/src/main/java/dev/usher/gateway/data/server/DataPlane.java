@@ -1,9 +1,9 @@
 package dev.usher.gateway.data.server;
 
 import dev.usher.foundation.time.Timers;
-import dev.usher.gateway.core.config.UdpListenerSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.TcpListenerSettings;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.explain.ExchangeExplainer;
 import dev.usher.gateway.core.model.ClusterName;

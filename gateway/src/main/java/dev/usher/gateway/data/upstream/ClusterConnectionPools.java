@@ -6,7 +6,6 @@ import dev.usher.gateway.core.exchange.HashKeys;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.Cluster;
-import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.status.ExclusionReason;
 import dev.usher.gateway.data.balance.DirectorPicker;
 import dev.usher.gateway.data.balance.DirectorQuery;

@@ -1,21 +1,14 @@
 package dev.usher.gateway.data.upstream;
 
 import dev.usher.foundation.log.LogThrottle;
-import dev.usher.foundation.time.Timers;
-import dev.usher.gateway.core.exchange.AccessLogEntry;
-import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.status.TrafficLedger;
 import dev.usher.gateway.data.environment.DataPlaneDependencies;
-import dev.usher.gateway.data.explain.DecisionHistory;
-import dev.usher.gateway.data.explain.DecisionRecord;
-import dev.usher.gateway.data.relay.http.HttpEventLoopState;
 import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
-import dev.usher.gateway.data.relay.tcp.SocketSplicer;
 import dev.usher.gateway.data.state.ClusterBalancingState;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.RetryBudget;
@@ -23,15 +16,11 @@ import dev.usher.gateway.data.state.TrafficCounters;
 import dev.usher.gateway.data.state.TrafficCounters.Count;
 import dev.usher.gateway.data.traffic.TrafficSample;
 import dev.usher.gateway.data.upstream.ClusterConnectionPools.ServicePools;
-import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The clusters of the current snapshot on one event loop, with their balancers and connection pools, and the failures

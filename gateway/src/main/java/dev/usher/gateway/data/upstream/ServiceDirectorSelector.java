@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.upstream;
 
-import dev.usher.gateway.core.config.ListenerProtocol;
 import dev.usher.gateway.core.config.cluster.HealthSettings;
+import dev.usher.gateway.core.config.listener.ListenerProtocol;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.HashKeys;
 import dev.usher.gateway.core.exchange.RejectionCause;

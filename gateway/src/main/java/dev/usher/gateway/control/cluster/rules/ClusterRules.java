@@ -11,6 +11,7 @@ import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.ClusterTls;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.membership.protocol.DirectorQuorum;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -51,11 +52,9 @@ public final class ClusterRules {
     }
 
     private static void checkDirectorCount(int count, RuleViolationCollector violations) {
-        if (!ClusterSettings.isValidDirectorCount(count)) {
+        if (!DirectorQuorum.isValidSize(count)) {
             violations.addAt(
-                    "directors",
-                    Code.DIRECTOR_COUNT,
-                    count + " (expected: " + ClusterSettings.DIRECTOR_COUNT_EXPECTED + ")");
+                    "directors", Code.DIRECTOR_COUNT, count + " (expected: " + DirectorQuorum.EXPECTED_SIZE + ")");
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.usher.gateway.control.rollout.plan;
 
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.membership.protocol.DirectorQuorum;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -36,7 +37,7 @@ public record ObservedCluster(boolean enabled, List<ObservedDirector> directors,
     }
 
     boolean isMajority(Predicate<ObservedDirector> condition) {
-        return count(condition) > directors.size() / 2;
+        return count(condition) >= DirectorQuorum.majorityOf(directors.size());
     }
 
     String names(Predicate<ObservedDirector> condition) {

@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.rollout.plan;
 
+import dev.usher.membership.protocol.DirectorQuorum;
 import dev.usher.membership.protocol.proto.Status;
 import java.util.List;
 import java.util.Set;
@@ -50,7 +51,7 @@ class RolloutGates {
     String noMajorityWithout(ObservedCluster cluster, ObservedDirector target) {
         Predicate<ObservedDirector> isOther = director -> !director.name().equals(target.name());
         int remaining = cluster.count(isOther.and(ObservedDirector::isAvailable));
-        int majority = cluster.directors().size() / 2 + 1;
+        int majority = DirectorQuorum.majorityOf(cluster.directors().size());
         return remaining >= majority
                 ? null
                 : "healthy Directors while one is out: " + remaining + " (expected: a majority, " + majority

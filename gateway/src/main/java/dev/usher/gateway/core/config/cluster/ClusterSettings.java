@@ -11,6 +11,7 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;
 import dev.usher.gateway.core.model.ServiceName;
+import dev.usher.membership.protocol.DirectorQuorum;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -158,16 +159,9 @@ public record ClusterSettings(
 
     private static void checkCount(Values values) {
         var count = values.source().count("directors");
-        if (!isValidDirectorCount(count)) {
-            values.mistake("directors", count + " Directors (expected: " + DIRECTOR_COUNT_EXPECTED + ")");
+        if (!DirectorQuorum.isValidSize(count)) {
+            values.mistake("directors", count + " Directors (expected: " + DirectorQuorum.EXPECTED_SIZE + ")");
         }
-    }
-
-    public static final String DIRECTOR_COUNT_EXPECTED = "an odd number, 3..15";
-
-    /// An odd number always has a majority.
-    public static boolean isValidDirectorCount(int count) {
-        return count >= 3 && count <= 15 && count % 2 == 1;
     }
 
     private static void checkRevision(int revision, Values values) {
@@ -219,7 +213,7 @@ public record ClusterSettings(
 
     /// The smallest majority of its Directors.
     public int majority() {
-        return directors.size() / 2 + 1;
+        return DirectorQuorum.majorityOf(directors.size());
     }
 
     public Set<DirectorName> directorNames() {

@@ -2,6 +2,7 @@ package dev.usher.gateway.core.config.cluster;
 
 import dev.usher.foundation.address.HostSyntax;
 import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.foundation.pem.Pem;
 import dev.usher.foundation.setting.Key;
 import dev.usher.foundation.setting.Keys;
 import dev.usher.foundation.setting.Section;

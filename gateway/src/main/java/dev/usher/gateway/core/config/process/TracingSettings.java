@@ -9,7 +9,6 @@ import dev.usher.foundation.configreader.SecretText;
 import dev.usher.foundation.pem.Pem;
 import dev.usher.foundation.setting.Section;
 import dev.usher.foundation.setting.Values;
-import dev.usher.gateway.core.config.PemCertificates;
 import java.net.URI;
 import java.util.Map;
 import java.util.regex.Pattern;

@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.relay.http;
 
 import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.core.config.ListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.relay.http.exchange.BodyCopyBudget;
 import dev.usher.gateway.data.relay.http.exchange.ClientConnectionContext;

@@ -7,7 +7,7 @@ import dev.usher.gateway.control.cluster.ClusterWithCurrentState;
 import dev.usher.gateway.control.cluster.DirectorInventory.InventoryDirector;
 import dev.usher.gateway.control.cluster.DirectorWithCurrentState;
 import dev.usher.gateway.control.condition.Condition;
-import dev.usher.gateway.core.config.DirectorSettings;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;

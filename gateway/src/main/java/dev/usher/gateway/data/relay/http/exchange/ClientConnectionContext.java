@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.relay.http.exchange;
 
-import dev.usher.gateway.core.config.ListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.relay.http.message.ForwardingHeaders;

@@ -6,7 +6,6 @@ import dev.usher.foundation.pem.Pem;
 import dev.usher.gateway.control.api.json.RecordEncoder;
 import dev.usher.gateway.control.certificate.CertificateGenerator;
 import dev.usher.gateway.control.certificate.CertificateGenerator.KeyAndChain;
-import dev.usher.gateway.core.config.PemCertificates;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.membership.channel.ControlChannelClientSettings.GatewayAddress;
 import dev.usher.membership.config.SidecarSettings;
