@@ -37,9 +37,10 @@ COPY LICENSE sbom.cdx.json /usr/lib/usher/
 ARG VERSION=unknown
 ARG REVISION=unknown
 ARG CREATED
+# The licences are those of Usher, Java, bash, glibc and the authorities. The SBOM and /usr/share/doc have those of all parts.
 LABEL org.opencontainers.image.title="Usher" \
       org.opencontainers.image.description="Gateway and load balancer for telemetry collectors" \
-      org.opencontainers.image.licenses="Apache-2.0" \
+      org.opencontainers.image.licenses="Apache-2.0 AND GPL-2.0-only WITH Classpath-exception-2.0 AND GPL-3.0-or-later AND LGPL-2.1-or-later AND MPL-2.0" \
       org.opencontainers.image.version="$VERSION" \
       org.opencontainers.image.revision="$REVISION" \
       org.opencontainers.image.created="$CREATED"

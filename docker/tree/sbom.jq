@@ -28,6 +28,32 @@ def other_parts:
     description: "Mozilla's certificate authorities.", licenses: [{license: {id: "MPL-2.0"}}]}
    | in_file("runtime/lib/security/cacerts"));
 
+# Scanners need Maven's names. Hazelcast's notice has only titles, and not every library in its jar has kept its pom.
+def maven_name:
+  (if .version | startswith("2.") then "com.fasterxml.jackson" else "tools.jackson" end) as $jackson
+  | {"Jackson-annotations": "\($jackson).core/jackson-annotations",
+     "Jackson-core": "\($jackson).core/jackson-core",
+     "jackson-databind": "\($jackson).core/jackson-databind",
+     "Jackson-jr: Jackson annotation support": "\($jackson).jr/jackson-jr-annotation-support",
+     "Jackson-jr: Objects (main)": "\($jackson).jr/jackson-jr-objects",
+     "everit-json-schema": "com.github.erosb/everit-json-schema",
+     "HikariCP": "com.zaxxer/HikariCP",
+     "Java Concurrency Tools Core Library": "org.jctools/jctools-core",
+     "Objenesis": "org.objenesis/objenesis",
+     "SnakeYAML Engine": "org.snakeyaml/snakeyaml-engine",
+     "ClassGraph": "io.github.classgraph/classgraph",
+     "JSON in Java": "org.json/json"}[.title]
+    // error("\(.title): unknown library in Hazelcast's jar (expected: listed in maven_name)");
+
+# The notice names a licence, and below it the libraries that have it, as "  title:version".
+def shaded_by_hazelcast:
+  $shaded | split("Third-party license texts")[0] | capture("(?<licence>.+)(?<libraries>(\n  .+)+)"; "g")
+  | .licence as $licence
+  | .libraries | capture("  (?<title>.+):(?<version>.+)"; "g")
+  | maven_name as $name
+  | {type: "library", "bom-ref": "hazelcast/\($name)", group: ($name | split("/")[0]), name: ($name | split("/")[1]), version,
+     purl: "pkg:maven/\($name)@\(.version)", licenses: [{license: {name: $licence}}]};
+
 def require_none($problem): if . == [] then empty else error("\(join(", ")): \($problem)") end;
 
 # Maven's serial number would be the same for different trees.
@@ -35,6 +61,7 @@ del(.serialNumber)
 | .metadata.component |= in_file("app/usher.jar")
 | .metadata.properties += [{name: "usher:revision", value: $revision}]
 | .components |= map(in_file(jar))
+| (.components[] | select(.name == "hazelcast") | .components) = [shaded_by_hazelcast]
 | [other_parts] as $others
 | .components += $others
 | .metadata.component["bom-ref"] as $application
