@@ -15,6 +15,10 @@ store:
 admin:
   address: 127.0.0.1:8480
 
+# journald drops lines at high rates, and the gateway's warnings with them. /etc/logrotate.d/usher rotates this file.
+log:
+  access: {file: /var/log/usher/access.log}
+
 # For sidecars. In /etc/usher, make the certificate and let the service read its key:
 #   usher certificate authority && usher certificate server gateway --host NAME
 #   chgrp usher gateway.key && chmod g+r gateway.key
