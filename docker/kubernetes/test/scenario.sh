@@ -10,19 +10,13 @@ echo "host all all 0.0.0.0/0 trust" | tee -a /etc/postgresql/*/test/pg_hba.conf 
 psql -q -U postgres -c 'select pg_reload_conf()' -c 'create database usher' >/dev/null
 
 # The sample Director takes the Collector's place, and answers everything at the port of its health check.
-sed -i 's|newName: .*}|newName: localhost/usher, newTag: test}|' manifests/kustomization.yaml
-cat >>manifests/kustomization.yaml <<'EOF'
-patches:
-  - target: {kind: StatefulSet, name: director}
-    patch: |
-      - {op: replace, path: /spec/template/spec/initContainers/0/image, value: usher}
-      - {op: replace, path: /spec/template/spec/initContainers/0/args, value: [director, sample, "0.0.0.0:13133"]}
-EOF
+IMAGE=localhost/usher:test
+echo "directors: {image: '$IMAGE', args: [director, sample, '0.0.0.0:13133']}" >sample.yaml
 
 # shellcheck disable=SC2034
 STORE_URL=postgresql://postgres@$node_address:5432/usher PUBLIC_NAME=usher.example.com SOURCES=$client_address
 awk '/^```/ { inside = $0 == "```sh"; next } inside' "$here/../../../docs/install/kubernetes.md" |
-  sed 's/=431[78]/=13133/g; s|-k docker/kubernetes|-k manifests|; s|-f docker/kubernetes|-f manifests|' >readme.sh
+  sed 's/=431[78]/=13133/g; s|docker/kubernetes/chart|manifests/chart -f sample.yaml|; s|-f docker/kubernetes|-f manifests|' >readme.sh
 # shellcheck source=/dev/null
 source readme.sh
 kill $! # its port-forward, which would outlast the pod

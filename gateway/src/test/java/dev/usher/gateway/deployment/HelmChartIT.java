@@ -1,16 +1,17 @@
 package dev.usher.gateway.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usher.foundation.address.HostAndPort;
 import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.testkit.ExternalProgram;
 import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.membership.config.SidecarSettings;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.pointer.JsonPointer;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,19 +23,26 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/// Tests `docker/kubernetes`: the manifests fit Kubernetes' schemas, and agree with the configuration files in them.
-class KubernetesManifestsTest {
-    private static final Path SHIPPED = Path.of("..", "docker", "kubernetes");
+/// Tests what Helm makes of the chart: the manifests fit Kubernetes' schemas, and agree with the files in them.
+@Tag("full")
+class HelmChartIT {
+    private static final String HELM = "/opt/usher-tests/helm/bin/helm";
+    private static final Path CHART = Path.of("../docker/kubernetes/chart").toAbsolutePath();
     private static final String POD = "/spec/template/spec";
     private static final String CONTAINER = POD + "/containers/0";
 
-    private final JsonObject gateways = manifests("gateway.yaml").getFirst();
-    private final JsonObject directors = manifests("director.yaml").getFirst();
+    private List<JsonObject> rendered = List.of();
+    private JsonObject gateways = new JsonObject();
+    private JsonObject directors = new JsonObject();
 
     @TempDir
     private Path root = Path.of("");
@@ -44,6 +52,8 @@ class KubernetesManifestsTest {
     /// Writes what the README's Secrets and ConfigMaps put into a pod.
     @BeforeEach
     void mountFiles() throws IOException {
+        render("{}");
+        directors = manifest("StatefulSet", "director");
         folder = Files.createDirectories(root.resolve("etc/usher"));
         var certificates = new TestCertificates();
         var issued = certificates.issue(root, "issued", "localhost");
@@ -53,17 +63,13 @@ class KubernetesManifestsTest {
         Files.writeString(folder.resolve("store-url"), "postgresql://usher:secret@db:5432/usher\n");
         Files.writeString(folder.resolve("store-key"), "ab".repeat(32) + "\n");
         Files.writeString(root.resolve("." + at(directors, CONTAINER + "/volumeMounts/1/mountPath")), "key\n");
-        Files.copy(SHIPPED.resolve("config/sidecar.yaml"), folder.resolve("sidecar.yaml"));
     }
 
     @Test
     void everyManifestFitsItsSchema() throws IOException {
         var schemas = new KubernetesSchemas();
-        var files = manifests("kustomization.yaml").getFirst().getJsonArray("resources");
 
-        var all = files.stream().flatMap(file -> manifests((String) file).stream());
-
-        assertThat(all)
+        assertThat(rendered)
                 .isNotEmpty()
                 .allSatisfy(manifest -> assertThat(schemas.mistakes(manifest)).isEmpty());
     }
@@ -78,7 +84,35 @@ class KubernetesManifestsTest {
     }
 
     @Test
-    void eachGatewayHasItsOwnNameAndTheAddressThatSidecarsUse() throws IOException {
+    void helmFindsNoMistake() {
+        assertThat(ExternalProgram.run(root, HELM, "lint", "--strict", "--set=image=usher", CHART.toString()))
+                .contains("0 chart(s) failed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'gateway: {replica: 3}', replica",
+        "'gateway: {config: {gateway: {shutdown: {drain_timeout: 1h}}}}', gateway.drainSeconds"
+    })
+    void aValueThatWouldHaveNoEffectIsRefused(String values, String named) {
+        assertThatThrownBy(() -> render(values)).hasMessageContaining(named);
+    }
+
+    @Test
+    void udpHasAServiceOfItsOwnUnlessThatIsTurnedOff() throws IOException {
+        assertThat(protocols("usher")).containsExactly("TCP", "TCP");
+        assertThat(protocols("usher-udp")).containsExactly("UDP");
+
+        render("{services: {separateUdp: false}, directors: {enabled: false}}");
+
+        assertThat(protocols("usher")).containsExactly("TCP", "TCP", "UDP");
+        assertThat(rendered).extracting(each -> at(each, "/metadata/name")).doesNotContain("usher-udp", "director");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{}", "gateway: {replicas: 3, config: {control: {address: '0.0.0.0:9000'}}}"})
+    void eachGatewayHasItsOwnNameAndTheAddressThatSidecarsUse(String values) throws IOException {
+        render(values);
         var addresses = new ArrayList<HostAndPort>();
         for (int index = 0; index < (Integer) at(gateways, "/spec/replicas"); index++) {
             var gateway = gateway(index);
@@ -107,7 +141,8 @@ class KubernetesManifestsTest {
                 .collect(Collectors.toMap(port -> port.getString("name"), port -> port.getInteger("containerPort")));
 
         assertThat(declared).isEqualTo(configured);
-        assertThat(manifests("gateway.yaml").stream()
+        assertThat(rendered.stream()
+                        .filter(manifest -> !at(manifest, "/metadata/name").equals("director"))
                         .filter(manifest -> manifest.getString("kind").equals("Service"))
                         .flatMap(service -> objects(service, "/spec/ports"))
                         .map(port -> port.getString("targetPort")))
@@ -118,30 +153,51 @@ class KubernetesManifestsTest {
     void gracePeriodsOutlastTheDrains() throws IOException {
         var gateway = gateway(0).gateway();
         var margin = Duration.ofSeconds(10);
+        var preStop = (JsonArray) at(gateways, CONTAINER + "/lifecycle/preStop/exec/command");
+
+        assertThat(preStop).containsExactly("sleep", "30");
 
         assertThat(gracePeriod(gateways))
-                .isGreaterThan(
-                        gateway.notReadyPeriod().plus(gateway.drainTimeout()).plus(margin));
+                .isGreaterThan(gateway.notReadyPeriod()
+                        .plusSeconds(30)
+                        .plus(gateway.drainTimeout())
+                        .plus(margin));
         assertThat(sidecar().drainTimeout()).isPositive();
         assertThat(gracePeriod(directors))
                 .isGreaterThan(sidecar().drainTimeout().plus(margin));
     }
 
     /// Loads the file with the variables of a pod. The only one without a value is the pod's name.
-    private GatewayConfiguration gateway(int index) throws IOException {
+    private GatewayConfiguration gateway(int index) {
         var pod = at(gateways, "/metadata/name") + "-" + index;
         var environment = objects(gateways, CONTAINER + "/env")
                 .collect(Collectors.toMap(
                         variable -> variable.getString("name"),
                         variable -> variable.getString("value", pod).replace("$(POD_NAME)", pod)));
-        var loaded = GatewayConfiguration.parse(
-                "gateway.yaml", Files.readString(SHIPPED.resolve("config/gateway.yaml")), folder, environment::get);
+        var loaded = GatewayConfiguration.parse("gateway.yaml", file("gateway"), folder, environment::get);
         assertThat(loaded.warnings()).isEmpty();
         return loaded.value();
     }
 
-    private SidecarSettings sidecar() {
-        return SidecarSettings.read(folder.resolve("sidecar.yaml")).value();
+    private SidecarSettings sidecar() throws IOException {
+        return SidecarSettings.read(Files.writeString(folder.resolve("sidecar.yaml"), file("sidecar")))
+                .value();
+    }
+
+    private String file(String program) {
+        return (String) at(manifest("ConfigMap", "usher-" + program), "/data/" + program + ".yaml");
+    }
+
+    private Stream<String> protocols(String service) {
+        return objects(manifest("Service", service), "/spec/ports").map(port -> port.getString("protocol"));
+    }
+
+    private JsonObject manifest(String kind, String name) {
+        return rendered.stream()
+                .filter(each -> at(each, "/kind").equals(kind)
+                        && at(each, "/metadata/name").equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static Duration gracePeriod(JsonObject statefulSet) {
@@ -157,15 +213,13 @@ class KubernetesManifestsTest {
     }
 
     @SuppressWarnings("unchecked")
-    private static List<JsonObject> manifests(String file) {
-        try {
-            var manifests = new ArrayList<JsonObject>();
-            new Load(LoadSettings.builder().build())
-                    .loadAllFromString(Files.readString(SHIPPED.resolve(file)))
-                    .forEach(document -> manifests.add(new JsonObject((Map<String, Object>) document)));
-            return manifests;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    private void render(String values) throws IOException {
+        var file = Files.writeString(root.resolve("values.yaml"), values);
+        rendered = new ArrayList<>();
+        new Load(LoadSettings.builder().build())
+                .loadAllFromString(ExternalProgram.run(
+                        root, HELM, "template", "--set=image=usher", "--values=" + file, CHART.toString()))
+                .forEach(document -> rendered.add(new JsonObject((Map<String, Object>) document)));
+        gateways = manifest("StatefulSet", "gateway");
     }
 }

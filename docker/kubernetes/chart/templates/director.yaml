@@ -1,11 +1,27 @@
-# Three Directors, each with a sidecar. A pod's name is its Director's name.
+{{- if .Values.directors.enabled }}
+{{- $file := include "usher.sidecarFile" . }}
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: usher-sidecar
+data:
+  sidecar.yaml: |
+    {{- nindent 4 $file }}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: director
+data:
+  {{- toYaml .Values.directors.files | nindent 2 }}
+---
+# The Directors, each with a sidecar. A pod's name is its Director's name.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: director
 spec:
-  # The Directors of a cluster cannot be changed later: do not scale this.
-  replicas: 3
+  replicas: {{ .Values.directors.replicas }}
   serviceName: director
   podManagementPolicy: Parallel
   selector:
@@ -13,52 +29,25 @@ spec:
   template:
     metadata:
       labels: {app.kubernetes.io/name: usher-director}
+      annotations: {checksum/config: {{ list $file .Values.directors.files | toJson | sha256sum | quote }} }
     spec:
-      # drain_timeout of config/sidecar.yaml, and 30 s for the Director to deliver what it has.
-      terminationGracePeriodSeconds: 90
-      automountServiceAccountToken: false
-      enableServiceLinks: false
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 65532
-        runAsGroup: 65532
-        fsGroup: 65532
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile: {type: RuntimeDefault}
-      topologySpreadConstraints:
-        - topologyKey: kubernetes.io/hostname
-          maxSkew: 1
-          whenUnsatisfiable: DoNotSchedule
-          nodeTaintsPolicy: Honor
-          labelSelector:
-            matchLabels: {app.kubernetes.io/name: usher-director}
-        - topologyKey: topology.kubernetes.io/zone
-          maxSkew: 1
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels: {app.kubernetes.io/name: usher-director}
+      # The last 30 s are for the Director to deliver what it has.
+      terminationGracePeriodSeconds: {{ add .Values.directors.drainSeconds 30 }}
+      {{- include "usher.pod" (dict "name" "usher-director" "own" .Values.directors "all" .Values) | nindent 6 }}
       # The Director is here on purpose. The kubelet stops such a container only after all of `containers` have ended,
       # and the sidecar ends when the gateways have drained the Director.
       initContainers:
         - name: director
           restartPolicy: Always
-          image: otel/opentelemetry-collector-contrib:0.128.0
-          args: [--config=/etc/director/collector.yaml]
-          ports:
-            - {name: otlp-grpc, containerPort: 4317}
-            - {name: otlp-http, containerPort: 4318}
-            - {name: syslog, containerPort: 5514}
-            - {name: syslog-udp, containerPort: 5514, protocol: UDP}
-            - {name: health, containerPort: 13133}
+          image: {{ quote .Values.directors.image }}
+          args: {{ toJson .Values.directors.args }}
           # This does not decide about traffic, only when an update or a node's drain may stop the next pod. By then gateways
           # and sidecars must have found this one's new IP address: DNS keeps the old one for up to 30 s, and they for up to 10 s more.
           readinessProbe:
-            httpGet: {port: health, path: /}
+            httpGet: {{ toJson .Values.directors.health }}
             initialDelaySeconds: 75
             periodSeconds: 2
-          resources:
-            requests: {cpu: 100m, memory: 512Mi}
-            limits: {memory: 512Mi}
+          resources: {{ toJson .Values.directors.resources }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -67,7 +56,7 @@ spec:
             - {name: director-config, mountPath: /etc/director, readOnly: true}
       containers:
         - name: sidecar
-          image: usher
+          image: {{ include "usher.image" . }}
           args: [sidecar, /etc/usher/sidecar.yaml, --director, "$(POD_NAME)"]
           env:
             - name: POD_NAME
@@ -103,11 +92,7 @@ spec:
           emptyDir: {sizeLimit: 64Mi}
   # For the sidecar's identity: its enrolment key works only once.
   volumeClaimTemplates:
-    - metadata: {name: data}
-      spec:
-        accessModes: [ReadWriteOnce]
-        resources:
-          requests: {storage: 1Gi}
+    {{- include "usher.volumeClaim" . | nindent 4 }}
 ---
 # Gives each Director its name in DNS. The gateways decide which of them get traffic, also while one drains.
 apiVersion: v1
@@ -131,3 +116,4 @@ spec:
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels: {app.kubernetes.io/name: usher-director}
+{{- end }}

@@ -1,0 +1,42 @@
+{{/* What the pods of gateways and Directors share. Takes the label's value (name), their values (own) and all values (all). */}}
+{{- define "usher.pod" -}}
+imagePullSecrets: {{ toJson .all.imagePullSecrets }}
+nodeSelector: {{ toJson .own.nodeSelector }}
+tolerations: {{ toJson .own.tolerations }}
+automountServiceAccountToken: false
+enableServiceLinks: false
+securityContext:
+  runAsNonRoot: true
+  runAsUser: 65532
+  runAsGroup: 65532
+  fsGroup: 65532
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile: {type: RuntimeDefault}
+topologySpreadConstraints:
+  - topologyKey: kubernetes.io/hostname
+    maxSkew: 1
+    whenUnsatisfiable: DoNotSchedule
+    nodeTaintsPolicy: Honor
+    labelSelector:
+      matchLabels: {app.kubernetes.io/name: {{ .name }} }
+  - topologyKey: topology.kubernetes.io/zone
+    maxSkew: 1
+    whenUnsatisfiable: ScheduleAnyway
+    labelSelector:
+      matchLabels: {app.kubernetes.io/name: {{ .name }} }
+{{- end }}
+
+{{- define "usher.image" -}}
+{{ required "image: missing (expected: Usher's image, as in --set image=registry.example.com/usher:0.2.0)" .Values.image | quote }}
+{{- end }}
+
+{{- define "usher.volumeClaim" -}}
+- metadata: {name: data}
+  spec:
+    accessModes: [ReadWriteOnce]
+    {{- with .Values.storageClass }}
+    storageClassName: {{ quote . }}
+    {{- end }}
+    resources:
+      requests: {storage: 1Gi}
+{{- end }}
