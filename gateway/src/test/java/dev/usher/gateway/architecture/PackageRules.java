@@ -180,6 +180,7 @@ record PackageRules(String root) {
                             "gateway.core",
                             "gateway.control",
                             "membership.mesh",
+                            "membership.protocol",
                             "foundation.configreader",
                             "foundation.time")),
             Map.entry("gateway.control.api.json", List.of("gateway.core")),
@@ -190,7 +191,7 @@ record PackageRules(String root) {
                             "gateway.control.authentication",
                             "gateway.control.change",
                             "gateway.control.store")),
-            Map.entry("gateway.control.console", List.of()),
+            Map.entry("gateway.control.console", List.of("membership.protocol")),
             Map.entry("gateway.app", List.of("gateway", "membership", "foundation")),
             Map.entry(
                     "gateway.app.process",

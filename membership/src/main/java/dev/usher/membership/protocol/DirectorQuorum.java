@@ -3,11 +3,17 @@ package dev.usher.membership.protocol;
 /// Present and configured Directors of a cluster, and whether the present ones are a majority. *Immutable.*
 public record DirectorQuorum(int present, int configured) {
 
+    public static final int SIZE_MIN = 3;
+    public static final int SIZE_MAX = 15;
+
+    /// Which numbers between the limits are valid, in words.
+    public static final String SIZE_RULE = "an odd number";
+
     /// Describes a valid number of Directors in a cluster, for error messages.
-    public static final String EXPECTED_SIZE = "an odd number, 3..15";
+    public static final String EXPECTED_SIZE = SIZE_RULE + ", " + SIZE_MIN + ".." + SIZE_MAX;
 
     public static boolean isValidSize(int directors) {
-        return directors >= 3 && directors <= 15 && directors % 2 == 1;
+        return directors >= SIZE_MIN && directors <= SIZE_MAX && directors % 2 == 1;
     }
 
     public static int majorityOf(int directors) {

@@ -12,6 +12,7 @@ import dev.usher.gateway.control.store.DeviceRow;
 import dev.usher.gateway.control.store.DirectorRow;
 import dev.usher.gateway.control.token.AccessTokenRequestBody;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.membership.protocol.DirectorQuorum;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
 ///
 /// The schemas of settings come from their declarations. A comment `# keys of cluster.tls` at the end of `properties`
 /// stands for each key of that section that the lines above it do not have. `# keys and defaults of` is for sections
-/// in which an absent key has its default, and does not keep its value.
+/// in which an absent key has its default, and does not keep its value. `$CLUSTER_SIZE` stands for the valid sizes.
 public final class OpenApiYaml {
 
     private static final Pattern PLACEHOLDER = Pattern.compile("(?m)^( +)# keys (and defaults )?of (\\S+)\n");
@@ -42,8 +43,11 @@ public final class OpenApiYaml {
             Keys.section("token", AccessTokenRequestBody.KEYS),
             Keys.section("rollout", RolloutStartRequestBody.KEYS));
 
-    public static final ApiResponse RESPONSE =
-            new TextResponse(200, "application/yaml", withSettings(read()), Map.of());
+    private static final String CLUSTER_SIZE =
+            DirectorQuorum.SIZE_RULE + " of " + DirectorQuorum.SIZE_MIN + " to " + DirectorQuorum.SIZE_MAX;
+
+    public static final ApiResponse RESPONSE = new TextResponse(
+            200, "application/yaml", withSettings(read().replace("$CLUSTER_SIZE", CLUSTER_SIZE)), Map.of());
 
     private OpenApiYaml() {}
 

@@ -2,6 +2,7 @@ package dev.usher.gateway.control.console;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.usher.membership.protocol.DirectorQuorum;
 import java.io.IOException;
 import java.net.JarURLConnection;
 import java.net.URISyntaxException;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// Reads the files of the console and of lit-html from the class path, be it a jar or a directory. Blocks.
 final class ConsoleFileLoader {
@@ -38,10 +40,23 @@ final class ConsoleFileLoader {
         var texts =
                 new HashMap<>(readFolderOf("index.html", "/", name -> name.endsWith(".js") || SERVED.contains(name)));
         texts.putAll(readFolderOf(LIT_HTML, "/lit-html/", LIT_HTML_MODULE.asMatchPredicate()));
+        texts.put("/cluster-sizes.js", clusterSizes());
         texts.put("/" + SCRIPT, ScriptBundler.bundle("/" + SCRIPT, texts));
         return SERVED.stream()
                 .collect(Collectors.toUnmodifiableMap(
                         name -> ASSETS + name, name -> ConsoleFile.of(name, requireNonNull(texts.get("/" + name)))));
+    }
+
+    /// A module without a file. `MAJORITIES` has the majority of each valid size, and of no other.
+    private static String clusterSizes() {
+        var majorities = IntStream.rangeClosed(DirectorQuorum.SIZE_MIN, DirectorQuorum.SIZE_MAX)
+                .filter(DirectorQuorum::isValidSize)
+                .mapToObj(size -> size + ": " + DirectorQuorum.majorityOf(size))
+                .collect(Collectors.joining(", "));
+        return """
+                export const SIZE = { rule: '%s', min: %s, max: %s };
+                export const MAJORITIES = { %s };
+                """.formatted(DirectorQuorum.SIZE_RULE, DirectorQuorum.SIZE_MIN, DirectorQuorum.SIZE_MAX, majorities);
     }
 
     /// Reads the files beside and below `resource`. A folder is not looked up itself, as several entries of the

@@ -517,7 +517,7 @@ paths:
     post:
       operationId: createCluster
       summary: Create a cluster
-      description: Needs an odd number of 3 to 15 Directors of the type of the cluster, which are connected, in no other cluster and not configured yet. They cannot be changed while they are in the cluster.
+      description: Needs $CLUSTER_SIZE Directors of the type of the cluster, which are connected, in no other cluster and not configured yet. They cannot be changed while they are in the cluster.
       tags: [Clusters]
       x-permissions: [CLUSTER_CREATE]
       parameters:

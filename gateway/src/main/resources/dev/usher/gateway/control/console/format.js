@@ -13,6 +13,9 @@ export function number(value) {
 
 export const count = (value, noun) => `${number(value)} ${noun}${value === 1 ? '' : 's'}`;
 
+/** A small number as a sentence has it. */
+export const inWords = (value) => ['zero', 'one', 'two', 'three', 'four', 'five'][value] ?? number(value);
+
 export const sum = (values) => values.reduce((total, value) => total + value, 0);
 
 export function duration(milliseconds) {

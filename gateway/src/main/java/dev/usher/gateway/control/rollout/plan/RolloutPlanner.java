@@ -5,6 +5,7 @@ import dev.usher.gateway.control.rollout.plan.RolloutStep.State;
 import dev.usher.gateway.core.config.cluster.RollingUpdateSettings;
 import dev.usher.gateway.core.config.cluster.RolloutOptions;
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.membership.protocol.DirectorQuorum;
 import dev.usher.membership.protocol.proto.Status;
 import dev.usher.membership.protocol.proto.Update;
 import java.util.ArrayList;
@@ -135,7 +136,7 @@ final class RolloutPlanner {
     }
 
     static @Nullable String noQuorum(ObservedDirector director, Status sidecar) {
-        return sidecar.getPresent() > sidecar.getConfigured() / 2
+        return new DirectorQuorum(sidecar.getPresent(), sidecar.getConfigured()).reached()
                 ? null
                 : "the sidecar of " + director.name() + " has no quorum: " + sidecar.getPresent() + " of "
                         + sidecar.getConfigured() + " are present";

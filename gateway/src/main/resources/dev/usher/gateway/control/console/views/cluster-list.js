@@ -1,14 +1,13 @@
 // All clusters, those that need somebody first. While there is none: the first steps.
 import { can, get } from '../api.js';
-import { count, TYPES } from '../format.js';
+import { SIZE } from '../cluster-sizes.js';
+import { count, inWords, TYPES } from '../format.js';
 import { html, nothing } from '../lit.js';
 import { page } from '../page.js';
 import { clusterActions } from '../parts/cluster-actions.js';
 import { conditionCell, link, muted, notice, status, table } from '../ui/elements.js';
 import { filterSelect, PagedList, RequestRates, searchBox, STATUSES } from '../ui/list.js';
 import { actionsMenu } from '../ui/overlays.js';
-
-const DIRECTORS_MIN = 3;
 
 export function clusterList() {
   const list = new PagedList('/clusters', 'cluster', ['search', 'status', 'attention'], {
@@ -32,7 +31,8 @@ export function clusterList() {
       const result = await list.load();
       rates.load(result.items);
       if (result.total_unfiltered || !can('DIRECTOR_READ')) return result;
-      return { ...result, candidates: (await get('/director-candidates', { sort: 'selectable', limit: 15 })).items };
+      const { items } = await get('/director-candidates', { sort: 'selectable', limit: SIZE.max });
+      return { ...result, candidates: items };
     },
     render: (result) =>
       !result.total_unfiltered
@@ -92,7 +92,7 @@ function versions({ directors }) {
 
 function firstSteps(directors) {
   const available = (type) => directors.filter((director) => director.selectable && director.type === type).length;
-  const missing = DIRECTORS_MIN - Math.max(...Object.keys(TYPES).map(available));
+  const missing = SIZE.min - Math.max(...Object.keys(TYPES).map(available));
   const ready = missing <= 0 || !can('DIRECTOR_READ');
   const columns = [
     ['Name', (director) => link('directors', director.name)],
@@ -109,11 +109,12 @@ function firstSteps(directors) {
       <h1>${can('CLUSTER_CREATE') ? 'Create your first cluster' : 'There is no cluster yet'}</h1>
     </div>
     <p class="muted">
-      A cluster is 3 to 15 Directors that take over for each other. Agents connect to the cluster, not to one Director.
+      A cluster is ${SIZE.min} to ${SIZE.max} Directors that take over for each other. Agents connect to the cluster,
+      not to one Director.
     </p>
     <ol class="first">
       <li aria-current=${ready ? nothing : 'step'}>
-        <h2>Connect three Directors</h2>
+        <h2>Connect ${inWords(SIZE.min)} Directors</h2>
         <p class="muted">
           A Director is a collector with Usher's sidecar beside it.
           ${ready ? nothing : `${count(missing, 'Director')} to go.`}
@@ -130,7 +131,7 @@ function firstSteps(directors) {
         ${
           ready
             ? createButton()
-            : html`<p class="muted">Possible as soon as three Directors of one type are connected.</p>`
+            : html`<p class="muted">Possible as soon as ${inWords(SIZE.min)} Directors of one type are connected.</p>`
         }
       </li>
       <li>

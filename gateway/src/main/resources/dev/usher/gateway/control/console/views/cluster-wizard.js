@@ -1,6 +1,7 @@
 // Creates a cluster in three steps. Each step is checked by a dry run of the API.
 import { ApiError, can, get, send } from '../api.js';
-import { capitalised, number, TYPES } from '../format.js';
+import { MAJORITIES, SIZE } from '../cluster-sizes.js';
+import { capitalised, inWords, number, TYPES } from '../format.js';
 import { html, live, nothing } from '../lit.js';
 import { navigate, page, query, reload } from '../page.js';
 import { ClusterCreated } from '../parts/cluster-created.js';
@@ -22,6 +23,7 @@ import { listUrl, searchBox } from '../ui/list.js';
 const STEPS = ['Details', 'Configuration', 'Access'];
 const STEP_OF_SECTION = { tls: 2, plaintext: 2, health: 2, access: 3, token: 3 };
 const CANDIDATES_SHOWN = 40;
+const SIZE_RANGE = `${SIZE.min} to ${SIZE.max}`;
 const DRAFT_KEY = 'cluster-draft';
 
 const DEFAULTS = {
@@ -115,7 +117,7 @@ async function check(form) {
     errors.push(...error.errors);
   });
   const wording = {
-    director_count: `Choose an odd number of Directors, 3 to 15. You have chosen ${form.get('/directors').length}.`,
+    director_count: `Choose ${SIZE.rule} of Directors, ${SIZE_RANGE}. You have chosen ${form.get('/directors').length}.`,
     plaintext_not_accepted: 'These Directors are on other machines. Enable TLS, or accept plain text.',
   };
   return errors.map((error) => ({ ...error, detail: wording[error.code] ?? error.detail }));
@@ -165,7 +167,7 @@ function detailsStep(form, { items, total }) {
     reload();
   };
   const [awaited] = page.status?.routes_to_unknown_clusters ?? [];
-  const tooFew = !query().search && items.filter((item) => item.selectable).length < 3;
+  const tooFew = !query().search && items.filter((item) => item.selectable).length < SIZE.min;
   const add = can('DIRECTOR_CREATE')
     ? html`<a href="/directors/new">Add a Director</a>; this form keeps what you typed.`
     : nothing;
@@ -185,7 +187,11 @@ function detailsStep(form, { items, total }) {
         <div class="end">${searchBox('Search Directors')}</div>
       </div>
       ${errorText(form.claimErrors('/directors', false))}
-      ${tooFew ? notice('off', html`Fewer than three Directors of this type are available. ${add}`) : nothing}
+      ${
+        tooFew
+          ? notice('off', html`Fewer than ${inWords(SIZE.min)} Directors of this type are available. ${add}`)
+          : nothing
+      }
       ${rows.length ? candidateTable(form, rows) : nothing}
       ${
         query().search && !items.length
@@ -204,9 +210,8 @@ function detailsStep(form, { items, total }) {
 }
 
 function countHint(chosen) {
-  if (chosen < 3 || chosen > 15 || chosen % 2 === 0)
-    return `${chosen ? `${chosen} chosen. ` : ''}Choose an odd number, 3 to 15.`;
-  return `These ${chosen} keep their quorum with ${(chosen - 1) / 2} down.`;
+  if (!(chosen in MAJORITIES)) return `${chosen ? `${chosen} chosen. ` : ''}Choose ${SIZE.rule}, ${SIZE_RANGE}.`;
+  return `These ${chosen} keep their quorum with ${chosen - MAJORITIES[chosen]} down.`;
 }
 
 function candidateTable(form, rows) {

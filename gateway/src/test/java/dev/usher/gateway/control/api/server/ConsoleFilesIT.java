@@ -72,6 +72,17 @@ class ConsoleFilesIT {
     }
 
     @Test
+    void theScriptAndTheApiDescriptionHaveTheValidSizesOfACluster() throws Exception {
+        assertThat(get(MODULE, "Accept", "*/*").body())
+                .asString(UTF_8)
+                .contains("SIZE = { rule: 'an odd number', min: 3, max: 15 };")
+                .contains("MAJORITIES = { 3: 2, 5: 3, 7: 4, 9: 5, 11: 6, 13: 7, 15: 8 };");
+        assertThat(get("/api/v1/openapi.yaml", "Authorization", "Bearer all").body())
+                .asString(UTF_8)
+                .contains("Needs an odd number of 3 to 15 Directors of the type");
+    }
+
+    @Test
     void anUnchangedFileIsNotSentAgain() throws Exception {
         var first = get(MODULE, "Accept", "*/*");
         var tag = header(first, "ETag");
