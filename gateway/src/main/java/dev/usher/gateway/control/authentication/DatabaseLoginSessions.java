@@ -70,16 +70,7 @@ public final class DatabaseLoginSessions extends LoginSessions {
     }
 
     @Override
-    CompletableFuture<Optional<LoginSessionRow>> findAndRenew(String digest) {
-        return find(digest, true);
-    }
-
-    @Override
-    CompletableFuture<Optional<LoginSessionRow>> findWithoutRenewal(String digest) {
-        return find(digest, false);
-    }
-
-    private CompletableFuture<Optional<LoginSessionRow>> find(String digest, boolean renew) {
+    CompletableFuture<Optional<LoginSessionRow>> find(String digest, boolean renew) {
         var cached = cache.get(digest);
         if (cached != null && cached.ended) {
             return CompletableFuture.completedFuture(Optional.empty());
@@ -108,11 +99,6 @@ public final class DatabaseLoginSessions extends LoginSessions {
                 .thenAccept(_ -> {});
     }
 
-    /// The cached last use may be later, as it could not be written while the database was unreachable.
-    private static LoginSessionRow withCachedLastUse(LoginSessionRow stored, @Nullable CachedSession cached) {
-        return cached == null ? stored : withLastUse(stored, cached.session.usedEpochMillis());
-    }
-
     private Optional<LoginSessionRow> onMissing(String digest) {
         cache.remove(digest);
         return Optional.empty();
@@ -130,7 +116,8 @@ public final class DatabaseLoginSessions extends LoginSessions {
     /// @param readNanos when the database was last asked for it
     private Optional<LoginSessionRow> onFound(
             LoginSessionRow stored, @Nullable CachedSession cached, long readNanos, boolean renew) {
-        var session = withCachedLastUse(stored, cached);
+        // The cached last use may be later, as it could not be written while the database was unreachable.
+        var session = cached == null ? stored : withLastUse(stored, cached.session.usedEpochMillis());
         if (!isValid(session)) {
             return onMissing(session.digest());
         }

@@ -66,23 +66,16 @@ public final class FirstUserSetup {
         }
         var hash = hashStore.read();
         if (hash == null && settings.apiTokens().isEmpty()) {
-            hash = create(hashStore, random, onCreated);
+            var bytes = new byte[PASSWORD_BYTES];
+            random.nextBytes(bytes);
+            var password = Base64.getUrlEncoder().encodeToString(bytes);
+            var created = Argon2.hash(password, COST, random);
+            hash = hashStore.saveIfAbsent(created);
+            if (hash.equals(created)) {
+                onCreated.accept(EMAIL, password);
+            }
         }
         return hash == null ? List.of() : List.of(new UserSettings(EMAIL, hash, Set.of(Permission.values())));
-    }
-
-    private static PasswordHash create(
-            PasswordHashStore hashStore, RandomGenerator random, BiConsumer<String, String> onCreated)
-            throws IOException {
-        var bytes = new byte[PASSWORD_BYTES];
-        random.nextBytes(bytes);
-        var password = Base64.getUrlEncoder().encodeToString(bytes);
-        var hash = Argon2.hash(password, COST, random);
-        var saved = hashStore.saveIfAbsent(hash);
-        if (saved.equals(hash)) {
-            onCreated.accept(EMAIL, password);
-        }
-        return saved;
     }
 
     /// Stores the hash in a file, for a gateway whose store is its own.
@@ -91,7 +84,17 @@ public final class FirstUserSetup {
         return new PasswordHashStore() {
             @Override
             public @Nullable PasswordHash read() throws IOException {
-                return FirstUserSetup.read(file);
+                var content = file.read();
+                if (content == null) {
+                    return null;
+                }
+                try {
+                    var json = new JsonObject(new String(content, StandardCharsets.UTF_8));
+                    return PasswordHash.parse(json.getString("password_hash", ""));
+                } catch (DecodeException | ClassCastException | IllegalArgumentException _) {
+                    throw new IOException(
+                            file.path() + " (expected: as the gateway wrote it; delete it to create a new first user)");
+                }
             }
 
             @Override
@@ -140,20 +143,6 @@ public final class FirstUserSetup {
         } catch (CompletionException problem) {
             throw new IOException(
                     "first user not read from the store or saved there: " + problem.getMessage(), problem);
-        }
-    }
-
-    private static @Nullable PasswordHash read(DurableFile file) throws IOException {
-        var content = file.read();
-        if (content == null) {
-            return null;
-        }
-        try {
-            var json = new JsonObject(new String(content, StandardCharsets.UTF_8));
-            return PasswordHash.parse(json.getString("password_hash", ""));
-        } catch (DecodeException | ClassCastException | IllegalArgumentException _) {
-            throw new IOException(
-                    file.path() + " (expected: as the gateway wrote it; delete it to create a new first user)");
         }
     }
 }

@@ -30,18 +30,14 @@ public final class InMemoryLoginSessions extends LoginSessions {
     }
 
     @Override
-    synchronized CompletableFuture<Optional<LoginSessionRow>> findAndRenew(String digest) {
-        var renewed = Optional.ofNullable(sessions.remove(digest))
-                .filter(this::isValid)
-                .map(session -> withLastUse(session, ticker.epochMillis()));
-        renewed.ifPresent(session -> sessions.put(digest, session));
-        return CompletableFuture.completedFuture(renewed);
-    }
-
-    @Override
-    synchronized CompletableFuture<Optional<LoginSessionRow>> findWithoutRenewal(String digest) {
-        return CompletableFuture.completedFuture(
-                Optional.ofNullable(sessions.get(digest)).filter(this::isValid));
+    synchronized CompletableFuture<Optional<LoginSessionRow>> find(String digest, boolean renew) {
+        var found = Optional.ofNullable(renew ? sessions.remove(digest) : sessions.get(digest))
+                .filter(this::isValid);
+        if (renew) {
+            found = found.map(session -> withLastUse(session, ticker.epochMillis()));
+            found.ifPresent(session -> sessions.put(digest, session));
+        }
+        return CompletableFuture.completedFuture(found);
     }
 
     @Override

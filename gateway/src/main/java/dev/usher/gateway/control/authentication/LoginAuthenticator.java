@@ -100,16 +100,12 @@ public final class LoginAuthenticator implements AutoCloseable {
 
     /// The valid session of this cookie, if any; counts as a use.
     public CompletableFuture<Optional<LoginSession>> findAndRenew(String cookie) {
-        return COOKIE.matcher(cookie).matches()
-                ? checkAccount(cookie, sessions.findAndRenew(digest(cookie)))
-                : CompletableFuture.completedFuture(Optional.empty());
+        return find(cookie, /* renew= */ true);
     }
 
     /// The same, but does not count as a use.
     public CompletableFuture<Optional<LoginSession>> findWithoutRenewal(String cookie) {
-        return COOKIE.matcher(cookie).matches()
-                ? checkAccount(cookie, sessions.findWithoutRenewal(digest(cookie)))
-                : CompletableFuture.completedFuture(Optional.empty());
+        return find(cookie, /* renew= */ false);
     }
 
     public CompletableFuture<Void> logout(LoginSession session, String ip) {
@@ -134,9 +130,12 @@ public final class LoginAuthenticator implements AutoCloseable {
         });
     }
 
-    /// Removes a session whose operator was removed or has a new password.
-    private CompletableFuture<Optional<LoginSession>> checkAccount(
-            String cookie, CompletableFuture<Optional<LoginSessionRow>> session) {
+    /// Does not find a session whose operator was removed or has a new password.
+    private CompletableFuture<Optional<LoginSession>> find(String cookie, boolean renew) {
+        if (!COOKIE.matcher(cookie).matches()) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        var session = sessions.find(digest(cookie), renew);
         return session.thenApply(found -> found.flatMap(row -> accounts.find(row.email())
                 .filter(account -> EnrolmentKeyGenerator.digestsEqual(row.csrf(), csrf(cookie, account)))
                 .map(account -> toSession(row, account))));

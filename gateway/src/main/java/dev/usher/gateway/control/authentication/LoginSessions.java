@@ -21,11 +21,10 @@ public abstract class LoginSessions {
 
     abstract CompletableFuture<Void> open(LoginSessionRow session);
 
-    /// The session with this digest, unless it has expired; counts as a use.
-    abstract CompletableFuture<Optional<LoginSessionRow>> findAndRenew(String digest);
-
-    /// The same, but does not count as a use.
-    abstract CompletableFuture<Optional<LoginSessionRow>> findWithoutRenewal(String digest);
+    /// The session with this digest, unless it has expired.
+    ///
+    /// @param renew whether this counts as a use
+    abstract CompletableFuture<Optional<LoginSessionRow>> find(String digest, boolean renew);
 
     abstract CompletableFuture<Void> end(String digest);
 

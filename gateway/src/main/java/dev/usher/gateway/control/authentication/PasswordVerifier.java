@@ -23,8 +23,7 @@ final class PasswordVerifier implements AutoCloseable {
             IDLE_SECONDS,
             TimeUnit.SECONDS,
             new ArrayBlockingQueue<>(QUEUE_MAX),
-            Thread.ofPlatform().daemon().name("passwords-", 0).factory(),
-            new ThreadPoolExecutor.AbortPolicy());
+            Thread.ofPlatform().daemon().name("passwords-", 0).factory());
 
     PasswordVerifier() {
         executor.allowCoreThreadTimeOut(true);

@@ -6,8 +6,8 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.certificate.CertificateGenerator.KeyAndChain;
 import dev.usher.gateway.control.certificate.SidecarAccessDecision.Allowed;
 import dev.usher.gateway.control.certificate.SidecarAccessDecision.Denied;
-import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows;
 import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows.EnrolmentRow;
+import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows.EstateRow;
 import dev.usher.gateway.control.store.InternalStateTransaction;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.SecretEncryptor;
@@ -20,7 +20,6 @@ import dev.usher.gateway.core.model.ManagementMode;
 import dev.usher.membership.mesh.MeshCredentials;
 import dev.usher.membership.mesh.MeshIdentity;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
 import java.security.SecureRandom;
@@ -78,7 +77,7 @@ public final class CertificateAuthority {
             CertificateAuthorityStore store,
             String gateway,
             Ticker ticker,
-            CertificateAuthorityAndEnrolmentRows.EstateRow estate,
+            EstateRow estate,
             KeyAndChain estateSigner) {
         this.store = store;
         this.gateway = gateway;
@@ -99,13 +98,10 @@ public final class CertificateAuthority {
         return authorityStore.write(transaction -> {
             var estate = transaction.estate().orElse(null);
             if (estate == null) {
-                estate = new CertificateAuthorityAndEnrolmentRows.EstateRow(
-                        UUID.randomUUID().toString(), 1);
+                estate = new EstateRow(UUID.randomUUID().toString(), 1);
                 transaction.put(estate);
-                authorityStore.saveSigner(
-                        transaction,
-                        ESTATE,
-                        generator(ticker, AUTHORITY_LIFETIME).authority("Usher estate " + estate.name()));
+                var created = generator(ticker, AUTHORITY_LIFETIME).authority("Usher estate " + estate.name());
+                authorityStore.saveSigner(transaction, ESTATE, created);
             }
             var signer = authorityStore.loadSigner(transaction, ESTATE);
             if (signer == null) {
@@ -125,8 +121,8 @@ public final class CertificateAuthority {
         return estateSigner.certificate();
     }
 
-    public byte[] authorityPem() throws GeneralSecurityException {
-        return estateSigner.chainPem().getBytes(StandardCharsets.US_ASCII);
+    public String authorityPem() {
+        return estateSigner.chainPem();
     }
 
     /// Exchanges a single-use enrolment key for a client certificate of the public key `subject`, which may
@@ -239,7 +235,7 @@ public final class CertificateAuthority {
             if (stored >= highestSeen) {
                 return stored;
             }
-            transaction.put(new CertificateAuthorityAndEnrolmentRows.EstateRow(estateName, highestSeen + 1));
+            transaction.put(new EstateRow(estateName, highestSeen + 1));
             return highestSeen + 1;
         });
         return epoch.accumulateAndGet(raised, Math::max);

@@ -12,16 +12,11 @@ import java.util.function.BiFunction;
 
 /// Sends a managed sidecar a configuration or a release, in the way that its version of Usher needs.
 /// *Confined to the channel's event loop.*
-final class ConfigurationSender {
+///
+/// @param directives sends one, and yields its result on the event loop
+record ConfigurationSender(BiFunction<DirectorName, Directive.Builder, CompletableFuture<DirectiveResult>> directives) {
 
     private static final System.Logger LOG = System.getLogger(ConfigurationSender.class.getName());
-
-    private final BiFunction<DirectorName, Directive.Builder, CompletableFuture<DirectiveResult>> directives;
-
-    /// @param directives sends one, and yields its result on the event loop
-    ConfigurationSender(BiFunction<DirectorName, Directive.Builder, CompletableFuture<DirectiveResult>> directives) {
-        this.directives = directives;
-    }
 
     void sendConfiguration(SidecarControlStream stream, ClusterConfiguration configuration) {
         if (!stream.isFirstRelease()) {

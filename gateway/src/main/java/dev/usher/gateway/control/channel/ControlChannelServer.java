@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.channel;
 
+import com.google.protobuf.Message;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.config.process.ControlChannelSettings;
 import dev.usher.gateway.core.model.DirectorName;
@@ -8,7 +9,6 @@ import dev.usher.membership.protocol.proto.EnrolReply;
 import dev.usher.membership.protocol.proto.EnrolRequest;
 import dev.usher.membership.protocol.proto.FromGateway;
 import dev.usher.membership.protocol.proto.FromSidecar;
-import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -27,7 +27,9 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /// Server that sidecars connect to: gRPC over HTTP/2 and TLS, with client certificates of the estate's own
 /// authority.
@@ -49,19 +51,17 @@ public final class ControlChannelServer {
     private static final int CONNECTIONS_WITHOUT_CERTIFICATE_MAX = 512;
 
     private static final ServiceName CONTROL = ServiceName.create("usher", "Control");
-    private static final ServiceMethod<EnrolRequest, EnrolReply> ENROL = ServiceMethod.server(
-            CONTROL,
-            "Enrol",
-            GrpcMessageEncoder.encoder(),
-            GrpcMessageDecoder.decoder(EnrolRequest.getDefaultInstance()));
-    private static final ServiceMethod<FromSidecar, FromGateway> CONNECT = streamMethod("Connect");
-    private static final ServiceMethod<FromSidecar, FromGateway> ATTEND = streamMethod("Attend");
+    private static final ServiceMethod<EnrolRequest, EnrolReply> ENROL =
+            method("Enrol", EnrolRequest.getDefaultInstance());
+    private static final ServiceMethod<FromSidecar, FromGateway> CONNECT =
+            method("Connect", FromSidecar.getDefaultInstance());
+    private static final ServiceMethod<FromSidecar, FromGateway> ATTEND =
+            method("Attend", FromSidecar.getDefaultInstance());
 
     private final ControlChannelDependencies dependencies;
     private final DeclaredClusterAssigner declaredClusters;
-    private final Path certificateFile;
     private final Vertx vertx;
-    private final Context eventLoop;
+    private final Executor eventLoop;
     final ControlStreamHandler streamHandler;
     private final ControlHttpServer httpServer;
     private final Timers.ScheduledTask tick;
@@ -78,7 +78,6 @@ public final class ControlChannelServer {
     ControlChannelServer(ControlChannelSettings settings, ControlChannelDependencies dependencies, int streamsMax)
             throws IOException, GeneralSecurityException {
         this.dependencies = dependencies;
-        this.certificateFile = settings.tls().certificate();
         var authority = dependencies.authority();
         this.declaredClusters = new DeclaredClusterAssigner(authority);
         var configurations =
@@ -90,7 +89,8 @@ public final class ControlChannelServer {
                         .setEventLoopPoolSize(1)
                         .setWorkerPoolSize(WORKERS)
                         .setInternalBlockingPoolSize(1));
-        this.eventLoop = vertx.getOrCreateContext();
+        var context = vertx.getOrCreateContext();
+        this.eventLoop = task -> context.runOnContext(_ -> task.run());
         this.streamHandler = new ControlStreamHandler(vertx, dependencies, configurations, streamsMax);
         var enrolmentHandler =
                 new EnrolmentHandler(vertx, authority, streamHandler::configurations, dependencies.ticker());
@@ -112,7 +112,7 @@ public final class ControlChannelServer {
                     grpc);
             dependencies.clusterStates().channelOpened();
             configurations.targetRevisions().forEach(dependencies.clusterStates()::setTargetRevision);
-            this.tick = Timers.on(((ContextInternal) eventLoop).nettyEventLoop())
+            this.tick = Timers.on(((ContextInternal) context).nettyEventLoop())
                     .every(ControlStreamHandler.CHECK_INTERVAL, streamHandler::tick);
         } catch (RuntimeException problem) {
             vertx.close().await();
@@ -120,17 +120,13 @@ public final class ControlChannelServer {
         }
     }
 
-    private static ServiceMethod<FromSidecar, FromGateway> streamMethod(String name) {
-        return ServiceMethod.server(
-                CONTROL,
-                name,
-                GrpcMessageEncoder.encoder(),
-                GrpcMessageDecoder.decoder(FromSidecar.getDefaultInstance()));
+    private static <Q extends Message, R extends Message> ServiceMethod<Q, R> method(String name, Q request) {
+        return ServiceMethod.server(CONTROL, name, GrpcMessageEncoder.encoder(), GrpcMessageDecoder.decoder(request));
     }
 
     /// The file with the certificate chain that sidecars verify.
     public Path certificateFile() {
-        return certificateFile;
+        return httpServer.settings().tls().certificate();
     }
 
     public int port() {
@@ -149,7 +145,7 @@ public final class ControlChannelServer {
     public void updateServedClusters(ServedClusters served) throws IOException, GeneralSecurityException {
         var next = SidecarConfigurations.assignAndBuild(dependencies.authority(), declaredClusters, served);
         next.targetRevisions().forEach(dependencies.clusterStates()::setTargetRevision);
-        eventLoop.runOnContext(_ -> streamHandler.updateConfigurations(next));
+        eventLoop.execute(() -> streamHandler.updateConfigurations(next));
     }
 
     /// Sends the sidecar of `director`, if it is connected, the directive to drain.
@@ -166,30 +162,24 @@ public final class ControlChannelServer {
     /// until it is answered or has expired.
     public CompletionStage<DirectiveResult> sendDirective(
             DirectorName director, Directive.Builder action, Duration validity) {
-        var result = new CompletableFuture<DirectiveResult>();
-        eventLoop.runOnContext(
-                _ -> streamHandler.sendDirective(director, action, validity).thenAccept(result::complete));
-        return result;
+        return onEventLoop(() -> streamHandler.sendDirective(director, action, validity));
     }
 
     /// Sends an order of a rollout. Its id, estate, epoch and term are those of the lease, whatever sidecars report.
     public CompletionStage<DirectiveResult> sendUpdate(DirectorName director, Directive directive) {
+        return onEventLoop(() -> streamHandler.sendUnchanged(director, directive, UPDATE_VALIDITY));
+    }
+
+    private CompletionStage<DirectiveResult> onEventLoop(Supplier<CompletionStage<DirectiveResult>> send) {
         var result = new CompletableFuture<DirectiveResult>();
-        eventLoop.runOnContext(_ -> streamHandler
-                .sendUnchanged(director, directive, UPDATE_VALIDITY)
-                .thenAccept(result::complete));
+        eventLoop.execute(() -> send.get().thenAccept(result::complete));
         return result;
     }
 
     /// Ends all streams with a Goodbye and closes the server. Blocks.
     public void stop() {
         tick.cancel();
-        var goodbyesSent = new CompletableFuture<Void>();
-        eventLoop.runOnContext(_ -> {
-            streamHandler.close();
-            goodbyesSent.complete(null);
-        });
-        goodbyesSent.join();
+        CompletableFuture.runAsync(streamHandler::close, eventLoop).join();
         await(httpServer.shutdown());
         await(vertx.close());
     }

@@ -2,7 +2,9 @@ package dev.usher.gateway.control.channel;
 
 import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.log.LogThrottle;
+import dev.usher.gateway.control.certificate.CertificateAuthority;
 import dev.usher.gateway.control.certificate.SidecarAccessDecision;
+import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.DrainResult;
 import dev.usher.gateway.control.cluster.HoldReason;
 import dev.usher.gateway.control.cluster.SidecarStatusReport;
@@ -56,6 +58,8 @@ final class ControlStreamHandler {
 
     private final Vertx vertx;
     private final ControlChannelDependencies dependencies;
+    private final CertificateAuthority authority;
+    private final ClusterStateTracker clusterStates;
     private volatile SidecarConfigurations configurations;
     private final PendingDirectives pendingDirectives;
     private final ConfigurationSender configurationSender;
@@ -81,13 +85,15 @@ final class ControlStreamHandler {
             int streamsMax) {
         this.vertx = vertx;
         this.dependencies = dependencies;
+        this.authority = dependencies.authority();
+        this.clusterStates = dependencies.clusterStates();
         this.configurations = configurations;
         this.pendingDirectives = new PendingDirectives(dependencies.ticker());
         this.configurationSender =
                 new ConfigurationSender((director, action) -> sendDirective(director, action, CONFIGURE_VALIDITY));
         this.streamLimit = new ControlConcurrencyLimit("streams", streamsMax);
         this.rejectionLog = new LogThrottle(dependencies.ticker());
-        this.epoch = dependencies.authority().epoch();
+        this.epoch = authority.epoch();
     }
 
     /// Applies changed configurations. Ends the streams of Directors that no longer exist.
@@ -129,7 +135,7 @@ final class ControlStreamHandler {
     }
 
     void onHello(SidecarControlStream stream, Hello hello) {
-        var problem = stream.peer().identityProblem(dependencies.authority().estateName(), hello.getDirector());
+        var problem = stream.peer().identityProblem(authority.estateName(), hello.getDirector());
         if (problem == null && !configurations.hasDirector(new DirectorName(hello.getDirector()))) {
             problem = "no such Director";
         }
@@ -139,12 +145,9 @@ final class ControlStreamHandler {
         }
         var director = new DirectorName(hello.getDirector());
         // An epoch of another estate does not count here.
-        boolean sameEstate = hello.getEstate().isEmpty()
-                || hello.getEstate().equals(dependencies.authority().estateName());
+        boolean sameEstate = hello.getEstate().isEmpty() || hello.getEstate().equals(authority.estateName());
         long highestEpoch = sameEstate ? hello.getHighestEpoch() : 0;
-        vertx.executeBlocking(
-                        () -> dependencies.authority().authoriseStream(director, stream.publicKey(), highestEpoch),
-                        false)
+        vertx.executeBlocking(() -> authority.authoriseStream(director, stream.publicKey(), highestEpoch), false)
                 .onSuccess(decision -> {
                     switch (decision) {
                         case SidecarAccessDecision.Allowed<Long>(var allowedEpoch) ->
@@ -180,10 +183,8 @@ final class ControlStreamHandler {
             previous.endWithGoodbye("replaced by a newer stream");
         }
         stream.onAuthorised(director, hello, drainReconciler(director));
-        dependencies
-                .authority()
-                .recordSidecarCertificate(
-                        director, Objects.requireNonNull(stream.peer().certificate()));
+        authority.recordSidecarCertificate(
+                director, Objects.requireNonNull(stream.peer().certificate()));
         if (previous == null) {
             LOG.log(
                     Level.INFO,
@@ -192,12 +193,12 @@ final class ControlStreamHandler {
                     stream.isFirstRelease() ? "; it is of " + FirstReleaseSidecars.NAME : "");
         }
         if (shutdownDrainEnds.remove(director) != null) {
-            dependencies.clusterStates().release(director, HoldReason.SHUTDOWN);
+            clusterStates.release(director, HoldReason.SHUTDOWN);
         }
         stream.send(FromGateway.newBuilder()
                 .setWelcome(Welcome.newBuilder()
                         .setGateway(dependencies.gatewayName())
-                        .setEstate(dependencies.authority().estateName()))
+                        .setEstate(authority.estateName()))
                 .build());
         stream.sendHeartbeatIfDue(
                 dependencies.directorTraffic().get().getOrDefault(director, DirectorTrafficForSidecar.NONE));
@@ -226,18 +227,16 @@ final class ControlStreamHandler {
             return;
         }
         var status = stream.status();
-        dependencies
-                .clusterStates()
-                .putSidecarReport(
-                        stream.director(),
-                        new SidecarStatusReport(
-                                state(status),
-                                SidecarUpdateStatusFilter.name(status.getVersion()),
-                                status.getConfigRevision(),
-                                status.getPresent(),
-                                status.getConfigured(),
-                                SidecarUpdateStatusFilter.limited(status),
-                                now()));
+        clusterStates.putSidecarReport(
+                stream.director(),
+                new SidecarStatusReport(
+                        state(status),
+                        SidecarUpdateStatusFilter.name(status.getVersion()),
+                        status.getConfigRevision(),
+                        status.getPresent(),
+                        status.getConfigured(),
+                        SidecarUpdateStatusFilter.limited(status),
+                        now()));
         raiseEpochIfBelow(stream, status.getHighestEpoch());
         configureIfOutdated(stream);
     }
@@ -252,9 +251,7 @@ final class ControlStreamHandler {
         if (highest <= epoch) {
             return;
         }
-        vertx.executeBlocking(
-                        () -> dependencies.authority().authoriseStream(stream.director(), stream.publicKey(), highest),
-                        false)
+        vertx.executeBlocking(() -> authority.authoriseStream(stream.director(), stream.publicKey(), highest), false)
                 .onSuccess(decision -> {
                     if (decision instanceof SidecarAccessDecision.Allowed<Long>(var allowedEpoch)) {
                         epoch = Math.max(epoch, allowedEpoch);
@@ -272,23 +269,17 @@ final class ControlStreamHandler {
                 .filter(entry -> !entry.getValue().healthy())
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toUnmodifiableSet());
-        switch (dependencies
-                .clusterStates()
-                .hold(stream.director(), HoldReason.SHUTDOWN, SHUTDOWN_DRAIN_MAX, false, unhealthy)) {
+        switch (clusterStates.hold(stream.director(), HoldReason.SHUTDOWN, SHUTDOWN_DRAIN_MAX, false, unhealthy)) {
             case DrainResult.Draining _ -> {
                 LOG.log(Level.INFO, "sidecar of {0} shuts down: draining its Director", stream);
                 shutdownDrainEnds.put(stream.director(), now() + SHUTDOWN_DRAIN_MAX.toNanos());
                 stream.startShutdownDrain();
             }
             case DrainResult.TooFewRemaining tooFew -> {
-                LOG.log(
-                        Level.WARNING,
-                        "sidecar of {0} shuts down, Director not drained: {1} others available (expected: {2})",
-                        stream,
-                        tooFew.remaining(),
-                        tooFew.required());
-                stream.endWithGoodbye("not drained: " + tooFew.remaining() + " others available (expected: "
-                        + tooFew.required() + ")");
+                var reason = "not drained: " + tooFew.remaining() + " others available (expected: " + tooFew.required()
+                        + ")";
+                LOG.log(Level.WARNING, "sidecar of {0} shuts down, Director {1}", stream, reason);
+                stream.endWithGoodbye(reason);
             }
             case DrainResult.NotDraining _, DrainResult.UnknownDirector _ -> stream.endWithGoodbye("sidecar shut down");
         }
@@ -299,7 +290,7 @@ final class ControlStreamHandler {
             DirectorName director, Directive.Builder action, Duration validity) {
         var directive = action.clone()
                 .setId(action.getId().isEmpty() ? UUID.randomUUID().toString() : action.getId())
-                .setEstate(dependencies.authority().estateName())
+                .setEstate(authority.estateName())
                 .setEpoch(epoch)
                 .build();
         return sendUnchanged(director, directive, validity);
@@ -315,9 +306,9 @@ final class ControlStreamHandler {
 
     /// The step of a rollout for which this gateway holds `director` out of rotation; empty for none.
     String heldForStep(DirectorName director) {
-        var states = dependencies.clusterStates();
-        return states.deadline(director, HoldReason.ROLLOUT)
-                .flatMap(_ -> states.sidecarReport(director))
+        return clusterStates
+                .deadline(director, HoldReason.ROLLOUT)
+                .flatMap(_ -> clusterStates.sidecarReport(director))
                 .map(report -> report.updateStatus().getUpdateStep())
                 .filter(step -> UpdateStepRules.holdsDirector(step.getPhase()))
                 .map(step -> UpdateStepRules.stepId(step.getUpdate()))
@@ -330,7 +321,7 @@ final class ControlStreamHandler {
             return;
         }
         var current = configurations;
-        var assignment = current.assignment(stream.director());
+        var assignment = current.assignments().get(stream.director());
         if (assignment == null) {
             return;
         }
@@ -358,7 +349,7 @@ final class ControlStreamHandler {
     private void raiseAssignmentRevisions(long revision) {
         vertx.executeBlocking(
                         () -> {
-                            dependencies.authority().raiseAssignmentRevisions(revision);
+                            authority.raiseAssignmentRevisions(revision);
                             return revision;
                         },
                         false)
@@ -371,7 +362,7 @@ final class ControlStreamHandler {
             streamLimit.release();
         }
         if (stream.isAuthorised() && authorisedStreams.remove(stream.director(), stream)) {
-            dependencies.clusterStates().removeSidecarReport(stream.director());
+            clusterStates.removeSidecarReport(stream.director());
             LOG.log(Level.INFO, "sidecar of {0} disconnected", stream);
         }
     }
@@ -391,7 +382,7 @@ final class ControlStreamHandler {
         for (var drain : new ArrayList<>(shutdownDrainEnds.entrySet())) {
             if (now() - drain.getValue() >= 0 && !authorisedStreams.containsKey(drain.getKey())) {
                 shutdownDrainEnds.remove(drain.getKey());
-                dependencies.clusterStates().release(drain.getKey(), HoldReason.SHUTDOWN);
+                clusterStates.release(drain.getKey(), HoldReason.SHUTDOWN);
             }
         }
     }

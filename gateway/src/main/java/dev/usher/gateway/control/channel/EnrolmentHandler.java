@@ -133,7 +133,7 @@ final class EnrolmentHandler {
             SidecarAccessDecision<List<X509Certificate>> decision) {
         var director = NameSyntax.isValid(request.getDirector()) ? request.getDirector() : "(no name)";
         switch (decision) {
-            case SidecarAccessDecision.Allowed<List<X509Certificate>>(var chain) -> {
+            case SidecarAccessDecision.Allowed(var chain) -> {
                 var reply = EnrolReply.newBuilder().setEstate(authority.estateName());
                 try {
                     for (var certificate : chain) {
@@ -145,7 +145,7 @@ final class EnrolmentHandler {
                 LOG.log(Level.INFO, "{0} enrolled from {1}", director, peer.address());
                 call.response().end(reply.build());
             }
-            case SidecarAccessDecision.Denied<List<X509Certificate>>(var reason) -> {
+            case SidecarAccessDecision.Denied(var reason) -> {
                 rateLimiter.recordFailure(peer.address());
                 LOG.log(Level.WARNING, "enrolment of {0} from {1} rejected: {2}", director, peer.address(), reason);
                 end(call, GrpcStatus.UNAUTHENTICATED, "enrolment rejected");

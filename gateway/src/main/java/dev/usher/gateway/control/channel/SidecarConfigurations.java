@@ -24,36 +24,25 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /// Which Directors' sidecars may connect, which managed cluster each belongs to, and the configuration it
 /// should run there. Its mesh certificate is not part of that: one is issued each time a configuration is
 /// sent.
 ///
 /// *Immutable:* replaced when clusters or Directors change.
-final class SidecarConfigurations {
-
-    private final CertificateAuthority authority;
-    private final Map<ClusterName, Content> contents;
-    private final Map<DirectorName, SidecarAssignmentRow> assignments;
-    private final Set<DirectorName> directors;
+///
+/// @param assignments without the sidecars that were never in a managed cluster
+record SidecarConfigurations(
+        CertificateAuthority authority,
+        Map<ClusterName, Content> contents,
+        Map<DirectorName, SidecarAssignmentRow> assignments,
+        Set<DirectorName> directors) {
 
     /// The configuration that all sidecars of a cluster share.
     ///
     /// @param declaredHash SHA-256 of a configuration that the file declares; empty for clusters of the
     /// store
-    private record Content(ClusterConfiguration configuration, String declaredHash) {}
-
-    private SidecarConfigurations(
-            CertificateAuthority authority,
-            Map<ClusterName, Content> contents,
-            Map<DirectorName, SidecarAssignmentRow> assignments,
-            Set<DirectorName> directors) {
-        this.authority = authority;
-        this.contents = Map.copyOf(contents);
-        this.assignments = Map.copyOf(assignments);
-        this.directors = Set.copyOf(directors);
-    }
+    record Content(ClusterConfiguration configuration, String declaredHash) {}
 
     /// Builds the configurations of all managed clusters, and assigns the sidecars of declared ones.
     /// Blocks.
@@ -84,17 +73,12 @@ final class SidecarConfigurations {
         assigner.assign(declared, storedDirectors, served.assignments())
                 .forEach(row -> assignments.merge(
                         row.director(), row, (first, second) -> first.revision() > second.revision() ? first : second));
-        return new SidecarConfigurations(authority, contents, assignments, directors);
+        return new SidecarConfigurations(
+                authority, Map.copyOf(contents), Map.copyOf(assignments), Set.copyOf(directors));
     }
 
     boolean hasDirector(DirectorName director) {
         return directors.contains(director);
-    }
-
-    /// The assignment of the sidecar of `director`; null if it was never in a managed cluster.
-    @Nullable
-    SidecarAssignmentRow assignment(DirectorName director) {
-        return assignments.get(director);
     }
 
     /// The revision that each managed cluster should run.

@@ -4,8 +4,8 @@ import dev.usher.gateway.control.condition.Condition.Severity;
 import dev.usher.gateway.control.condition.Condition.State;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
-import dev.usher.gateway.core.model.ServiceName;
 import java.util.List;
+import java.util.TreeSet;
 
 /// Finds routes to a service that none of a cluster's Directors has. Validation of the gateway's file cannot do that
 /// for clusters in the store.
@@ -18,29 +18,19 @@ final class MissingServiceRule {
         if (condition.severity() == Severity.ERROR || !cluster.enabled()) {
             return condition;
         }
+        var services = new TreeSet<String>();
+        cluster.directors()
+                .forEach(director -> director.services().keySet().forEach(name -> services.add(name.value())));
         for (var listener : listeners) {
             for (var route : listener.routes()) {
-                if (route.cluster().equals(cluster.name()) && isMissing(cluster, route.service())) {
+                if (route.cluster().equals(cluster.name())
+                        && !services.contains(route.service().value())) {
                     var reason = "The listener %s routes to the service %s, which no Director has. They have: %s."
-                            .formatted(listener.name(), route.service(), serviceNames(cluster));
+                            .formatted(listener.name(), route.service(), String.join(", ", services));
                     return State.SERVICE_MISSING.error(reason);
                 }
             }
         }
         return condition;
-    }
-
-    private static boolean isMissing(ClusterSettings cluster, ServiceName service) {
-        return cluster.directors().stream()
-                .noneMatch(director -> director.services().containsKey(service));
-    }
-
-    private static String serviceNames(ClusterSettings cluster) {
-        var names = cluster.directors().stream()
-                .flatMap(director -> director.services().keySet().stream())
-                .map(ServiceName::value)
-                .distinct()
-                .sorted();
-        return String.join(", ", names.toList());
     }
 }

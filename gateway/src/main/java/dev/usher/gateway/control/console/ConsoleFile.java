@@ -22,15 +22,8 @@ record ConsoleFile(String type, Buffer plain, Buffer gzipped, String tag) {
 
     static ConsoleFile of(String name, String text) {
         var plain = Buffer.buffer(text);
-        return new ConsoleFile(
-                requireNonNull(TYPES.get(extension(name))), plain, GzipEncoding.compress(plain), tagOf(plain));
-    }
-
-    private static String extension(String name) {
-        return name.substring(name.lastIndexOf('.') + 1);
-    }
-
-    private static String tagOf(Buffer content) {
-        return '"' + HexFormat.of().formatHex(Sha256.create().digest(content.getBytes()), 0, TAG_BYTES) + '"';
+        var type = requireNonNull(TYPES.get(name.substring(name.lastIndexOf('.') + 1)));
+        var digest = HexFormat.of().formatHex(Sha256.create().digest(plain.getBytes()), 0, TAG_BYTES);
+        return new ConsoleFile(type, plain, GzipEncoding.compress(plain), '"' + digest + '"');
     }
 }

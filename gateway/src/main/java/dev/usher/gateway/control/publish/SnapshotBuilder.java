@@ -1,9 +1,12 @@
 package dev.usher.gateway.control.publish;
 
+import dev.usher.foundation.crypto.JdkTls;
+import dev.usher.foundation.pem.Pem;
 import dev.usher.gateway.core.config.cluster.AccessTokenSettings;
 import dev.usher.gateway.core.config.cluster.ClusterPolicies;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
+import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
@@ -12,24 +15,32 @@ import dev.usher.gateway.core.net.IpAllowList;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.Director;
+import dev.usher.gateway.core.snapshot.DirectorCertificateVerifier;
+import dev.usher.gateway.core.snapshot.DirectorTls;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Converts listener and cluster settings into a snapshot without version, with every Director eligible. A cluster
-/// whose settings are the same
-/// object as last time is not converted again: a change of one cluster does not index the 100,000 tokens of
-/// another anew. *Confined to one thread at a time.*
+/// whose settings are the same object as last time is not converted again: a change of one cluster does not index the
+/// 100,000 tokens of another anew. *Confined to one thread at a time.*
 public final class SnapshotBuilder {
 
+    private static final String SYSTEM_AUTHORITIES = "";
+
     private IdentityHashMap<ClusterSettings, Cluster> converted = new IdentityHashMap<>();
-    private final DirectorTlsFactory tlsFactory = new DirectorTlsFactory();
+
+    /// By the PEM text of the authorities. Services share them: that of the system holds over a hundred certificates.
+    private final Map<String, DirectorCertificateVerifier> verifiers = new HashMap<>();
+
     private final String localZone;
 
     /// @param localZone the gateway's zone; empty for none
@@ -49,7 +60,7 @@ public final class SnapshotBuilder {
             clusters.put(settings.name(), cluster);
         }
         converted = next;
-        tlsFactory.forgetUnused(declaredClusters);
+        forgetUnusedVerifiers(declaredClusters);
         var listeners = new HashMap<ListenerName, ListenerPolicy>();
         declaredListeners.forEach(settings -> listeners.put(settings.name(), listener(settings, clusters)));
         return new ConfigurationSnapshot(0, listeners, clusters, complete);
@@ -100,9 +111,28 @@ public final class SnapshotBuilder {
         var services = new HashMap<ServiceName, Cluster.Service>();
         policies.services().forEach((name, settings) -> {
             var tls = settings.tls();
-            services.put(name, new Cluster.Service(settings.protocol(), tls == null ? null : tlsFactory.create(tls)));
+            services.put(name, new Cluster.Service(settings.protocol(), tls == null ? null : directorTls(tls)));
         });
         return services;
+    }
+
+    private DirectorTls directorTls(ServiceSettings.Tls settings) {
+        return new DirectorTls(settings, verifiers.computeIfAbsent(settings.authorities(), SnapshotBuilder::verifier));
+    }
+
+    private static DirectorCertificateVerifier verifier(String pem) {
+        return new DirectorCertificateVerifier(JdkTls.trusting(pem.equals(SYSTEM_AUTHORITIES) ? null : Pem.parse(pem)));
+    }
+
+    /// Keeps that of the system.
+    private void forgetUnusedVerifiers(List<ClusterSettings> clusters) {
+        var used = new HashSet<>(List.of(SYSTEM_AUTHORITIES));
+        clusters.stream()
+                .flatMap(cluster -> cluster.policies().services().values().stream())
+                .map(ServiceSettings::tls)
+                .filter(Objects::nonNull)
+                .forEach(tls -> used.add(tls.authorities()));
+        verifiers.keySet().retainAll(used);
     }
 
     private Director director(ClusterName cluster, DirectorSettings settings) {

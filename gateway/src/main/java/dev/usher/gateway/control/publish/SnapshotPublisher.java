@@ -2,20 +2,15 @@ package dev.usher.gateway.control.publish;
 
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
-import dev.usher.gateway.control.cluster.ClusterWithCurrentState;
 import dev.usher.gateway.control.cluster.DirectorWithCurrentState;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
-import dev.usher.gateway.core.model.ListenerName;
-import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
-import java.util.SortedSet;
 
 /// Publishes a new [ConfigurationSnapshot] when the configuration or the
 /// state of a Director changed.
@@ -32,8 +27,6 @@ public final class SnapshotPublisher {
     private final SnapshotHolder snapshots;
     private ConfigurationSnapshot config = new ConfigurationSnapshot(0, Map.of(), Map.of(), false);
     private boolean changingStates;
-    private Map<ListenerName, SortedSet<ClusterName>> unknownClusters = Map.of();
-    private Map<ClusterName, Set<ServiceName>> missingServices = Map.of();
 
     public SnapshotPublisher(ClusterStateTracker clusterStates, SnapshotHolder snapshots) {
         this.clusterStates = clusterStates;
@@ -45,11 +38,6 @@ public final class SnapshotPublisher {
     public Timers.ScheduledTask start(Timers timers) {
         clusterStates.onChanged(this::publish);
         return timers.every(CHECK_INTERVAL, this::publish);
-    }
-
-    /// Replaces the configuration, and publishes.
-    public void updateConfig(ConfigurationSnapshot next) {
-        updateConfig(next, () -> {});
     }
 
     /// Replaces the configuration and the clusters' states together: nothing is published between the two, or
@@ -76,36 +64,26 @@ public final class SnapshotPublisher {
         var next = SnapshotStateMerger.build(current, config, directorViews());
         if (next.version() != current.version()) {
             snapshots.publish(before -> next);
-            logUnknownClusters(next.unknownClusters());
-            logMissingServices(next.missingServices());
+            warnIfChanged(
+                    current.unknownClusters(),
+                    next.unknownClusters(),
+                    "listener {0} has routes to clusters that do not exist, and refuses their traffic: {1}");
+            warnIfChanged(
+                    current.missingServices(),
+                    next.missingServices(),
+                    "routes name services that no Director of cluster {0} has, and answer 503: {1}");
         }
     }
 
-    private void logUnknownClusters(Map<ListenerName, SortedSet<ClusterName>> now) {
-        if (!now.equals(unknownClusters)) {
-            unknownClusters = now;
-            now.forEach((listener, clusters) -> LOG.log(
-                    Level.WARNING,
-                    "listener {0} has routes to clusters that do not exist, and refuses their traffic: {1}",
-                    listener,
-                    clusters));
-        }
-    }
-
-    private void logMissingServices(Map<ClusterName, Set<ServiceName>> now) {
-        if (!now.equals(missingServices)) {
-            missingServices = now;
-            now.forEach((cluster, services) -> LOG.log(
-                    Level.WARNING,
-                    "routes name services that no Director of cluster {0} has, and answer 503: {1}",
-                    cluster,
-                    services));
+    private static void warnIfChanged(Map<?, ?> before, Map<?, ?> now, String format) {
+        if (!now.equals(before)) {
+            now.forEach((name, missing) -> LOG.log(Level.WARNING, format, name, missing));
         }
     }
 
     private Map<ClusterName, Map<DirectorName, DirectorWithCurrentState>> directorViews() {
         var directorViews = new HashMap<ClusterName, Map<DirectorName, DirectorWithCurrentState>>();
-        for (ClusterWithCurrentState cluster : clusterStates.clusters()) {
+        for (var cluster : clusterStates.clusters()) {
             var directors = new HashMap<DirectorName, DirectorWithCurrentState>();
             cluster.directors().forEach(view -> directors.put(view.settings().name(), view));
             directorViews.put(cluster.settings().name(), directors);

@@ -8,6 +8,7 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,15 +26,11 @@ final class AdvertisedAddress {
                 : choose(control, AdvertisedAddress::listLocalAddresses).toString();
     }
 
-    interface LocalAddresses {
-        List<InetAddress> list();
-    }
-
     /// Returns the configured advertised address, else the listening address. A wildcard is replaced by the
     /// machine's first address that others can reach, IPv4 before IPv6, else by loopback.
     ///
     /// @param localAddresses lists the machine's addresses; called only for a wildcard
-    static HostAndPort choose(ControlChannelSettings control, LocalAddresses localAddresses) {
+    static HostAndPort choose(ControlChannelSettings control, Supplier<List<InetAddress>> localAddresses) {
         var address = control.address();
         if (control.advertisedAddress() != null) {
             return control.advertisedAddress();
@@ -41,7 +38,7 @@ final class AdvertisedAddress {
         if (!address.isWildcard()) {
             return address;
         }
-        var host = localAddresses.list().stream()
+        var host = localAddresses.get().stream()
                 .filter(each -> !each.isLoopbackAddress() && !each.isLinkLocalAddress())
                 .min(Comparator.comparing(each -> !(each instanceof Inet4Address)))
                 .orElse(InetAddress.getLoopbackAddress());

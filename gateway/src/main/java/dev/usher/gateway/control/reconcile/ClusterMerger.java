@@ -17,9 +17,8 @@ import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.net.IpRange;
 import java.lang.System.Logger.Level;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,11 +49,11 @@ final class ClusterMerger {
             ClusterSettings settings, @Nullable ClusterOverrideRow override, Set<TokenDigest> revoked) {}
 
     ServedClusters merge(List<ClusterSettings> declared, StoreCopy copy) {
-        var next = new HashMap<ClusterName, CachedSettings>();
-        var clusters = new ArrayList<ClusterSettings>();
-        addDeclared(declared, copy, next, clusters);
-        addStored(copy, next, clusters);
+        var next = new LinkedHashMap<ClusterName, CachedSettings>();
+        addDeclared(declared, copy, next);
+        addStored(copy, next);
         previous = next;
+        var clusters = next.values().stream().map(CachedSettings::settings).toList();
         var stored = copy.clusters().stream()
                 .filter(row -> !shadowed.contains(row.name()))
                 .map(ClusterRow::settings);
@@ -73,11 +72,7 @@ final class ClusterMerger {
                 understoodAssignments(copy));
     }
 
-    private void addDeclared(
-            List<ClusterSettings> declared,
-            StoreCopy copy,
-            Map<ClusterName, CachedSettings> next,
-            List<ClusterSettings> clusters) {
+    private void addDeclared(List<ClusterSettings> declared, StoreCopy copy, Map<ClusterName, CachedSettings> next) {
         var overrides = copy.overrides().stream().collect(Collectors.toMap(ClusterOverrideRow::cluster, row -> row));
         var revoked = copy.tokens().stream()
                 .filter(TokenRow::revokesDeclaredToken)
@@ -86,11 +81,11 @@ final class ClusterMerger {
         for (var settings : declared) {
             var override = overrides.get(settings.name());
             var origin = new DeclaredOrigin(settings, override, revoked);
-            clusters.add(reuseOrBuild(next, settings.name(), origin, () -> applyOverride(settings, override, revoked)));
+            reuseOrBuild(next, settings.name(), origin, () -> applyOverride(settings, override, revoked));
         }
     }
 
-    private void addStored(StoreCopy copy, Map<ClusterName, CachedSettings> next, List<ClusterSettings> clusters) {
+    private void addStored(StoreCopy copy, Map<ClusterName, CachedSettings> next) {
         var disabled = copy.directors().stream()
                 .filter(director -> !director.enabled())
                 .map(DirectorRow::name)
@@ -118,11 +113,11 @@ final class ClusterMerger {
             if (policies != null) {
                 var clusterTokens = tokens.getOrDefault(row.name(), List.of());
                 var origin = new StoredOrigin(row, clusterTokens, disabled);
-                clusters.add(reuseOrBuild(
+                reuseOrBuild(
                         next,
                         row.name(),
                         origin,
-                        () -> toSettings(row, clusterTokens, disabled).withPolicies(policies)));
+                        () -> toSettings(row, clusterTokens, disabled).withPolicies(policies));
             }
         }
         shadowed = nowShadowed;
@@ -177,12 +172,11 @@ final class ClusterMerger {
         }
     }
 
-    private ClusterSettings reuseOrBuild(
+    private void reuseOrBuild(
             Map<ClusterName, CachedSettings> next, ClusterName name, Object origin, Supplier<ClusterSettings> builder) {
         var before = previous.get(name);
         var now = before != null && before.origin.equals(origin) ? before : new CachedSettings(origin, builder.get());
         next.put(name, now);
-        return now.settings;
     }
 
     private static ClusterSettings applyOverride(

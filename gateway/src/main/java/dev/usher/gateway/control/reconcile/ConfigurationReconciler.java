@@ -108,7 +108,7 @@ public final class ConfigurationReconciler implements AutoCloseable {
     private synchronized void applySavedCopy(StoreComponents components) {
         var lastCopy = components.copyWriter().readSavedCopy();
         if (lastCopy == null) {
-            applyToTargets(ServedClusters.declared(configuration.clusters(), Set.of()), null);
+            applyToTargets(null);
         } else if (isExpired(components.copyCache().age(lastCopy))) {
             expiredCopyRestrictions = lastCopy.copy().restrictionsOnly();
             applyToTargets(expiredCopyRestrictions);
@@ -162,13 +162,7 @@ public final class ConfigurationReconciler implements AutoCloseable {
         configuration = next;
         if (!reconcile() && storeComponents != null) {
             var lastCopy = storeComponents.copyCache().current();
-            if (lastCopy != null) {
-                applyToTargets(lastCopy.copy());
-            } else if (expiredCopyRestrictions != null) {
-                applyToTargets(expiredCopyRestrictions);
-            } else {
-                applyToTargets(ServedClusters.declared(next.clusters(), Set.of()), null);
-            }
+            applyToTargets(lastCopy == null ? expiredCopyRestrictions : lastCopy.copy());
             retryNeeded = true;
         }
     }
@@ -203,7 +197,7 @@ public final class ConfigurationReconciler implements AutoCloseable {
 
     private synchronized boolean reconcile() {
         if (storeComponents == null) {
-            applyToTargets(ServedClusters.declared(configuration.clusters(), Set.of()), null);
+            applyToTargets(null);
             return true;
         }
         try {
@@ -218,21 +212,16 @@ public final class ConfigurationReconciler implements AutoCloseable {
             problems.forget();
             return true;
         } catch (CompletionException e) {
-            logOnce(String.valueOf(
-                    e.getCause() instanceof StoreUnavailableException unavailable
-                            ? unavailable.getMessage()
-                            : e.getCause()));
+            var cause = e.getCause();
+            var problem = String.valueOf(cause instanceof StoreUnavailableException ? cause.getMessage() : cause);
+            // Each problem is logged once, not at each attempt.
+            if (problems.isNew(problem)) {
+                LOG.log(Level.WARNING, "store not read: {0}; the rows last read stay in use", problem);
+            }
             return false;
         } catch (RuntimeException e) {
             LOG.log(Level.ERROR, "the rows of the store could not be applied", e);
             return false;
-        }
-    }
-
-    /// Logs each problem once, not at each attempt.
-    private void logOnce(String problem) {
-        if (problems.isNew(problem)) {
-            LOG.log(Level.WARNING, "store not read: {0}; the rows last read stay in use", problem);
         }
     }
 
@@ -248,12 +237,19 @@ public final class ConfigurationReconciler implements AutoCloseable {
         loggedRowProblems = Set.copyOf(rows);
     }
 
-    private void applyToTargets(StoreCopy copy) {
-        logRowProblems(copy.problems());
-        var served = merger.merge(configuration.clusters(), copy);
-        removeRecreatedClusters(served, copy);
-        applyToTargets(served, copy);
-        targets.onStoreCopyPublished().accept(copy);
+    /// @param copy null to serve only the clusters of the configuration file
+    private void applyToTargets(@Nullable StoreCopy copy) {
+        var served = ServedClusters.declared(configuration.clusters(), Set.of());
+        if (copy != null) {
+            logRowProblems(copy.problems());
+            served = merger.merge(configuration.clusters(), copy);
+            removeRecreatedClusters(served, copy);
+        }
+        publish(served.clusters(), copy, storeComponents == null || storeLoaded);
+        retryNeeded = !targets.updateControlChannel().test(served);
+        if (copy != null) {
+            targets.onStoreCopyPublished().accept(copy);
+        }
     }
 
     /// A cluster may be deleted and created again between two reads of the store. Its deletion is then applied first,
@@ -272,11 +268,6 @@ public final class ConfigurationReconciler implements AutoCloseable {
             // An incomplete snapshot asks the senders to try again.
             publish(others, copy, /* complete= */ false);
         }
-    }
-
-    private void applyToTargets(ServedClusters served, @Nullable StoreCopy copy) {
-        publish(served.clusters(), copy, storeComponents == null || storeLoaded);
-        retryNeeded = !targets.updateControlChannel().test(served);
     }
 
     private void publish(List<ClusterSettings> clusters, @Nullable StoreCopy copy, boolean complete) {

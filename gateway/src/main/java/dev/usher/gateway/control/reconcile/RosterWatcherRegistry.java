@@ -63,10 +63,8 @@ public final class RosterWatcherRegistry implements AutoCloseable {
         for (var cluster : clusters) {
             var connection = new ConnectionSettings(RosterWatchTarget.sidecars(cluster), cluster.tls());
             var watched = unmatched.remove(cluster.name());
-            if (watched == null) {
-                startWatcher(cluster, connection);
-            } else if (!watched.connection.equals(connection)) {
-                updateWatcher(cluster, connection, watched.watcher);
+            if (watched == null || !watched.connection.equals(connection)) {
+                startOrUpdate(cluster, connection, watched);
             }
         }
         unmatched.forEach((name, watched) -> {
@@ -75,21 +73,19 @@ public final class RosterWatcherRegistry implements AutoCloseable {
         });
     }
 
-    private void updateWatcher(ClusterSettings cluster, ConnectionSettings connection, HazelcastRosterWatcher watcher) {
+    private void startOrUpdate(ClusterSettings cluster, ConnectionSettings connection, @Nullable WatchedCluster old) {
         var keys = security.apply(cluster);
-        if (keys != null) {
-            watcher.updateTarget(RosterWatchTarget.of(cluster, keys));
-            watchers.put(cluster.name(), new WatchedCluster(connection, watcher));
+        if (keys == null) {
+            return;
         }
-    }
-
-    private void startWatcher(ClusterSettings cluster, ConnectionSettings connection) {
-        var keys = security.apply(cluster);
-        if (keys != null) {
-            var watcher = new HazelcastRosterWatcher(RosterWatchTarget.of(cluster, keys), ticker, listener);
-            watchers.put(cluster.name(), new WatchedCluster(connection, watcher));
+        var target = RosterWatchTarget.of(cluster, keys);
+        var watcher = old == null ? new HazelcastRosterWatcher(target, ticker, listener) : old.watcher;
+        if (old == null) {
             watcher.start();
+        } else {
+            watcher.updateTarget(target);
         }
+        watchers.put(cluster.name(), new WatchedCluster(connection, watcher));
     }
 
     /// Number of rejected peers and roster entries, by cluster and reason.

@@ -58,18 +58,13 @@ public final class StoreCopyWriter implements AutoCloseable {
                                 + " later changes and revocations are missing",
                         file.path(),
                         Instant.ofEpochMilli(copy.confirmedEpochMillis()),
-                        age(copy));
+                        String.valueOf(copyCache.age(copy).toSeconds()));
             }
             return copy;
         } catch (IOException problem) {
             LOG.log(Level.WARNING, "the store is unreachable, and its copy cannot be used: {0}", problem.getMessage());
             return null;
         }
-    }
-
-    private String age(StoreCopyCache.ConfirmedCopy copy) {
-        return String.valueOf(
-                Math.max(0, TimeUnit.MILLISECONDS.toSeconds(ticker.epochMillis() - copy.confirmedEpochMillis())));
     }
 
     /// Writes the current copy soon, if it changed.

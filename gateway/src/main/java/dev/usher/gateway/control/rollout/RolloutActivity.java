@@ -27,24 +27,16 @@ final class RolloutActivity {
         }
         var entries = new ArrayList<ActivityLogEntry>();
         if (before.openStep() != null && after.openStep() == null) {
-            entries.add(entry(
-                    USHER,
-                    cluster,
-                    "EndedRolloutStep",
-                    after,
-                    describe(after.steps().getLast())));
+            var step = after.steps().getLast();
+            entries.add(entry(USHER, cluster, "EndedRolloutStep", after, describe(step)));
         }
-        if (after.intent().isPaused() && !before.intent().isPaused()) {
-            entries.add(
-                    entry(USHER, cluster, "PausedRollout", after, after.intent().pauseReason()));
+        var intent = after.intent();
+        if (intent.isPaused() && !before.intent().isPaused()) {
+            entries.add(entry(USHER, cluster, "PausedRollout", after, intent.pauseReason()));
         }
         if (after.hasEnded()) {
-            entries.add(entry(
-                    USHER,
-                    cluster,
-                    "EndedRollout",
-                    after,
-                    withDetail(after.state().label(), after.reason())));
+            var outcome = withDetail(after.state().label(), after.reason());
+            entries.add(entry(USHER, cluster, "EndedRollout", after, outcome));
         }
         return entries;
     }

@@ -18,12 +18,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A connected sidecar decides, so a gateway that has lost its store follows too. Without a stream the store's
 /// record decides; without both, a hold stays until another step begins. *Confined to one thread.*
-final class RolloutDirectorHolds {
-    private final ClusterStateTracker clusterStates;
-
-    RolloutDirectorHolds(ClusterStateTracker clusterStates) {
-        this.clusterStates = clusterStates;
-    }
+record RolloutDirectorHolds(ClusterStateTracker clusterStates) {
 
     /// @param state null while the store cannot be read
     void apply(ObservedCluster cluster, @Nullable ClusterUpdateRecord state) {

@@ -20,11 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /// Stores operators' commands about rollouts, at any gateway, each with an entry in the activity log. *Thread-safe.*
-public final class RolloutEditor {
-    private final Store store;
-    private final RolloutRepository repository;
-    private final ClusterObserver observer;
-    private final Ticker ticker;
+public record RolloutEditor(Store store, RolloutRepository repository, ClusterObserver observer, Ticker ticker) {
 
     /// What an operator asks for.
     public enum Action {
@@ -40,13 +36,6 @@ public final class RolloutEditor {
         Action(String activity) {
             this.activity = activity;
         }
-    }
-
-    RolloutEditor(Store store, RolloutRepository repository, ClusterObserver observer, Ticker ticker) {
-        this.store = store;
-        this.repository = repository;
-        this.observer = observer;
-        this.ticker = ticker;
     }
 
     /// @param body JSON; may be empty

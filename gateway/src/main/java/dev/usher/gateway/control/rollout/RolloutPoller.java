@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Set;
+import java.util.SequencedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +24,7 @@ public final class RolloutPoller {
 
     /// Those that need the store, in their order. One transaction runs at a time, so that many clusters do not fill
     /// the store's queue.
-    private final Set<RolloutCoordinator> waitingForStore = new LinkedHashSet<>();
+    private final SequencedSet<RolloutCoordinator> waitingForStore = new LinkedHashSet<>();
 
     private final CompletableFuture<Boolean> firstReadsDone = new CompletableFuture<>();
     private @Nullable RolloutCoordinator usingStore;
@@ -73,8 +73,7 @@ public final class RolloutPoller {
         if (usingStore != null || waitingForStore.isEmpty()) {
             return;
         }
-        var next = waitingForStore.iterator().next();
-        waitingForStore.remove(next);
+        var next = waitingForStore.removeFirst();
         var transaction = next.useStore();
         usingStore = next;
         transaction.whenCompleteAsync(

@@ -6,6 +6,7 @@ import dev.usher.gateway.control.change.ChangePlan;
 import dev.usher.gateway.control.change.ChangeResult;
 import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolationCollector;
+import dev.usher.gateway.control.store.ActivityLogEntry;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.TokenRow;
@@ -13,7 +14,6 @@ import dev.usher.gateway.core.config.cluster.AccessTokenSettings;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
-import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenValue;
 import dev.usher.gateway.core.net.IpRange;
 import java.time.Instant;
@@ -30,7 +30,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A token is part of its cluster: the activity log has its changes as `UpdatedCluster` of that cluster.
 /// They do not change the cluster's revision, so that edits of a cluster do not conflict with new tokens.
-public final class AccessTokenLifecycle {
+///
+/// @param random a secure one, as it generates the tokens
+public record AccessTokenLifecycle(
+        Store store, Supplier<DeclaredConfiguration> declared, Ticker ticker, RandomGenerator random) {
 
     private static final int ID_BYTES = 16;
     private static final int DIGEST_PREFIX = "sha256:".length();
@@ -59,20 +62,6 @@ public final class AccessTokenLifecycle {
     /// @param value null after a dry run
     public record CreatedToken(TokenRow token, @Nullable TokenValue value) {}
 
-    private final Store store;
-    private final Supplier<DeclaredConfiguration> declared;
-    private final Ticker ticker;
-    private final RandomGenerator random;
-
-    /// @param random a secure one, as it generates the tokens
-    public AccessTokenLifecycle(
-            Store store, Supplier<DeclaredConfiguration> declared, Ticker ticker, RandomGenerator random) {
-        this.store = store;
-        this.declared = declared;
-        this.ticker = ticker;
-        this.random = random;
-    }
-
     public CompletableFuture<ChangeResult<CreatedToken>> create(
             ChangeAuthor author, ClusterName cluster, String json, boolean dryRun) {
         var value = TokenValue.generate(random);
@@ -94,15 +83,18 @@ public final class AccessTokenLifecycle {
             if (body != null) {
                 AccessTokenRules.check(body, existing, configuration.listeners(), violations);
             }
-            var row = body == null ? null : toRow(cluster, id, value.digest(), body, now);
-            if (row == null || !violations.hasNoErrors()) {
+            if (body == null || body.name() == null || !violations.hasNoErrors()) {
                 return ChangePlan.rejected(violations.errors());
             }
+            var expires = AccessTokenRules.expiry(now, body.validity());
+            var end = expires == null ? null : Instant.ofEpochMilli(expires);
+            var token = new AccessTokenSettings(
+                    body.name(), value.digest(), end, body.sources(), Set.copyOf(body.listeners()));
+            var row = toRow(cluster, id, token, now);
             return ChangePlan.changed(
                     new CreatedToken(row, dryRun ? null : value),
                     List.of(),
-                    author.activityEntry(
-                            "Cluster", cluster.value(), "UpdatedCluster", "created token " + describe(row)),
+                    entry(author, cluster, "created token " + describe(row)),
                     List.of(changes -> {
                         changes.put(row);
                         AccessTokenRules.revokedToDelete(existing).forEach(old -> changes.removeToken(old.id()));
@@ -136,11 +128,7 @@ public final class AccessTokenLifecycle {
             return ChangePlan.changed(
                     revoked,
                     List.of(),
-                    author.activityEntry(
-                            "Cluster",
-                            cluster.value(),
-                            "UpdatedCluster",
-                            "revoked token " + row.name() + " (" + row.id() + ")"),
+                    entry(author, cluster, "revoked token " + row.name() + " (" + row.id() + ")"),
                     List.of(changes -> changes.put(revoked)));
         });
     }
@@ -183,22 +171,8 @@ public final class AccessTokenLifecycle {
                 null);
     }
 
-    private static @Nullable TokenRow toRow(
-            ClusterName cluster, String id, TokenDigest digest, AccessTokenRequestBody body, long now) {
-        var name = body.name();
-        return name == null
-                ? null
-                : new TokenRow(
-                        id,
-                        cluster,
-                        name,
-                        digest,
-                        now,
-                        AccessTokenRules.expiry(now, body.validity()),
-                        null,
-                        Set.copyOf(body.listeners()),
-                        body.sources().stream().map(IpRange::text).toList(),
-                        null);
+    private static ActivityLogEntry entry(ChangeAuthor author, ClusterName cluster, String description) {
+        return author.activityEntry("Cluster", cluster.value(), "UpdatedCluster", description);
     }
 
     private static String describe(TokenRow row) {

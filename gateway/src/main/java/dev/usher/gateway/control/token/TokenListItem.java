@@ -1,7 +1,6 @@
 package dev.usher.gateway.control.token;
 
 import dev.usher.gateway.control.store.TokenRow;
-import dev.usher.gateway.core.config.cluster.AccessTokenSettings;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -9,7 +8,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /// An access token as the API lists it. *Immutable.*
 ///
@@ -39,7 +37,11 @@ public record TokenListItem(TokenRow row, boolean declared) {
         for (var token : cluster.access().tokens().list()) {
             var id = AccessTokenLifecycle.id(token);
             if (ids.add(id)) {
-                items.add(new TokenListItem(declared(cluster, token, rows.get(id)), true));
+                var row = rows.get(id);
+                if (row == null || !row.digest().equals(token.digest())) {
+                    row = AccessTokenLifecycle.toRow(cluster.name(), id, token, 0);
+                }
+                items.add(new TokenListItem(row, true));
             }
         }
         revoked.stream()
@@ -47,11 +49,6 @@ public record TokenListItem(TokenRow row, boolean declared) {
                 .forEach(row -> items.add(new TokenListItem(row, true)));
         items.sort(ORDER);
         return items;
-    }
-
-    private static TokenRow declared(ClusterSettings cluster, AccessTokenSettings token, @Nullable TokenRow revoked) {
-        var row = AccessTokenLifecycle.toRow(cluster.name(), AccessTokenLifecycle.id(token), token, 0);
-        return revoked == null || !revoked.digest().equals(token.digest()) ? row : revoked;
     }
 
     /// Sorts the list by name, and by id where several tokens had the same name.

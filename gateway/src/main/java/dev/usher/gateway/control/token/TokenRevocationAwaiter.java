@@ -15,15 +15,12 @@ import org.jspecify.annotations.Nullable;
 
 /// Waits until every live gateway has written to the store how many connections it closed for a revoked
 /// token. *Thread-safe.*
-public final class TokenRevocationAwaiter {
+///
+/// @param gateway this gateway's name
+/// @param limit how long to wait for other gateways
+public record TokenRevocationAwaiter(Store store, String gateway, Ticker ticker, Timers timers, Duration limit) {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
-
-    private final Store store;
-    private final String gateway;
-    private final Ticker ticker;
-    private final Timers timers;
-    private final Duration limit;
 
     /// @param connections closed on all gateways that have reported
     /// @param unreachableGateways gateways that were seen in the last hour and have not reported; they may still
@@ -37,23 +34,13 @@ public final class TokenRevocationAwaiter {
     private record StoredReports(
             List<String> activeGateways, List<String> knownGateways, List<GatewayClosedConnections> closures) {}
 
-    /// @param gateway this gateway's name
-    /// @param limit how long to wait for other gateways
-    public TokenRevocationAwaiter(Store store, String gateway, Ticker ticker, Timers timers, Duration limit) {
-        this.store = store;
-        this.gateway = gateway;
-        this.ticker = ticker;
-        this.timers = timers;
-        this.limit = limit;
-    }
-
     /// Call this after the revocation is in the store.
     ///
     /// @param token its id
     /// @return never fails: gateways that do not report within the limit are listed as unreachable, as are
     /// all while the store is unavailable
     public CompletableFuture<ClosedConnections> await(String token) {
-        var wait = new Wait(token, ticker.nanos());
+        var wait = new Wait(token);
         wait.poll();
         return wait.result;
     }
@@ -65,7 +52,7 @@ public final class TokenRevocationAwaiter {
     private final class Wait {
 
         private final String token;
-        private final long startNanos;
+        private final long startNanos = ticker.nanos();
         private final CompletableFuture<ClosedConnections> result = new CompletableFuture<>();
         private final Set<String> expectedGateways = new TreeSet<>(Set.of(gateway));
         /// Also those that have fallen silent: they are not waited for, but may serve without the store.
@@ -74,9 +61,8 @@ public final class TokenRevocationAwaiter {
         private List<GatewayClosedConnections> closures = List.of();
         private boolean gatewaysKnown;
 
-        Wait(String token, long startNanos) {
+        Wait(String token) {
             this.token = token;
-            this.startNanos = startNanos;
         }
 
         void poll() {

@@ -60,15 +60,14 @@ public final class TokenRevocationReporter {
     private static Map<String, TokenDigest> newlyRevoked(StoreCopy last, StoreCopy now) {
         var revokedTokens = new HashMap<String, TokenDigest>();
         var clusters = now.clusters().stream().map(ClusterRow::name).collect(Collectors.toSet());
+        var revokedBefore = new HashSet<String>();
         for (var token : last.tokens()) {
-            if (!isRevoked(token) && clusters.contains(token.cluster())) {
+            if (isRevoked(token)) {
+                revokedBefore.add(token.id());
+            } else if (clusters.contains(token.cluster())) {
                 revokedTokens.put(token.id(), token.digest());
             }
         }
-        var revokedBefore = new HashSet<String>();
-        last.tokens().stream()
-                .filter(TokenRevocationReporter::isRevoked)
-                .forEach(token -> revokedBefore.add(token.id()));
         for (var token : now.tokens()) {
             if (!isRevoked(token)) {
                 revokedTokens.remove(token.id());

@@ -54,35 +54,35 @@ class DatabaseLoginSessionsIT {
     void aSessionIsKnownAtEveryGateway() {
         gateway1.open(session("one")).join();
 
-        assertThat(join(gateway1.findAndRenew("one"))).contains(session("one"));
-        assertThat(join(gateway2.findAndRenew("one"))).contains(session("one"));
-        assertThat(join(gateway2.findAndRenew("two"))).isEmpty();
+        assertThat(join(gateway1.find("one", true))).contains(session("one"));
+        assertThat(join(gateway2.find("one", true))).contains(session("one"));
+        assertThat(join(gateway2.find("two", true))).isEmpty();
     }
 
     @Test
     void aSessionIsReadFromTheStoreEveryTwoSeconds() {
         gateway1.open(session("one")).join();
         for (int i = 0; i < 19; i++) {
-            assertThat(join(gateway2.findAndRenew("one"))).isPresent();
+            assertThat(join(gateway2.find("one", true))).isPresent();
             time.advance(Duration.ofMillis(100));
         }
         assertThat(store.reads).hasValue(1);
 
         time.advance(Duration.ofMillis(100));
-        assertThat(join(gateway2.findAndRenew("one"))).isPresent();
+        assertThat(join(gateway2.find("one", true))).isPresent();
         assertThat(store.reads).hasValue(2);
     }
 
     @Test
     void aLogoutTakesEffectAtOnceHereAndWithinTwoSecondsElsewhere() {
         gateway1.open(session("one")).join();
-        assertThat(join(gateway2.findAndRenew("one"))).isPresent();
+        assertThat(join(gateway2.find("one", true))).isPresent();
 
         gateway1.end("one").join();
 
-        assertThat(join(gateway1.findAndRenew("one"))).isEmpty();
+        assertThat(join(gateway1.find("one", true))).isEmpty();
         time.advance(Duration.ofSeconds(2));
-        assertThat(join(gateway2.findAndRenew("one"))).isEmpty();
+        assertThat(join(gateway2.find("one", true))).isEmpty();
     }
 
     @Test
@@ -91,13 +91,13 @@ class DatabaseLoginSessionsIT {
         int before = store.writes.get();
         for (int i = 0; i < 59; i++) {
             time.advance(Duration.ofSeconds(1));
-            assertThat(join(gateway1.findAndRenew("one"))).isPresent();
+            assertThat(join(gateway1.find("one", true))).isPresent();
         }
         assertThat(store.writes).hasValue(before);
 
         time.advance(Duration.ofSeconds(1));
         long now = time.epochMillis();
-        assertThat(join(gateway1.findAndRenew("one")).orElseThrow().usedEpochMillis())
+        assertThat(join(gateway1.find("one", true)).orElseThrow().usedEpochMillis())
                 .isEqualTo(now);
         awaitWrites();
         assertThat(stored("one").orElseThrow().usedEpochMillis()).isEqualTo(now);
@@ -111,18 +111,18 @@ class DatabaseLoginSessionsIT {
 
         for (int i = 0; i < 10; i++) {
             time.advance(Duration.ofMinutes(10));
-            assertThat(join(gateway1.findAndRenew("one"))).isPresent();
+            assertThat(join(gateway1.find("one", true))).isPresent();
         }
-        assertThatThrownBy(() -> join(gateway1.findAndRenew("two")))
+        assertThatThrownBy(() -> join(gateway1.find("two", true)))
                 .hasRootCauseInstanceOf(StoreUnavailableException.class);
         assertThatThrownBy(() -> join(gateway1.open(session("two"))))
                 .hasRootCauseInstanceOf(StoreUnavailableException.class);
 
         store.unavailable.set(false);
         time.advance(Duration.ofMinutes(10));
-        assertThat(join(gateway1.findAndRenew("one"))).isPresent();
+        assertThat(join(gateway1.find("one", true))).isPresent();
         awaitWrites();
-        assertThat(join(gateway2.findAndRenew("one"))).isPresent();
+        assertThat(join(gateway2.find("one", true))).isPresent();
     }
 
     @Test
@@ -132,9 +132,9 @@ class DatabaseLoginSessionsIT {
 
         time.advance(Duration.ofMinutes(30));
 
-        assertThatThrownBy(() -> join(gateway1.findAndRenew("two")))
+        assertThatThrownBy(() -> join(gateway1.find("two", true)))
                 .hasRootCauseInstanceOf(StoreUnavailableException.class);
-        assertThat(join(gateway1.findAndRenew("one"))).isEmpty();
+        assertThat(join(gateway1.find("one", true))).isEmpty();
     }
 
     @Test
@@ -144,10 +144,10 @@ class DatabaseLoginSessionsIT {
 
         assertThatThrownBy(() -> join(gateway1.end("one"))).hasRootCauseInstanceOf(StoreUnavailableException.class);
 
-        assertThat(join(gateway1.findAndRenew("one"))).isEmpty();
+        assertThat(join(gateway1.find("one", true))).isEmpty();
         store.unavailable.set(false);
         time.advance(Duration.ofSeconds(5));
-        assertThat(join(gateway1.findAndRenew("one"))).isEmpty();
+        assertThat(join(gateway1.find("one", true))).isEmpty();
     }
 
     @Test

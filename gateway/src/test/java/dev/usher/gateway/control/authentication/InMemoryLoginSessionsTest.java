@@ -18,14 +18,14 @@ class InMemoryLoginSessionsTest {
     void endsTheLeastRecentlyUsedSessionWhenFull() {
         open("first");
         open("second");
-        assertThat(sessions.findAndRenew("first").join()).isPresent();
+        assertThat(sessions.find("first", true).join()).isPresent();
 
         for (int i = 0; i < InMemoryLoginSessions.SESSIONS_MAX - 1; i++) {
             open("later-" + i);
         }
 
-        assertThat(sessions.findAndRenew("second").join()).isEmpty();
-        assertThat(sessions.findAndRenew("first").join()).isPresent();
+        assertThat(sessions.find("second", true).join()).isEmpty();
+        assertThat(sessions.find("first", true).join()).isPresent();
     }
 
     private void open(String digest) {

@@ -53,7 +53,7 @@ class SnapshotPublisherTest {
 
     @Test
     void publishesAnEmptyConfigurationOnce() {
-        publisher.updateConfig(new ConfigurationSnapshot(0, Map.of(), Map.of(), false));
+        publisher.updateConfig(new ConfigurationSnapshot(0, Map.of(), Map.of(), false), () -> {});
         publisher.publish();
 
         assertThat(snapshots.current().version()).isOne();
@@ -61,7 +61,7 @@ class SnapshotPublisherTest {
 
     @Test
     void publishesADrainWithItsDeadline() {
-        publisher.updateConfig(config());
+        publisher.updateConfig(config(), () -> {});
         publisher.start(time);
 
         drain(1);
@@ -74,7 +74,7 @@ class SnapshotPublisherTest {
 
     @Test
     void publishesAChangedConfigurationOnceWithTheStatesThatBelongToIt() {
-        publisher.updateConfig(config());
+        publisher.updateConfig(config(), () -> {});
         publisher.start(time);
         var published = new ArrayList<ConfigurationSnapshot>();
         snapshots.onPublished(published::add);
@@ -89,7 +89,7 @@ class SnapshotPublisherTest {
 
     @Test
     void anUndrainedDirectorIsEligibleAgain() {
-        publisher.updateConfig(config());
+        publisher.updateConfig(config(), () -> {});
         publisher.start(time);
         var before = publishedDirector(1);
         drain(1);
@@ -101,7 +101,7 @@ class SnapshotPublisherTest {
 
     @Test
     void aDrainReusesAllUnchangedObjects() {
-        publisher.updateConfig(config());
+        publisher.updateConfig(config(), () -> {});
         publisher.start(time);
         var before = snapshots.current();
 
@@ -118,17 +118,17 @@ class SnapshotPublisherTest {
 
     @Test
     void publishesNothingWhenTheConfigurationIsEqual() {
-        publisher.updateConfig(config());
+        publisher.updateConfig(config(), () -> {});
         var before = snapshots.current();
 
-        publisher.updateConfig(config());
+        publisher.updateConfig(config(), () -> {});
 
         assertThat(snapshots.current()).isSameAs(before);
     }
 
     @Test
     void publishesNothingWhenADrainIsRepeated() {
-        publisher.updateConfig(config());
+        publisher.updateConfig(config(), () -> {});
         publisher.start(time);
         drain(1);
         var before = snapshots.current();
@@ -141,7 +141,7 @@ class SnapshotPublisherTest {
 
     @Test
     void aSidecarsReportWithdrawsItsDirectorForTenSeconds() {
-        publisher.updateConfig(config());
+        publisher.updateConfig(config(), () -> {});
         publisher.start(time);
 
         clusterStates.updateRoster(ClusterFixtures.roster(3, State.UPDATING, time.nanos()));

@@ -17,7 +17,13 @@ import org.jspecify.annotations.Nullable;
 /// The step goes on to its soak, or ends, once the sidecar has reported a result. From then on the sidecar ignores late
 /// orders about it, so the next Director is the only one that is out. Without a result it ends only for a Director
 /// that an operator skips, or that has died before anything was installed.
-final class OpenStepPlanner {
+record OpenStepPlanner(
+        RolloutGates gates,
+        Rollout rollout,
+        RolloutStep step,
+        ObservedCluster cluster,
+        ObservedDirector target,
+        long now) {
     /// How long a sidecar may take to report a step, before the step is cancelled or may be skipped.
     static final long REPORT_TIMEOUT_MILLIS = 15_000;
 
@@ -29,22 +35,6 @@ final class OpenStepPlanner {
 
     /// An ejection may be left from the previous version, or caused by one Agent; it ends within this time.
     private static final long EJECTION_MILLIS_MAX = 60_000;
-
-    private final RolloutGates gates;
-    private final Rollout rollout;
-    private final RolloutStep step;
-    private final ObservedCluster cluster;
-    private final ObservedDirector target;
-    private final long now;
-
-    OpenStepPlanner(RolloutGates gates, Rollout rollout, ObservedCluster cluster, ObservedDirector target, long now) {
-        this.gates = gates;
-        this.rollout = rollout;
-        this.step = rollout.steps().getLast();
-        this.cluster = cluster;
-        this.target = target;
-        this.now = now;
-    }
 
     RolloutDecision next() {
         if (step.state() == State.SOAKING) {

@@ -11,7 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /// What each command of an operator makes of a cluster's update state. Commands change only what is wanted; the
 /// coordinator carries it out. A repeated command changes nothing. *Immutable.*
@@ -70,13 +70,11 @@ public record OperatorRolloutRules(ClusterUpdateRecord state, ObservedCluster cl
     }
 
     public ChangeResult<ClusterUpdateRecord> pause() {
-        return changeActive(rollout -> rollout.intent().isPaused()
-                ? rollout.intent()
-                : rollout.intent().withPauseReason("requested by " + user));
+        return changeActive(intent -> intent.isPaused() ? intent : intent.withPauseReason("requested by " + user));
     }
 
     public ChangeResult<ClusterUpdateRecord> resume() {
-        return changeActive(rollout -> rollout.intent().withPauseReason(""));
+        return changeActive(intent -> intent.withPauseReason(""));
     }
 
     /// Takes the current Director back and leaves the others. Stops an undo after the current Director.
@@ -125,9 +123,7 @@ public record OperatorRolloutRules(ClusterUpdateRecord state, ObservedCluster cl
             return noActiveRollout();
         }
         var skipped = new HashSet<>(rollout.intent().skipped());
-        var remaining = new HashSet<DirectorName>();
-        rollout.remainingChanges(cluster).forEach(change -> remaining.add(change.director()));
-        rollout.steps().stream().filter(RolloutStep::isOpen).forEach(step -> remaining.add(step.director()));
+        var remaining = rollout.unfinishedDirectors(cluster);
         if (skipped.add(director) && !remaining.contains(director)) {
             return rejected(
                     "/director",
@@ -138,9 +134,9 @@ public record OperatorRolloutRules(ClusterUpdateRecord state, ObservedCluster cl
         return done(withIntent(rollout, rollout.intent().withSkipped(skipped)));
     }
 
-    private ChangeResult<ClusterUpdateRecord> changeActive(Function<Rollout, RolloutIntent> change) {
+    private ChangeResult<ClusterUpdateRecord> changeActive(UnaryOperator<RolloutIntent> change) {
         var rollout = state.active();
-        return rollout == null ? noActiveRollout() : done(withIntent(rollout, change.apply(rollout)));
+        return rollout == null ? noActiveRollout() : done(withIntent(rollout, change.apply(rollout.intent())));
     }
 
     private ClusterUpdateRecord withIntent(Rollout rollout, RolloutIntent intent) {

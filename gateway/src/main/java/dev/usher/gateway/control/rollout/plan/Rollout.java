@@ -2,10 +2,14 @@ package dev.usher.gateway.control.rollout.plan;
 
 import dev.usher.foundation.address.VersionSyntax;
 import dev.usher.gateway.core.config.cluster.RolloutOptions;
+import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import dev.usher.membership.protocol.UpdateStepRules;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The record of one rolling update. Only its last step can be open. *Immutable.*
@@ -92,6 +96,21 @@ public record Rollout(
             }
         }
         return changes;
+    }
+
+    /// Those with a remaining change, and that of the open step.
+    Set<DirectorName> unfinishedDirectors(ObservedCluster cluster) {
+        var directors = new HashSet<DirectorName>();
+        remainingChanges(cluster).forEach(change -> directors.add(change.director()));
+        steps.stream().filter(RolloutStep::isOpen).forEach(step -> directors.add(step.director()));
+        return directors;
+    }
+
+    Optional<RolloutStep> lastFailedStep() {
+        return steps.reversed().stream()
+                .filter(step ->
+                        step.state() == RolloutStep.State.FAILED || step.state() == RolloutStep.State.ROLLED_BACK)
+                .findFirst();
     }
 
     private @Nullable VersionChange updateOf(ObservedDirector director) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// gateway can go on where another has stopped. *Immutable.*
 ///
 /// This class chooses the next Director, or ends the rollout; [OpenStepPlanner] takes a step to its end.
-final class RolloutPlanner {
+record RolloutPlanner(RolloutGates gates) {
     /// How long all gateways get to use a Director again before the next one is taken out.
     static final long RETURN_MILLIS = 2_000;
 
@@ -32,12 +32,6 @@ final class RolloutPlanner {
     private static final Comparator<ObservedDirector> FIRST_TO_GO = Comparator.<ObservedDirector, Boolean>comparing(
                     director -> director.health() != ObservedDirector.Health.UNHEALTHY)
             .thenComparingInt(ObservedDirector::inFlight);
-
-    private final RolloutGates gates;
-
-    RolloutPlanner(RolloutGates gates) {
-        this.gates = gates;
-    }
 
     /// @param rollout one that has not ended
     /// @param successorDue whether another version waits; then Directors that cannot be updated are left out
@@ -56,7 +50,7 @@ final class RolloutPlanner {
             var skipped = step.withProblem("it was removed from the cluster").enter(State.SKIPPED, now);
             return RolloutDecision.withoutOrder(rollout.withStep(skipped));
         }
-        return new OpenStepPlanner(gates, rollout.waitingFor(""), cluster, target, now).next();
+        return new OpenStepPlanner(gates, rollout.waitingFor(""), step, cluster, target, now).next();
     }
 
     private Rollout betweenSteps(Rollout rollout, ObservedCluster cluster, boolean successorDue, long now) {
@@ -178,13 +172,10 @@ final class RolloutPlanner {
     private static String summary(Rollout rollout, ObservedCluster cluster) {
         var parts = new ArrayList<String>();
         if (rollout.intent().goal() == RolloutIntent.Goal.FAIL) {
-            rollout.steps().reversed().stream()
-                    .filter(step -> step.state() == State.FAILED || step.state() == State.ROLLED_BACK)
-                    .findFirst()
-                    .ifPresent(step -> parts.add(step.director() + ": " + step.problem()));
+            rollout.lastFailedStep().ifPresent(step -> parts.add(step.director() + ": " + step.problem()));
         }
         var leftOut = new HashSet<>(rollout.intent().skipped());
-        rollout.remainingChanges(cluster).forEach(change -> leftOut.add(change.director()));
+        leftOut.addAll(rollout.unfinishedDirectors(cluster));
         var names = cluster.names(director -> leftOut.contains(director.name()));
         if (!names.isEmpty()) {
             parts.add("left out: " + names);

@@ -1,11 +1,9 @@
 package dev.usher.gateway.control.rollout.plan;
 
 import dev.usher.foundation.address.VersionSyntax;
-import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import dev.usher.gateway.core.status.RolloutProgress;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -30,11 +28,7 @@ final class RolloutProgressRules {
 
     private static RolloutProgress active(Rollout rollout, ObservedCluster cluster) {
         var open = rollout.openStep();
-        var remaining = new HashSet<DirectorName>();
-        rollout.remainingChanges(cluster).forEach(change -> remaining.add(change.director()));
-        if (open != null) {
-            remaining.add(open.director());
-        }
+        var remaining = rollout.unfinishedDirectors(cluster);
         Predicate<ObservedDirector> included =
                 director -> !rollout.intent().skipped().contains(director.name());
         return new RolloutProgress(
@@ -74,10 +68,7 @@ final class RolloutProgressRules {
             return null;
         }
         int done = cluster.count(director -> VersionSyntax.isSame(director.version(), rollout.to()));
-        var takenBack = rollout.steps().reversed().stream()
-                .filter(step ->
-                        step.state() == RolloutStep.State.FAILED || step.state() == RolloutStep.State.ROLLED_BACK)
-                .findFirst()
+        var takenBack = rollout.lastFailedStep()
                 .filter(step -> wasTakenBack(step, cluster))
                 .map(step -> new RolloutProgress.Step(step.director(), false, step.problem(), step.sinceMillis()));
         return new RolloutProgress(
