@@ -58,7 +58,7 @@ public record SidecarClusterSettings(
     private static final Key<List<SidecarConfigDirectorEntry>> DIRECTORS = list(
                     "directors", SidecarConfigDirectorEntry.KEYS)
             .defaultNote("required")
-            .doc("All Directors of the cluster, an odd number from 3 to 15.");
+            .doc("All Directors of the cluster, " + DirectorQuorum.SIZE_IN_WORDS + ".");
 
     static final Section<SidecarClusterSettings> KEYS = Section.of(
                     SidecarClusterSettings.class,

@@ -80,7 +80,7 @@ public record ClusterSettings(
             Keys.list("directors", DIRECTOR_IN_FILE)
                     .check((_, values) -> checkCount(values))
                     .required()
-                    .doc("The Directors of the cluster, an odd number from 3 to 15."),
+                    .doc("The Directors of the cluster, " + DirectorQuorum.SIZE_IN_WORDS + "."),
             Keys.section("access", ClusterAccessSettings.KEYS).doc("Who may use this cluster."),
             Keys.flat("policies", ClusterPolicies.KEYS));
 

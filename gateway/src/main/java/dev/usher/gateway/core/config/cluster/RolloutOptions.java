@@ -3,6 +3,7 @@ package dev.usher.gateway.core.config.cluster;
 import dev.usher.foundation.setting.Keys;
 import dev.usher.foundation.setting.Section;
 import dev.usher.foundation.setting.SettingsWriter;
+import dev.usher.membership.protocol.DirectorQuorum;
 import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public record RolloutOptions(
         Duration drainTimeout, Duration healthTimeout, Duration soak, int canary, boolean allowVersionSkip) {
     /// One less than the Directors of the largest cluster.
-    public static final int CANARY_MAX = 14;
+    public static final int CANARY_MAX = DirectorQuorum.SIZE_MAX - 1;
 
     public static final Section<RolloutOptions> KEYS = Section.of(
             RolloutOptions.class,
