@@ -116,8 +116,9 @@ async function check(form) {
     if (!error.errors.length) throw error;
     errors.push(...error.errors);
   });
+  const chosen = form.get('/directors').length;
   const wording = {
-    director_count: `Choose ${SIZE.rule} of Directors, ${SIZE_RANGE}. You have chosen ${form.get('/directors').length}.`,
+    director_count: `Choose ${SIZE.rule} of Directors, ${SIZE_RANGE}. You have chosen ${chosen}.`,
     plaintext_not_accepted: 'These Directors are on other machines. Enable TLS, or accept plain text.',
   };
   return errors.map((error) => ({ ...error, detail: wording[error.code] ?? error.detail }));
