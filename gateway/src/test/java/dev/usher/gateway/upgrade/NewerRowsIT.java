@@ -42,11 +42,11 @@ class NewerRowsIT {
         database = installation.connectToSqlite();
         RecordedInstallation.leadTo(director, database);
         RecordedInstallation.execute(database, "pragma ignore_check_constraints = on");
+        gateway = installation.start();
+        installation.awaitVerdict("127.0.0.1", valid, "200");
         for (var table : TABLES) {
             RecordedInstallation.execute(database, "create temp table saved_" + table + " as select * from " + table);
         }
-        gateway = installation.start();
-        installation.awaitVerdict("127.0.0.1", valid, "200");
     }
 
     @AfterEach

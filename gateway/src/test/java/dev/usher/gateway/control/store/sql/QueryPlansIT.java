@@ -239,7 +239,7 @@ class QueryPlansIT {
         run(
                 connection,
                 "insert into director " + numbers.formatted(1_000)
-                        + "select 'd' || i, 'MANAGED', '10.0.0.1', 8081, '{}', 1, null, 0, 1, 1 from n");
+                        + "select 'd' || i, 'MANAGED', '10.0.0.1', 8081, '{}', 1, null, 0, 1, 1, null from n");
         run(
                 connection,
                 "insert into cluster " + numbers.formatted(60)
@@ -247,7 +247,7 @@ class QueryPlansIT {
         run(
                 connection,
                 "insert into member " + numbers.formatted(900)
-                        + "select 'c' || (1 + i % 60), i, 'd' || i, '10.0.0.1', 8081, 100, '{}', '' from n");
+                        + "select 'c' || (1 + i % 60), i, 'd' || i, '10.0.0.1', 8081, 100, '{}', '', null from n");
         run(
                 connection,
                 "insert into token " + numbers.formatted(20_000)
