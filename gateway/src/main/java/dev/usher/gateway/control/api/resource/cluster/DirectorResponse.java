@@ -1,35 +1,26 @@
 package dev.usher.gateway.control.api.resource.cluster;
 
 import dev.usher.gateway.control.api.json.RecordEncoder.Flattened;
-import dev.usher.gateway.control.api.json.RecordEncoder.NullIfEmpty;
 import dev.usher.gateway.control.api.resource.InventoryReader.InventoryView;
 import dev.usher.gateway.control.cluster.ClusterWithCurrentState;
 import dev.usher.gateway.control.cluster.DirectorInventory.InventoryDirector;
 import dev.usher.gateway.control.cluster.DirectorWithCurrentState;
 import dev.usher.gateway.control.condition.Condition;
-import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;
-import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.core.status.DirectorRosterEntry;
 import dev.usher.gateway.core.status.DirectorRotationStatus;
 import dev.usher.gateway.core.status.DirectorStatus;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// A Director with its settings and its current status, as its cluster lists it.
 record DirectorResponse(
-        DirectorName name,
-        @NullIfEmpty String address,
-        @Nullable Integer port,
-        @Flattened Map<String, Object> settings,
-        Map<ServiceName, Integer> services,
+        @Flattened Map<String, @Nullable Object> settings,
         String connection,
         String state,
         Condition condition,
@@ -96,11 +87,7 @@ record DirectorResponse(
                         : new Sidecar(
                                 entry.state(), director.rosterEntryFresh(), view.secondsSince(entry.changedAtNanos())));
         return new DirectorResponse(
-                settings.name(),
-                settings.address(),
-                settings.coordinationPort(),
-                settingsInCluster(settings),
-                new TreeMap<>(settings.services()),
+                ClusterConfigurationJsonWriter.director(settings),
                 connection(director.connected()),
                 view.statuses().state(director),
                 view.conditions().of(settings.name()),
@@ -144,11 +131,7 @@ record DirectorResponse(
         var report = director.sidecarReport();
         var reportedState = report == null ? "unknown" : report.state().label();
         return new DirectorResponse(
-                row.name(),
-                row.address(),
-                row.port() == 0 ? null : row.port(),
-                settingsInCluster(null),
-                new TreeMap<>(row.services()),
+                ClusterConfigurationJsonWriter.standalone(row),
                 connection(director.connected()),
                 director.enabled() ? reportedState : "disabled",
                 view.conditions().of(row.name()),
@@ -157,13 +140,5 @@ record DirectorResponse(
                 null,
                 report == null ? null : report.configRevision(),
                 new StatusInCluster(null, 0, null, null, null, null));
-    }
-
-    /// The settings of a Director's entry in its cluster; each is null for a Director in no cluster.
-    private static Map<String, Object> settingsInCluster(@Nullable DirectorSettings settings) {
-        var fields = new LinkedHashMap<String, Object>();
-        fields.put("weight", settings == null ? null : settings.weight());
-        fields.put("zone", settings == null || settings.zone().isEmpty() ? null : settings.zone());
-        return fields;
     }
 }
