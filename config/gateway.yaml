@@ -427,6 +427,8 @@ clusters:
         weight: 100
         # Where it runs, for prefer_local_zone. Default: none.
         zone: eu-west-1a
+        # Free text for operators, such as where the machine stands. Default: none.
+        description: Rack 4, second row
         # Its data ports, by names that you choose. Must include those that listeners and health use.
         services: {http: 8080, otlp_http: 4318, otlp_grpc: 4317}
       - {name: director-2, address: 10.0.0.12, services: {http: 8080, otlp_http: 4318, otlp_grpc: 4317}}

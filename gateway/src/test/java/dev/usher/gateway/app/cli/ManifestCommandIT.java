@@ -8,6 +8,7 @@ import dev.usher.foundation.time.Eventually;
 import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.membership.mesh.TestMeshAuthority;
+import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -73,6 +74,29 @@ class ManifestCommandIT extends CommandFixture {
         assertThat(run("export").ok())
                 .contains("least_requests", "weight: 100")
                 .doesNotContain("rebalance", "silence_timeout");
+    }
+
+    @Test
+    void aDescriptionStaysTextThroughExportAndApply() {
+        var text = "<b>Rack</b> \"4\": ${ROW} # é\nnull";
+        var typed = Json.encode(text).replace("${", "$${");
+        run(
+                        "apply -f -",
+                        "clusters: [{name: made, directors: [{name: d-1, description: " + typed
+                                + "}, {name: d-2, description: 2.10}, {name: d-3}]}]")
+                .ok();
+        var exported = run("export").ok();
+        run("delete cluster made --yes").ok();
+        run("delete directors d-1 d-2 d-3 --yes").ok();
+        sleeper = _ -> Stream.of("d-1", "d-2", "d-3").forEach(this::connect);
+
+        run("apply -f - --wait 1m", exported).ok();
+
+        assertThat(new JsonObject(run("describe director d-1 -o json").ok()).getString("description"))
+                .isEqualTo(text);
+        assertThat(run("describe director d-2").ok()).containsPattern("description +2.10");
+        assertThat(run("diff -f -", exported).ok()).isEmpty();
+        assertThat(exported).doesNotContain("description: null");
     }
 
     @Test

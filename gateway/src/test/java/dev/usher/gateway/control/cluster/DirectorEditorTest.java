@@ -86,7 +86,7 @@ class DirectorEditorTest {
                 .containsExactly(
                         "/type invalid_value: type: \"borrowed\" (expected: managed, self_managed)",
                         "/port invalid_value: port: 70000 (expected: 1..65534)",
-                        "/weigth unknown_key: weigth: unknown key (expected: name, type, address, port, services, enabled)",
+                        "/weigth unknown_key: weigth: unknown key (expected: name, type, address, port, services, description, enabled)",
                         "/services/otlp.grpc invalid_value: services.otlp.grpc: 0 (expected: 1..65535)",
                         "/name name_too_short: name: ab (expected: 3 to 64 characters)");
     }

@@ -9,6 +9,7 @@ import dev.usher.foundation.setting.Section;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ServiceName;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Settings of one Director, from the configuration file, a request or the store. A text is empty for none.
@@ -22,9 +23,14 @@ public record DirectorSettings(
         int weight,
         String zone,
         Map<ServiceName, Integer> services,
+        String description,
         boolean enabled) {
 
     public static final int DEFAULT_WEIGHT = 100;
+
+    /// Line ends and tabs are the only control characters, so that YAML and both databases can hold it.
+    private static final Pattern DESCRIPTION =
+            Pattern.compile("[\\t\\r\\n[^\\p{Cc}\\p{Cs}\\x{FFFE}\\x{FFFF}]]{0,1024}+");
 
     public static final Key<DirectorName> NAME = Keys.value("name", NameSyntax.EXPECTED, DirectorName::new)
             .required()
@@ -54,7 +60,14 @@ public record DirectorSettings(
                     .doc("The zone in which the Director runs, for `prefer_local_zone`."),
             ClusterKeys.services(Keys.integer("", 1, 65_535).required())
                     .doc("Its data ports, by names that you choose. Must include those that listeners and health"
-                            + " use."));
+                            + " use."),
+            ClusterKeys.orEmpty(Keys.freeText(
+                            "description",
+                            "text of at most 1024 characters, without control characters",
+                            DirectorSettings::parseDescription))
+                    .removable()
+                    .tagged(Since.level(4))
+                    .doc("Free text for operators, such as where the machine stands."));
 
     /// The keys of a Director in no cluster. Their values are its defaults when it joins one.
     public static final Section<DirectorSettings> STANDALONE_KEYS = KEYS.without("weight", "zone")
@@ -66,7 +79,7 @@ public record DirectorSettings(
 
     /// An enabled Director with the defaults of all further keys.
     public static DirectorSettings of(DirectorName name, String address, int port, Map<ServiceName, Integer> services) {
-        return new DirectorSettings(name, address, port, DEFAULT_WEIGHT, "", services, true);
+        return new DirectorSettings(name, address, port, DEFAULT_WEIGHT, "", services, "", true);
     }
 
     /// The base for a request that describes a new Director; `name` is null if the request has no valid one.
@@ -87,6 +100,13 @@ public record DirectorSettings(
     }
 
     private DirectorSettings copy(int newPort, int newWeight, String newZone, boolean newEnabled) {
-        return new DirectorSettings(name, address, newPort, newWeight, newZone, services, newEnabled);
+        return new DirectorSettings(name, address, newPort, newWeight, newZone, services, description, newEnabled);
+    }
+
+    private static String parseDescription(String text) {
+        if (!DESCRIPTION.matcher(text).matches()) {
+            throw new IllegalArgumentException("not a description");
+        }
+        return text;
     }
 }

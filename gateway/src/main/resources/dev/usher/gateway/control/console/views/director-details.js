@@ -50,6 +50,7 @@ export function directorDetails(name) {
         Address: address(director),
         Services: servicesText(director.services) || '–',
         Version: director.version ?? '–',
+        ...(director.description && { Description: director.description }),
       })}
       ${conditionNotice(condition, advice)}
       ${
