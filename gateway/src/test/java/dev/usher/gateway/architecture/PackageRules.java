@@ -269,15 +269,14 @@ record PackageRules(String root) {
             Map.entry("io.micrometer", List.of("gateway.data.observability", "gateway.app")),
             Map.entry("io.prometheus", List.of("gateway.data.observability", "gateway.app")),
             Map.entry("io.opentelemetry", List.of("gateway.data.tracing")),
-            Map.entry("picocli", List.of("gateway.app")),
-            Map.entry("inet.ipaddr", List.of("gateway.core.net")));
+            Map.entry("picocli", List.of("gateway.app")));
 
     /// Packages without input and output; they import no library that does any.
     private static final List<String> PURE_PACKAGES =
             List.of("gateway.core", "gateway.data.stage", "gateway.data.balance");
 
     private static final List<String> PURE_LIBRARIES =
-            List.of("java", "javax.net.ssl", "org.jspecify", "inet.ipaddr", "com.cronutils");
+            List.of("java", "javax.net.ssl", "org.jspecify", "com.cronutils");
 
     /// A package of the data plane that may import `core`, the clock, and the named packages of the data plane.
     private static Map.Entry<String, List<String>> dataPlane(String name, String imports) {

@@ -1,29 +1,18 @@
 package dev.usher.gateway.core.net;
 
-import inet.ipaddr.AddressStringException;
-import inet.ipaddr.AddressStringParameters.RangeParameters;
-import inet.ipaddr.IPAddress;
-import inet.ipaddr.IPAddressString;
-import inet.ipaddr.IPAddressStringParameters;
+import java.net.InetAddress;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /// Parses an IP address, a range or a CIDR block, with precise error messages.
 ///
-/// The ipaddress library would also accept `10.1`, `010.0.0.1`, `0x0a000001`, `10.*`, a zone or an empty
-/// text, which other programs read differently. So only plain forms are allowed, and common mistakes are
-/// reported before the library parses. *Confined to one thread.*
-final class IpRangeParser {
+/// The JDK would also accept `10.1`, `010.0.0.1` or a zone, which other programs read differently. So only plain forms
+/// are allowed, and common mistakes are reported before the JDK parses. *Immutable.*
+record IpRangeParser(String text) {
 
     private static final String EXPECTED = "expected an IP address, a range start-end or a CIDR block";
     private static final Pattern NUMBER = Pattern.compile("0|[1-9][0-9]{0,8}");
-    private static final IPAddressStringParameters STRICT = strictParameters();
-
-    private final String text;
-
-    IpRangeParser(String text) {
-        this.text = text;
-    }
+    private static final Pattern LONG_GROUP = Pattern.compile("\\p{XDigit}{5}");
 
     IpRange parse() {
         checkCharacters();
@@ -38,7 +27,7 @@ final class IpRangeParser {
         if (slash >= 0) {
             return parseBlock(text.substring(0, slash), text.substring(slash + 1));
         }
-        var address = toIpAddress(parseAddress(text));
+        var address = parseAddress(text);
         return new IpRange(text, address, address);
     }
 
@@ -67,8 +56,8 @@ final class IpRangeParser {
         if (to.indexOf('-') >= 0) {
             throw mistake("more than one '-'", EXPECTED);
         }
-        var first = toIpAddress(parseAddress(from));
-        var last = toIpAddress(parseAddress(to));
+        var first = parseAddress(from);
+        var last = parseAddress(to);
         if (first.v4() != last.v4()) {
             throw mistake("a range from one IP version to the other", "expected two addresses of one version");
         }
@@ -77,27 +66,37 @@ final class IpRangeParser {
 
     private IpRange parseBlock(String start, String prefix) {
         var address = parseAddress(start);
-        int bits = address.getBitCount();
+        boolean v6 = start.contains(":");
+        int bits = v6 ? 128 : 32;
         if (!NUMBER.matcher(prefix).matches() || Integer.parseInt(prefix) > bits) {
             throw mistake("prefix length is " + describe(prefix), "expected 0.." + bits);
         }
-        var block = address.toPrefixBlock(Integer.parseInt(prefix));
-        var lower = block.getLower().withoutPrefixLength();
-        if (!lower.equals(address)) {
-            throw mistake("host bits are set", "expected " + lower.toCanonicalString() + "/" + prefix);
+        int hostBits = bits - Integer.parseInt(prefix);
+        long highMask = lowestBits(hostBits - Long.SIZE);
+        long lowMask = lowestBits(hostBits);
+        var first = new IpAddress(address.high() & ~highMask, address.low() & ~lowMask);
+        if (!first.equals(address)) {
+            throw mistake("host bits are set", "expected " + (v6 ? first.formatIpv6() : first) + "/" + prefix);
         }
-        return new IpRange(text, toIpAddress(lower), toIpAddress(block.getUpper()));
+        return new IpRange(text, first, new IpAddress(first.high() | highMask, first.low() | lowMask));
     }
 
-    private IPAddress parseAddress(String part) {
+    private static long lowestBits(int count) {
+        return count >= Long.SIZE ? -1 : (1L << Math.max(0, count)) - 1;
+    }
+
+    private IpAddress parseAddress(String part) {
         if (part.indexOf(':') < 0 || part.indexOf('.') >= 0) {
             checkOctets(part.substring(part.lastIndexOf(':') + 1));
         }
         try {
-            return new IPAddressString(part, STRICT).toAddress();
-        } catch (AddressStringException e) {
-            throw new IllegalArgumentException(text + ": " + describe(part) + " is no IPv6 address, " + EXPECTED, e);
+            if (!LONG_GROUP.matcher(part).find()) {
+                return IpAddress.of(InetAddress.ofLiteral(part));
+            }
+        } catch (IllegalArgumentException _) {
+            // Its message says no more than the one below.
         }
+        throw mistake(part + " is no IPv6 address", EXPECTED);
     }
 
     private void checkOctets(String part) {
@@ -126,31 +125,5 @@ final class IpRangeParser {
 
     private static String describe(String part) {
         return part.isEmpty() ? "empty" : part;
-    }
-
-    private static IpAddress toIpAddress(IPAddress address) {
-        return IpAddress.of(address.getBytes());
-    }
-
-    private static IPAddressStringParameters strictParameters() {
-        var builder = new IPAddressStringParameters.Builder()
-                .allowEmpty(false)
-                .allowAll(false)
-                .allowSingleSegment(false)
-                .allowPrefix(false)
-                .allowPrefixOnly(false)
-                .allowMask(false)
-                .allowWildcardedSeparator(false)
-                .allow_inet_aton(false)
-                .setRangeOptions(RangeParameters.NO_RANGE);
-        builder.getIPv4AddressParametersBuilder().allowLeadingZeros(false).allowBinary(false);
-        builder.getIPv6AddressParametersBuilder()
-                .allowZone(false)
-                .allowEmptyZone(false)
-                .allowBase85(false)
-                .allow_mixed_inet_aton(false)
-                .allowUnlimitedLeadingZeros(false)
-                .allowBinary(false);
-        return builder.toParams();
     }
 }

@@ -1,6 +1,5 @@
 package dev.usher.gateway.core.net;
 
-import java.nio.ByteBuffer;
 import java.util.regex.Pattern;
 
 /// Rewrites a source as people type it into the form of [IpRange#parse], which is the only one that released gateways
@@ -32,9 +31,7 @@ public final class TypedIpRange {
     }
 
     private static int prefixLength(String text, String address, String netmask) {
-        int mask = ByteBuffer.wrap(
-                        IpRange.parse(netmask).first().toInetAddress().getAddress())
-                .getInt();
+        int mask = (int) IpRange.parse(netmask).first().low();
         int length = Integer.bitCount(mask);
         // In the access lists of routers, these two masks mean the opposite: any address, and one host.
         boolean inverted = length == (address.equals("0.0.0.0") ? Integer.SIZE : 0);
