@@ -17,7 +17,6 @@ import dev.usher.gateway.data.relay.http.message.ErrorResponse;
 import dev.usher.gateway.data.relay.http.message.TraceContextFields;
 import dev.usher.gateway.data.relay.tcp.ProxyHeaderDecoder;
 import dev.usher.gateway.data.state.InFlightSlot;
-import dev.usher.gateway.data.tls.UnencryptedAlertReader;
 import dev.usher.gateway.data.tracing.RequestTracer;
 import dev.usher.gateway.data.upstream.UpstreamConnector;
 import io.netty.channel.Channel;
@@ -95,16 +94,9 @@ public record HttpPipeline(ConnectionAdmission admission, EventLoops loops, Data
         if (certificates == null) {
             return;
         }
-        var alerts = new UnencryptedAlertReader();
         var timeout = connection.setup().settings().timeouts().handshake();
-        channel.pipeline()
-                .addLast(new HandshakeLimitHandler(connection.listener(), state, (cause, detail) -> {
-                    connection.recordRejection(cause, detail);
-                    channel.close();
-                }))
-                .addLast(alerts)
-                .addLast(certificates.tlsDetectingHandler(timeout, ctx -> rejectPlainHttp(connection, ctx)))
-                .addLast(new HandshakeResultHandler(connection, state.condition, alerts, connection::recordRejection));
+        var tls = certificates.tlsDetectingHandler(timeout, ctx -> rejectPlainHttp(connection, ctx));
+        channel.pipeline().addLast(new ClientHandshake(connection, state, connection::recordRejection).around(tls));
     }
 
     /// Rejects plain HTTP on a TLS port, with a plain HTTP response, as that is all the client understands.

@@ -43,7 +43,6 @@ import org.jspecify.annotations.Nullable;
 final class TcpConnectionSetup implements TcpPeer.Listener {
     private static final Pattern SERVER_NAME = Pattern.compile("[a-z0-9._:-]{1,255}");
 
-    private final ListenerContext listener;
     private final ListenerSettings settings;
     private final @Nullable ReloadableCertificates certificates;
     private final AdmittedConnection admitted;
@@ -67,9 +66,6 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
     /// Whether a proxy speaks for itself and has sent no data yet, as in its health checks.
     private boolean mayBeCheck;
 
-    @SuppressWarnings("ArrayRecordComponent") // Never compared.
-    private record PreambleToken(byte[] bytes, int start, int length) implements PresentedToken.Value {}
-
     TcpConnectionSetup(
             ListenerContext listener,
             EventLoopState state,
@@ -79,7 +75,6 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
         var client = IpAddress.of(addresses.source().getAddress());
         this.admitted = AdmittedConnection.of(listener, ConnectionAdmission.peer(channel), client);
         this.authoriser = new Authoriser(listener, state, admitted);
-        this.listener = listener;
         this.settings = admitted.setup().settings();
         this.certificates = admitted.setup().certificates();
         this.channel = channel;
@@ -89,11 +84,9 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
     }
 
     void startDirect() {
-        var policy = listener.policy();
+        var policy = admitted.listener().policy();
         if (policy != null && !policy.trustedProxies().ranges().isEmpty()) {
-            channel.pipeline()
-                    .addLast(new ProxyHeaderDecoder(
-                            false, _ -> rejectHeader(RejectionCause.ACL_DENIED, ProxyHeaderDecoder.UNLISTED)));
+            channel.pipeline().addLast(new ProxyHeaderDecoder(false, _ -> rejectHeader()));
         }
         startTls();
     }
@@ -104,12 +97,12 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
     }
 
     /// A connection without TLS and token is relayed before its first byte, which may be a false header.
-    private void rejectHeader(RejectionCause cause, String problem) {
+    private void rejectHeader() {
         var exchange = exchanges.of(connection);
         if (exchange == null) {
-            reject(cause, problem);
+            reject(RejectionCause.ACL_DENIED, ProxyHeaderDecoder.UNLISTED);
         } else {
-            exchange.refuse(cause, problem);
+            exchange.refuse(RejectionCause.ACL_DENIED, ProxyHeaderDecoder.UNLISTED);
         }
     }
 
@@ -118,25 +111,21 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
         var limit = settings.timeouts().handshake();
         if (certificates != null) {
 
-            var alerts = new UnencryptedAlertReader();
-            addHandlers(
-                    new HandshakeLimitHandler(listener, state, this::reject),
-                    alerts,
-                    certificates.serverNameReportingHandler(limit),
-                    new HandshakeResultHandler(admitted, state.condition, alerts, this::reject),
-                    new TlsEvents());
+            var handshake = new ClientHandshake(admitted, state, this::reject);
+            awaitTls(handshake.around(certificates.serverNameReportingHandler(limit)));
         } else if (settings.tcp().passesTlsThrough()) {
-            addHandlers(new ServerNameReader(limit), new TlsEvents());
+            awaitTls(new ServerNameReader(limit));
         } else {
             route();
         }
     }
 
-    private void addHandlers(ChannelHandler... handlers) {
+    private void awaitTls(ChannelHandler... handlers) {
         awaitsTls = true;
         for (var handler : handlers) {
             channel.pipeline().addBefore(TcpPeer.class.getName(), null, handler);
         }
+        channel.pipeline().addBefore(TcpPeer.class.getName(), null, new TlsEvents());
     }
 
     private void route() {
@@ -144,7 +133,7 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
         var result = authoriser.authorise(admitted.client(), serverName, PresentedToken.Known.NONE);
         boolean directorMaySpeakFirst = settings.tcp().syslog() == null && result instanceof StageResult.Passed;
         if (mayBeCheck && unread.isEmpty() && !directorMaySpeakFirst) {
-            timeout = Timers.on(channel.eventLoop()).after(settings.timeouts().header(), this::routeAsClient);
+            afterHeaderTimeout(this::routeAsClient);
             return;
         }
         mayBeCheck = false;
@@ -186,7 +175,7 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
         }
         preamble = new TokenPreambleReader(
                 requirement == TokenRequirement.FIRST_LINE, settings.limits().headerBytes());
-        startTokenTimeout();
+        afterHeaderTimeout(() -> reject(RejectionCause.HEADER_TIMEOUT, "the token did not arrive in time"));
         readToken();
     }
 
@@ -205,22 +194,18 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
             switch (preamble.read(unread.getFirst())) {
                 case null -> unread.removeFirst().release();
                 case TokenPreambleReader.Invalid(var cause, var problem) -> reject(cause, problem);
-                case TokenPreambleReader.Credential(var value) -> authenticate(value);
+                // All stages run again, as the configuration may have changed while the token was on its way.
+                case TokenPreambleReader.Credential token ->
+                    acceptOrReject(authoriser.authorise(admitted.client(), serverName, token));
             }
         }
-    }
-
-    /// Runs all stages again, as the configuration may have changed while the token was on its way.
-    private void authenticate(byte[] value) {
-        acceptOrReject(authoriser.authorise(admitted.client(), serverName, new PreambleToken(value, 0, value.length)));
     }
 
     private void accept(AuthenticatedExchange authenticated) {
         done = true;
         cancelTimeout();
         var identity = new ClientIdentity(serverName, tls, authenticated.tokenName());
-        var client = new AuthorisedTcpConnection(
-                admitted, connection, addresses.source(), addresses.destination(), identity, awaitsConnectResponse());
+        var client = new TcpExchange.Client(admitted, connection, addresses, identity, awaitsConnectResponse());
         new TcpExchange(state, exchanges, authoriser, client, authenticated).start();
         while (!unread.isEmpty()) {
             connection.deliver(unread.removeFirst());
@@ -278,11 +263,8 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
         unread.clear();
     }
 
-    private void startTokenTimeout() {
-        timeout = Timers.on(channel.eventLoop())
-                .after(
-                        settings.timeouts().header(),
-                        () -> reject(RejectionCause.HEADER_TIMEOUT, "the token did not arrive in time"));
+    private void afterHeaderTimeout(Runnable task) {
+        timeout = Timers.on(channel.eventLoop()).after(settings.timeouts().header(), task);
     }
 
     private void cancelTimeout() {

@@ -13,6 +13,7 @@ import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.admit.Authoriser;
 import dev.usher.gateway.data.decision.DecisionRecord;
+import dev.usher.gateway.data.listener.AdmittedConnection;
 import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.BufferMemoryMonitor;
 import dev.usher.gateway.data.loop.EventLoopState;
@@ -24,11 +25,11 @@ import dev.usher.gateway.data.relay.device.UnreadLedger;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.data.relay.syslog.SyslogRelay;
 import dev.usher.gateway.data.relay.tcp.ByteRelay;
-import dev.usher.gateway.data.relay.tcp.SocketSplicer;
+import dev.usher.gateway.data.relay.tcp.ClientIdentity;
+import dev.usher.gateway.data.relay.tcp.ProxyHeader;
 import dev.usher.gateway.data.relay.tcp.TcpPeer;
 import dev.usher.gateway.data.relay.tcp.TcpRelay;
 import dev.usher.gateway.data.relay.tcp.TcpRelayCallbacks;
-import dev.usher.gateway.data.relay.tcp.TcpRelayResult;
 import dev.usher.gateway.data.state.DeviceAccount;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
@@ -47,7 +48,7 @@ final class TcpExchange implements TcpRelayCallbacks {
     /// A timeout that is noticed this much too late shows that the gateway itself was not running.
     private static final long STALLED_NANOS = Duration.ofMillis(200).toNanos();
 
-    final AuthorisedTcpConnection client;
+    final Client client;
     final TcpRelay relay;
 
     private final ListenerContext listener;
@@ -76,11 +77,20 @@ final class TcpExchange implements TcpRelayCallbacks {
     private long messages;
     private long lostMessages;
 
+    /// @param addresses those of the socket; behind a trusted proxy those in the PROXY header
+    /// @param awaitsConnectResponse whether it has sent an HTTP `CONNECT` request
+    record Client(
+            AdmittedConnection admitted,
+            TcpPeer connection,
+            ProxyHeader.Forwarded addresses,
+            ClientIdentity identity,
+            boolean awaitsConnectResponse) {}
+
     TcpExchange(
             EventLoopState state,
             TcpExchangeRegistry registry,
             Authoriser authoriser,
-            AuthorisedTcpConnection client,
+            Client client,
             AuthenticatedExchange authenticated) {
         this.listener = client.admitted().listener();
         this.listenerSettings = client.admitted().setup().settings();
@@ -101,7 +111,7 @@ final class TcpExchange implements TcpRelayCallbacks {
 
     private TcpRelay createRelay() {
         if (settings.syslog() == null) {
-            return new ByteRelay(client.connection(), this, listenerSettings.timeouts());
+            return new ByteRelay(client.connection(), this, listenerSettings.timeouts(), registry.splicer());
         }
         var origin = settings.sourceAddress() == SourceAddressMode.SYSLOG_HEADER
                 ? new SyslogOriginInserter(source(), ticker::epochMillis)
@@ -173,20 +183,23 @@ final class TcpExchange implements TcpRelayCallbacks {
     }
 
     DecisionRecord liveRecord() {
-        return record(new TcpRelayResult(null, null, relay.director(), 0));
+        return record(null, null, relay.director(), 0);
     }
 
-    private DecisionRecord record(TcpRelayResult result) {
-        var director = result.director();
+    private DecisionRecord record(
+            @Nullable RejectionCause cause,
+            @Nullable String detail,
+            @Nullable DirectorRuntimeState director,
+            int retries) {
         var tls = client.identity().tls();
         var subject = tls == null ? null : tls.subject();
         var connection = new DeviceConnection(
                 settings.syslog() == null ? null : messages, lostMessages, subject == null ? null : subject.getName());
         return listener.newRecord(client.admitted().peer(), source(), listener.protocol(tls != null))
                 .routed(authenticated.routed(), true, client.identity().token())
-                .director(director == null ? null : director.name(), directors.lastChoice(), result.retries())
+                .director(director == null ? null : director.name(), directors.lastChoice(), retries)
                 .relayed(bytesIn, bytesOut, Timings.total(ticker.nanos() - startedNanos), connection)
-                .build(result.cause(), result.detail() == null ? refusalDetail : result.detail());
+                .build(cause, detail == null ? refusalDetail : detail);
     }
 
     /// Closes the connection, as it is not allowed.
@@ -207,11 +220,6 @@ final class TcpExchange implements TcpRelayCallbacks {
     }
 
     @Override
-    public @Nullable SocketSplicer splicer() {
-        return registry.splicer();
-    }
-
-    @Override
     public void connect(EndpointHealth endpoint, TcpPeer peer, Consumer<@Nullable ConnectFailure> done) {
         var connector = directors.connector(endpoint);
         if (connector == null) {
@@ -219,7 +227,7 @@ final class TcpExchange implements TcpRelayCallbacks {
             return;
         }
         var foreignSource = settings.sourceAddress() == SourceAddressMode.TRANSPARENT
-                ? client.source().getAddress()
+                ? client.addresses.source().getAddress()
                 : null;
         var timeout = listenerSettings.timeouts().connect();
         long deadlineNanos = ticker.nanos() + timeout.toNanos();
@@ -239,11 +247,11 @@ final class TcpExchange implements TcpRelayCallbacks {
     }
 
     private byte[] proxyHeader() {
+        var from = client.addresses.source();
+        var to = client.addresses.destination();
         return switch (settings.sourceAddress()) {
-            case PROXY_V1 -> ProxyHeaderWriter.version1(client.source(), client.destination());
-            case PROXY_V2 ->
-                ProxyHeaderWriter.forStream(
-                        client.source(), client.destination(), client.identity().proxyTlvs());
+            case PROXY_V1 -> ProxyHeaderWriter.version1(from, to);
+            case PROXY_V2 -> ProxyHeaderWriter.forStream(from, to, client.identity.proxyTlvs());
             case NONE, SYSLOG_HEADER, TRANSPARENT -> new byte[0];
         };
     }
@@ -352,9 +360,12 @@ final class TcpExchange implements TcpRelayCallbacks {
     }
 
     @Override
-    public void onEnded(TcpRelayResult result) {
+    public void onEnded(
+            @Nullable RejectionCause cause,
+            @Nullable String detail,
+            @Nullable DirectorRuntimeState director,
+            int retries) {
         ended = true;
-        var cause = result.cause();
         closeConnection(cause);
         registry.remove(this);
         account.release();
@@ -366,7 +377,7 @@ final class TcpExchange implements TcpRelayCallbacks {
         }
         directors.count(cause == null ? Count.HANDED_OVER : Count.FAILED, 1);
         if (listener.recordsExchanges()) {
-            listener.record(record(result), state.served);
+            listener.record(record(cause, detail, director, retries), state.served);
         }
     }
 

@@ -13,11 +13,9 @@ import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.admit.Authoriser;
 import dev.usher.gateway.data.admit.OpenFileBudget;
 import dev.usher.gateway.data.decision.DecisionRecord;
-import dev.usher.gateway.data.listener.ConnectionLimiter;
 import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.loop.RelayGroup;
-import dev.usher.gateway.data.observability.ListenerMeters;
 import dev.usher.gateway.data.relay.datagram.DatagramCallbacks;
 import dev.usher.gateway.data.relay.datagram.DatagramCallbacks.SessionSummary;
 import dev.usher.gateway.data.relay.datagram.DatagramRelay;
@@ -54,10 +52,9 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     private final ListenerContext listener;
     private final Authoriser authoriser;
     private final EventLoopState state;
-    private final ConnectionLimiter limiter;
     private final OpenFileBudget openFiles;
     private final int filesPerSession;
-    private final ListenerMeters meters;
+    private final UdpSocket socket;
     private final DatagramRelay relay;
     /// The latest route. Datagrams have nothing to be routed by, so it holds for all sources.
     private @Nullable RoutedExchange route;
@@ -69,19 +66,18 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
         this.listener = listener;
         this.authoriser = new Authoriser(listener, state, null);
         this.state = state;
-        this.limiter = listener.limiter;
         this.openFiles = openFiles;
         this.filesPerSession = openFiles.filesOf(listener);
-        this.meters = listener.meters;
-        this.relay = new DatagramRelay(
-                new DatagramRelayContext(
-                        listener.settings(),
-                        state.eventLoop,
-                        listener.ticker,
-                        this,
-                        meters.messages(),
-                        meters.datagrams()),
-                socket);
+        this.socket = socket;
+        var meters = listener.meters;
+        this.relay = new DatagramRelay(new DatagramRelayContext(
+                listener.settings(),
+                socket,
+                state.eventLoop,
+                listener.ticker,
+                this,
+                meters.messages(),
+                meters.datagrams()));
     }
 
     /// Waits until the socket is read. Not for an event loop.
@@ -91,7 +87,7 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
 
     /// Waits until the socket is closed; what was read is still delivered. Not for an event loop.
     public void closeSocket() {
-        state.eventLoop.submit(relay::closeListeningSocket).awaitUninterruptibly();
+        state.eventLoop.submit(socket::close).awaitUninterruptibly();
     }
 
     private void start() {
@@ -138,7 +134,7 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
 
     @Override
     public @Nullable RejectionCause tryAddSession(IpAddress source) {
-        var limit = limiter.reachedLimit(source);
+        var limit = listener.limiter.reachedLimit(source);
         if (limit != null) {
             return limit;
         }
@@ -146,19 +142,19 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
             openFiles.warnOfShortage(listener);
             return RejectionCause.CONNECTION_LIMIT;
         }
-        limiter.add(source);
+        listener.limiter.add(source);
         openFiles.take(filesPerSession);
         return null;
     }
 
     @Override
     public boolean isNearlyFull(IpAddress source) {
-        return limiter.isNearlyFull(source) || !openFiles.hasRoom(filesPerSession);
+        return listener.limiter.isNearlyFull(source) || !openFiles.hasRoom(filesPerSession);
     }
 
     @Override
     public void removeSession(IpAddress source) {
-        limiter.remove(source, 1);
+        listener.limiter.remove(source, 1);
         openFiles.release(filesPerSession);
     }
 
@@ -179,58 +175,52 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
 
     @Override
     public void onDropped(@Nullable IpAddress source, RejectionCause cause, int datagrams, @Nullable String detail) {
-        meters.rejected(cause, datagrams);
+        listener.meters.rejected(cause, datagrams);
         var text = datagrams == 1 ? detail : datagrams + " datagrams" + (detail == null ? "" : ": " + detail);
-        log(
-                new SessionSummary(
-                        source == null ? SEVERAL_SOURCES : source, -1, null, datagrams, datagrams, 0, 0, 0, cause),
-                text,
-                null);
+        logEvent(source == null ? SEVERAL_SOURCES : source, null, cause, text);
     }
 
     @Override
     public void onReplayAbandoned(IpAddress source, DirectorName director) {
-        log(
-                new SessionSummary(source, -1, director, 0, 0, 0, 0, 0, RejectionCause.DIRECTOR_RESET),
-                "two Directors failed soon after getting the exporter's templates, so these were forgotten",
-                null);
+        var detail = "two Directors failed soon after getting the exporter's templates, so these were forgotten";
+        logEvent(source, director, RejectionCause.DIRECTOR_RESET, detail);
+    }
+
+    private void logEvent(
+            IpAddress source, @Nullable DirectorName director, RejectionCause cause, @Nullable String detail) {
+        if (listener.recordsExchanges()) {
+            var record = listener.newRecord(source, source, "UDP").routed(route, !REFUSALS.contains(cause), null);
+            listener.record(record.director(director, null, 0).build(cause, detail), state.served);
+        }
     }
 
     @Override
     public void onSessionEnded(SessionSummary summary) {
-        if (summary.cause() == RejectionCause.CONNECTION_LIMIT || summary.cause() == RejectionCause.SOURCE_LIMIT) {
-            // These come in floods, so their lines are limited like those of refusals.
-            log(summary, "a provisional session gave way to a new one", null);
-        } else {
-            log(summary, null, new DeviceConnection(summary.datagrams(), summary.lostDatagrams(), null));
-        }
-    }
-
-    private void log(SessionSummary summary, @Nullable String detail, @Nullable DeviceConnection session) {
         if (listener.recordsExchanges()) {
-            listener.record(record(summary, detail, session), state.served);
+            listener.record(record(summary), state.served);
         }
     }
 
     @Override
     public Stream<DecisionRecord> liveRecords() {
-        return relay.sessionSummaries()
-                .map(summary -> record(
-                        summary, null, new DeviceConnection(summary.datagrams(), summary.lostDatagrams(), null)));
+        return relay.sessionSummaries().map(this::record);
     }
 
-    private DecisionRecord record(SessionSummary summary, @Nullable String detail, @Nullable DeviceConnection session) {
+    private DecisionRecord record(SessionSummary summary) {
         var cause = summary.cause();
+        // These come in floods, so their lines are limited like those of refusals.
+        boolean gaveWay = cause == RejectionCause.CONNECTION_LIMIT || cause == RejectionCause.SOURCE_LIMIT;
+        var session = gaveWay ? null : new DeviceConnection(summary.datagrams(), summary.lostDatagrams(), null);
         return listener.newRecord(summary.source(), summary.source(), "UDP")
-                .routed(route, session != null || cause == null || !REFUSALS.contains(cause), null)
+                .routed(route, !gaveWay, null)
                 .director(summary.director(), null, summary.moves())
                 .relayed(summary.bytesIn(), summary.bytesOut(), Timings.total(summary.durationNanos()), session)
-                .build(cause, detail);
+                .build(cause, gaveWay ? "a provisional session gave way to a new one" : null);
     }
 
     @Override
     public void onInternalError(Throwable error) {
-        meters.rejected(state.condition.reportInternalError(error));
+        listener.meters.rejected(state.condition.reportInternalError(error));
     }
 
     @Override

@@ -114,10 +114,15 @@ final class DatagramForwarder {
     void flush() {
         for (int attempt = 0; attempt < ATTEMPTS_MAX && hasQueued() && connect(); attempt++) {
             var current = socket;
-            if (current != null && (session == null || session.sendTemplates(current, queue))) {
+            if (current != null && sendTemplates(current)) {
                 send(current);
             }
         }
+    }
+
+    /// @return whether its datagrams may follow now
+    private boolean sendTemplates(DirectorSocket to) {
+        return exporter == null || templates == null || exporter.sendTemplates(to) && templates.send(to, queue);
     }
 
     /// Sends its templates to the Director of `other`, a socket of its exporter, even if it has no data.
@@ -260,7 +265,10 @@ final class DatagramForwarder {
         context.count(Outcome.POSSIBLY_LOST, datagrams);
         if (session != null) {
             session.countLost(datagrams);
-            session.onDirectorFailed(failed);
+        }
+        if (exporter != null && templates != null) {
+            templates.onFailed(failed);
+            exporter.requestReplay();
         }
     }
 
@@ -302,8 +310,8 @@ final class DatagramForwarder {
     private void remove(int count) {
         int before = queue.usedBytes();
         for (int i = 0; i < count; i++) {
-            if (session != null) {
-                session.onDequeued(queue);
+            if (templates != null) {
+                templates.learnFromFirst(queue);
             }
             queue.removeFirst();
         }

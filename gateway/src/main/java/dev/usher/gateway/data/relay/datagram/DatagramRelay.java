@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,9 +21,7 @@ public final class DatagramRelay {
     private static final long REBALANCE_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final DatagramRelayContext context;
-    private final UdpSocket socket;
     private final ListeningSocket listener;
-    private final ReplySocket replies;
     private final SessionTable sessions;
     private final SharedForwarders shared;
     private final FlowProtocol flow;
@@ -34,17 +33,15 @@ public final class DatagramRelay {
     private boolean finishing;
     private long lastRebalanceNanos;
 
-    public DatagramRelay(DatagramRelayContext context, UdpSocket socket) throws IOException {
+    public DatagramRelay(DatagramRelayContext context) throws IOException {
         this.context = context;
-        this.socket = socket;
         this.sessions = new SessionTable(context);
         this.shared = new SharedForwarders(context);
         this.flow = context.settings.flows().protocol();
         this.hasSessions = context.settings.session() != SessionMode.NONE;
         this.portMatters = hasSessions || context.settings.sourceAddress() == SourceAddressMode.PROXY_V2;
         this.lastRebalanceNanos = context.ticker.nanos();
-        this.listener = new ListeningSocket(context, socket, this::readRound);
-        this.replies = new ReplySocket(socket, socket.localAddress().getPort(), context.writer);
+        this.listener = new ListeningSocket(context, this::readRound);
     }
 
     public void start() throws IOException {
@@ -55,7 +52,7 @@ public final class DatagramRelay {
         int total = 0;
         int count;
         do {
-            count = Math.max(0, context.reader.read(socket));
+            count = Math.max(0, context.reader.read(context.socket));
             for (int i = 0; i < count; i++) {
                 onDatagram(i);
             }
@@ -91,14 +88,14 @@ public final class DatagramRelay {
             refuse(key, RejectionCause.BAD_REQUEST, "not the flow protocol of the listener");
             return;
         }
-        if (key.port() == replies.port() && key.source().equals(key.destination())) {
+        if (key.port() == context.port && key.source().equals(key.destination())) {
             // A reply would come back as a request.
             refuse(key, RejectionCause.BAD_REQUEST, "the source is the listener's own address and port");
             return;
         }
         var limit = sessions.reserve(key);
         if (limit == null) {
-            var session = new DatagramSession(context, replies, key, hasSessions);
+            var session = new DatagramSession(context, key, hasSessions);
             sessions.add(session);
             relay(session, datagram);
         } else if (context.settings.allowsSharedSockets()) {
@@ -120,7 +117,7 @@ public final class DatagramRelay {
     }
 
     private void relayWithoutSession(SessionKey key, ByteBuf datagram) {
-        var once = new DatagramSession(context, replies, key, false);
+        var once = new DatagramSession(context, key, false);
         once.relay(datagram, hasSessions ? shared.of(key.source().hashCode()) : shared.next());
         once.end(null);
         context.counters.sessionless.add(hasSessions ? 1 : 0);
@@ -138,7 +135,7 @@ public final class DatagramRelay {
             context.unread.runPeriodicTasks(context.nowNanos);
             if (finishing && inFlight() == 0) {
                 shared.close(RejectionCause.SHUTTING_DOWN);
-                listener.close();
+                context.socket.close();
             }
         });
     }
@@ -164,16 +161,6 @@ public final class DatagramRelay {
         }
     }
 
-    private List<DatagramForwarder> sessionForwarders() {
-        var forwarders = new ArrayList<DatagramForwarder>();
-        for (var session : sessions.all()) {
-            if (session.forwarder != null) {
-                forwarders.add(session.forwarder);
-            }
-        }
-        return forwarders;
-    }
-
     /// Ends the sessions of sources that may no longer send, then does as [#check].
     public void reauthorise() {
         context.handle(() -> {
@@ -193,9 +180,8 @@ public final class DatagramRelay {
     public int cut(DirectorRuntimeState director, RejectionCause cause) {
         context.nowNanos = context.ticker.nanos();
         int count = 0;
-        var forwarders = sessionForwarders();
-        forwarders.addAll(shared.all());
-        for (var forwarder : forwarders) {
+        var own = sessions.all().stream().map(session -> session.forwarder).filter(Objects::nonNull);
+        for (var forwarder : Stream.concat(own, shared.all().stream()).toList()) {
             count += forwarder.cut(director, cause.directorFailed()) ? 1 : 0;
         }
         for (var retiring : context.retiring) {
@@ -213,14 +199,9 @@ public final class DatagramRelay {
         finishing = true;
         context.handle(listener::stopReading);
         if (!context.relaysReplies()) {
-            listener.close();
+            context.socket.close();
         }
         check();
-    }
-
-    /// Frees the address after [#finish], without waiting for replies.
-    public void closeListeningSocket() {
-        listener.close();
     }
 
     /// Ends everything at once.
@@ -234,7 +215,7 @@ public final class DatagramRelay {
         shared.close(cause);
         context.retiring.forEach(each -> each.close(false));
         context.retiring.clear();
-        listener.close();
+        context.socket.close();
         return unfinished;
     }
 

@@ -30,6 +30,8 @@ public final class DatagramRelayContext {
 
     final ListenerSettings listener;
     final UdpListenerSettings settings;
+    final UdpSocket socket;
+    final int port;
     final EventLoop eventLoop;
     final Ticker ticker;
     final DatagramCallbacks callbacks;
@@ -56,6 +58,7 @@ public final class DatagramRelayContext {
 
     public DatagramRelayContext(
             ListenerSettings listener,
+            UdpSocket socket,
             EventLoop eventLoop,
             Ticker ticker,
             DatagramCallbacks callbacks,
@@ -63,6 +66,8 @@ public final class DatagramRelayContext {
             DatagramCounters counters) {
         this.listener = listener;
         this.settings = (UdpListenerSettings) listener.protocol();
+        this.socket = socket;
+        this.port = socket.localAddress().getPort();
         this.eventLoop = eventLoop;
         this.ticker = ticker;
         this.callbacks = callbacks;

@@ -32,7 +32,6 @@ final class DatagramSession {
     final @Nullable TemplateReplay templates;
 
     private final DatagramRelayContext context;
-    private final ReplySocket listener;
     private final DeviceAccount account;
     private final byte[] prefix;
     private final @Nullable SyslogOriginInserter origin;
@@ -48,16 +47,15 @@ final class DatagramSession {
     private int uncountedDatagrams;
     private long uncountedBytes;
 
-    DatagramSession(DatagramRelayContext context, ReplySocket listener, SessionKey key, boolean ownSocket) {
+    DatagramSession(DatagramRelayContext context, SessionKey key, boolean ownSocket) {
         this.context = context;
-        this.listener = listener;
         this.key = key;
         this.startNanos = context.nowNanos;
         this.lastNanos = context.nowNanos;
         var mode = context.settings.sourceAddress();
         this.prefix = mode == SourceAddressMode.PROXY_V2
                 ? ProxyHeaderWriter.forDatagram(
-                        source(key), new InetSocketAddress(key.destination().toInetAddress(), listener.port()))
+                        source(key), new InetSocketAddress(key.destination().toInetAddress(), context.port))
                 : NO_PREFIX;
         this.origin = mode == SourceAddressMode.SYSLOG_HEADER
                 ? new SyslogOriginInserter(key.source(), context.ticker::epochMillis)
@@ -181,13 +179,6 @@ final class DatagramSession {
         }
     }
 
-    void onDirectorFailed(DirectorSocket socket) {
-        if (exporter != null && templates != null) {
-            templates.onFailed(socket);
-            exporter.requestReplay();
-        }
-    }
-
     /// Whether it belongs to an exporter whose data needs templates.
     boolean hasTemplates() {
         return exporter != null && exporter.hasTemplates();
@@ -201,23 +192,9 @@ final class DatagramSession {
         }
     }
 
-    /// @return whether the datagrams that are `waiting` may follow now
-    boolean sendTemplates(DirectorSocket socket, DatagramQueue waiting) {
-        return exporter == null
-                || templates == null
-                || exporter.sendTemplates(socket) && templates.send(socket, waiting);
-    }
-
-    /// Called before the first datagram is removed from its forwarder's queue.
-    void onDequeued(DatagramQueue queue) {
-        if (templates != null) {
-            templates.learnFromFirst(queue);
-        }
-    }
-
     /// @return whether the reply was sent
     boolean reply(ByteBuf datagram) {
-        if (!listener.reply(key, datagram)) {
+        if (!context.socket.isOpen() || !context.writer.reply(context.socket, key, datagram)) {
             return false;
         }
         lastNanos = context.nowNanos;

@@ -36,9 +36,9 @@ final class ListeningSocket {
     private boolean stopped;
 
     /// @param readRound relays up to [#ROUND_DATAGRAMS] datagrams, and returns their number
-    ListeningSocket(DatagramRelayContext context, UdpSocket socket, IntSupplier readRound) throws IOException {
+    ListeningSocket(DatagramRelayContext context, IntSupplier readRound) throws IOException {
         this.context = context;
-        this.socket = socket;
+        this.socket = context.socket;
         this.readRound = readRound;
         Runnable read = this::read;
         this.onReadable = () -> context.handle(read);
@@ -86,9 +86,5 @@ final class ListeningSocket {
         while (remaining > 0 && readRound.getAsInt() >= ROUND_DATAGRAMS) {
             remaining -= ROUND_DATAGRAMS;
         }
-    }
-
-    void close() {
-        socket.close();
     }
 }

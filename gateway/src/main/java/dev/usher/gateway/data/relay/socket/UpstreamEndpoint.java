@@ -8,12 +8,10 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandler;
-import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.ChannelOutboundHandlerAdapter;
-import io.netty.channel.ChannelPromise;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.EventLoop;
 import io.netty.channel.epoll.EpollChannelOption;
@@ -23,7 +21,6 @@ import io.netty.util.concurrent.Promise;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
-import java.net.SocketAddress;
 import java.net.UnknownHostException;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
@@ -120,7 +117,9 @@ public final class UpstreamEndpoint {
     private void connect(
             Bootstrap options, Duration timeout, String protocol, Consumer<@Nullable ConnectFailure> done) {
         if (host instanceof HostLookup.Literal(var addresses)) {
-            eventLoop().execute(() -> report(options.connect(addresses.getFirst(), port), protocol, done));
+            ChannelFutureListener report = connected -> onConnected(connected, protocol, done);
+            eventLoop()
+                    .execute(() -> options.connect(addresses.getFirst(), port).addListener(report));
             return;
         }
         Promise<Channel> connected = eventLoop().newPromise();
@@ -145,10 +144,9 @@ public final class UpstreamEndpoint {
         return new ChannelInitializer<>() {
             @Override
             protected void initChannel(Channel channel) {
-                if (preface.length > 0 && channel.isActive()) {
+                if (preface.length > 0) {
+                    // It leaves with the first flush, once the connection is open.
                     channel.write(Unpooled.wrappedBuffer(preface));
-                } else if (preface.length > 0) {
-                    channel.pipeline().addLast(new PrefaceWriter(preface));
                 }
                 if (tls != null) {
                     var tlsHandler = tls.create(channel.alloc(), protocol);
@@ -160,23 +158,14 @@ public final class UpstreamEndpoint {
         };
     }
 
-    private void report(ChannelFuture connecting, String protocol, Consumer<@Nullable ConnectFailure> done) {
-        connecting.addListener((ChannelFuture connected) -> {
-            if (eventLoop().inEventLoop()) {
-                onConnected(connected, protocol, done);
-            } else {
-                // Not even a channel could be created.
-                eventLoop().execute(() -> onConnected(connected, protocol, done));
-            }
-        });
-    }
-
-    private static void onConnected(ChannelFuture connected, String protocol, Consumer<@Nullable ConnectFailure> done) {
-        var cause = connected.cause();
-        if (cause == null) {
+    private void onConnected(ChannelFuture connected, String protocol, Consumer<@Nullable ConnectFailure> done) {
+        if (!eventLoop().inEventLoop()) {
+            // Not even a channel could be created.
+            eventLoop().execute(() -> onConnected(connected, protocol, done));
+        } else if (connected.isSuccess()) {
             awaitHandshake(connected.channel(), protocol, done);
         } else {
-            done.accept(connectFailure(cause));
+            done.accept(connectFailure(connected.cause()));
         }
     }
 
@@ -238,22 +227,5 @@ public final class UpstreamEndpoint {
             }
         }
         return false;
-    }
-
-    /// Queues some bytes before the connection is open, so that they leave with its first flush.
-    private static final class PrefaceWriter extends ChannelOutboundHandlerAdapter {
-        private final byte[] preface;
-
-        PrefaceWriter(byte[] preface) {
-            this.preface = preface;
-        }
-
-        @Override
-        public void connect(
-                ChannelHandlerContext ctx, SocketAddress remote, SocketAddress local, ChannelPromise promise) {
-            ctx.write(Unpooled.wrappedBuffer(preface));
-            ctx.connect(remote, local, promise);
-            ctx.pipeline().remove(this);
-        }
     }
 }

@@ -9,7 +9,6 @@ import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
 import dev.usher.gateway.data.relay.tcp.TcpPeer;
 import dev.usher.gateway.data.relay.tcp.TcpRelay;
 import dev.usher.gateway.data.relay.tcp.TcpRelayCallbacks;
-import dev.usher.gateway.data.relay.tcp.TcpRelayResult;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import io.netty.buffer.ByteBuf;
@@ -450,7 +449,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
         if (!ended) {
             ended = true;
             forwarders.all.forEach(SyslogForwarder::abort);
-            callbacks.onEnded(new TcpRelayResult(cause, detail, lastDirector, retries));
+            callbacks.onEnded(cause, detail, lastDirector, retries);
         }
     }
 }

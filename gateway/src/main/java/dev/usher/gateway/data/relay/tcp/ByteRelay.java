@@ -41,6 +41,7 @@ public final class ByteRelay implements TcpRelay {
     private final TcpPeer device;
     private final TcpRelayCallbacks callbacks;
     private final ListenerTimeouts timeouts;
+    private final @Nullable SocketSplicer splicer;
     private final Set<DirectorRuntimeState> tried = new HashSet<>();
 
     /// What the Device sent before a Director was connected.
@@ -56,10 +57,13 @@ public final class ByteRelay implements TcpRelay {
     private long lastActivityNanos;
     private long reportedBytes;
 
-    public ByteRelay(TcpPeer device, TcpRelayCallbacks callbacks, ListenerTimeouts timeouts) {
+    /// @param splicer that of the event loop; null if bytes cannot be spliced here
+    public ByteRelay(
+            TcpPeer device, TcpRelayCallbacks callbacks, ListenerTimeouts timeouts, @Nullable SocketSplicer splicer) {
         this.device = device;
         this.callbacks = callbacks;
         this.timeouts = timeouts;
+        this.splicer = splicer;
     }
 
     /// Sets the size of reads; a channel must get it before its first one.
@@ -115,7 +119,6 @@ public final class ByteRelay implements TcpRelay {
     }
 
     private void splice(TcpPeer from, TcpPeer to, LongConsumer count) {
-        var splicer = callbacks.splicer();
         if (lastReadWasFull && splicer != null && !callbacks.isMemoryShort()) {
             lastReadWasFull = false;
             splicer.move(from, to, count);
@@ -271,7 +274,7 @@ public final class ByteRelay implements TcpRelay {
                 director.peer.cut();
             }
         }
-        callbacks.onEnded(new TcpRelayResult(cause, detail, director(), Math.max(0, tried.size() - 1)));
+        callbacks.onEnded(cause, detail, director(), Math.max(0, tried.size() - 1));
     }
 
     /// One attempt to connect to a Director and, if it succeeds, the connection.

@@ -21,10 +21,6 @@ public interface TcpRelayCallbacks {
     /// That of the event loop, as it has to outlast the connections of Devices.
     UnreadLedger unreadMessages();
 
-    /// That of the event loop; null if bytes cannot be spliced here.
-    @Nullable
-    SocketSplicer splicer();
-
     /// Opens a connection to `endpoint`, with the PROXY header and TLS if they are configured.
     ///
     /// @param done gets null once `peer` can be used, or why it cannot; for syslog, silence is `DIRECTOR_TIMEOUT`
@@ -71,5 +67,14 @@ public interface TcpRelayCallbacks {
     RejectionCause onInternalError(Throwable error);
 
     /// Called last. The callee closes the Device's connection if it is still open.
-    void onEnded(TcpRelayResult result);
+    ///
+    /// @param cause null if it ended in order
+    /// @param detail explains the end to people
+    /// @param director the one that was used last
+    /// @param retries how often another attempt followed a failure of a Director
+    void onEnded(
+            @Nullable RejectionCause cause,
+            @Nullable String detail,
+            @Nullable DirectorRuntimeState director,
+            int retries);
 }

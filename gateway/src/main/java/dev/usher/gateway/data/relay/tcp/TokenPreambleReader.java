@@ -2,6 +2,7 @@ package dev.usher.gateway.data.relay.tcp;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.usher.gateway.core.exchange.PresentedToken;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import io.netty.buffer.ByteBuf;
 import java.util.Objects;
@@ -28,9 +29,14 @@ public final class TokenPreambleReader {
     /// What a complete preamble says.
     public sealed interface Result {}
 
-    /// @param value empty if there is no token
+    /// @param length 0 if there is no token
     @SuppressWarnings("ArrayRecordComponent") // An array has no text that could reach a log.
-    public record Credential(byte[] value) implements Result {}
+    public record Credential(byte[] bytes, int start, int length) implements Result, PresentedToken.Value {
+
+        Credential(String token) {
+            this(token.getBytes(ISO_8859_1), 0, token.length());
+        }
+    }
 
     /// @param problem explains the cause to people; never quotes the input
     public record Invalid(RejectionCause cause, String problem) implements Result {}
@@ -73,14 +79,14 @@ public final class TokenPreambleReader {
 
     private @Nullable Result onLine(String text) {
         if (firstLine) {
-            return new Credential(bearerToken(text).getBytes(ISO_8859_1));
+            return new Credential(bearerToken(text));
         }
         if (!connectRequest) {
             connectRequest = REQUEST_LINE.matcher(text.stripTrailing()).matches();
             return connectRequest ? null : missing();
         }
         if (text.isEmpty() || text.equals("\r")) {
-            return new Credential(Objects.requireNonNullElse(credential, "").getBytes(ISO_8859_1));
+            return new Credential(Objects.requireNonNullElse(credential, ""));
         }
         if (text.regionMatches(true, 0, FIELD, 0, FIELD.length())) {
             if (credential != null) {

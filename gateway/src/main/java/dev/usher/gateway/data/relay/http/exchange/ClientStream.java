@@ -1,7 +1,6 @@
 package dev.usher.gateway.data.relay.http.exchange;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.relay.bytes.RelaySink;
 import dev.usher.gateway.data.relay.http.message.BodySink;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.http.message.RefusalStyle;

@@ -1,6 +1,5 @@
 package dev.usher.gateway.data.relay.http.exchange;
 
-import dev.usher.gateway.data.relay.bytes.RelaySink;
 import dev.usher.gateway.data.relay.http.message.BodySink;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
 

@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.relay.http.h2;
 
-import dev.usher.gateway.data.relay.bytes.RelaySink;
+import dev.usher.gateway.data.relay.http.exchange.RelaySink;
 import dev.usher.gateway.data.relay.http.message.BodySink;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http2.Http2CodecUtil;

@@ -1,7 +1,6 @@
 package dev.usher.gateway.data.relay.http.websocket;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.relay.bytes.OneWayRelay;
 import dev.usher.gateway.data.relay.http.exchange.ClientConnection;
 import dev.usher.gateway.data.relay.http.exchange.ClientConnections;
 import dev.usher.gateway.data.relay.http.exchange.DirectorStream;

@@ -1,12 +1,11 @@
 package dev.usher.gateway.data.relay.http.websocket;
 
-import dev.usher.gateway.data.relay.bytes.MessageBoundaryTracker;
 import io.netty.buffer.ByteBuf;
 
 /// Follows the frames that one side of a WebSocket sends (RFC 6455, 5.2), without changing or checking them.
 ///
 /// *Confined to one event loop.*
-final class WebSocketFrameTracker implements MessageBoundaryTracker {
+final class WebSocketFrameTracker {
 
     private static final int CLOSE = 8;
     private static final int MASKED = 0x80;
@@ -26,8 +25,11 @@ final class WebSocketFrameTracker implements MessageBoundaryTracker {
     private boolean closeFrame;
     private boolean closeFrameSeen;
 
-    @Override
-    public int advance(ByteBuf in, int count, boolean stopAtBoundary) {
+    /// Evaluates the next `count` bytes of `in`, without moving its reader index.
+    ///
+    /// @param stopAtBoundary whether to stop at the first end of a frame
+    /// @return how many bytes were evaluated
+    int advance(ByteBuf in, int count, boolean stopAtBoundary) {
         int start = in.readerIndex();
         int end = start + count;
         int position = start;
@@ -64,8 +66,8 @@ final class WebSocketFrameTracker implements MessageBoundaryTracker {
         }
     }
 
-    @Override
-    public boolean atBoundary() {
+    /// Whether the last evaluated byte was the end of a frame, or there was none yet.
+    boolean atBoundary() {
         return headerBytes == 0;
     }
 

@@ -1,26 +1,27 @@
-package dev.usher.gateway.data.relay.bytes;
+package dev.usher.gateway.data.relay.http.websocket;
 
+import dev.usher.gateway.data.relay.http.exchange.RelaySink;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import org.jspecify.annotations.Nullable;
 
 /// One direction of a relay. It ends with the sender's last byte, or earlier, between two messages, with one
 /// message of the gateway's own. *Confined to one event loop.*
-public final class OneWayRelay {
+final class OneWayRelay {
 
     private final RelaySink target;
-    private final MessageBoundaryTracker boundaries;
+    private final WebSocketFrameTracker boundaries;
     private byte @Nullable [] finalMessage;
     private boolean ended;
     private long bytes;
 
-    public OneWayRelay(RelaySink target, MessageBoundaryTracker boundaries) {
+    OneWayRelay(RelaySink target, WebSocketFrameTracker boundaries) {
         this.target = target;
         this.boundaries = boundaries;
     }
 
     /// Relays all bytes of `in`; those after the end of this direction are only tracked, and discarded.
-    public void relay(ByteBuf in) {
+    void relay(ByteBuf in) {
         int count = in.readableBytes();
         bytes += count;
         if (!ended) {
@@ -33,7 +34,7 @@ public final class OneWayRelay {
     }
 
     /// Ends this direction with `message` as soon as the current message of the sender is complete.
-    public void endWith(byte[] message) {
+    void endWith(byte[] message) {
         if (finalMessage == null) {
             finalMessage = message;
             sendFinalMessage();
@@ -49,7 +50,7 @@ public final class OneWayRelay {
     }
 
     /// Called when the sender has half-closed its connection.
-    public void onEnd() {
+    void onEnd() {
         if (!ended) {
             ended = true;
             target.endOutput();
@@ -57,16 +58,16 @@ public final class OneWayRelay {
     }
 
     /// Discards all further bytes, as the target is gone.
-    public void onTargetLost() {
+    void onTargetLost() {
         ended = true;
     }
 
-    public boolean ended() {
+    boolean ended() {
         return ended;
     }
 
     /// Number of bytes received from the sender.
-    public long bytes() {
+    long bytes() {
         return bytes;
     }
 }

@@ -1,4 +1,4 @@
-package dev.usher.gateway.data.relay.bytes;
+package dev.usher.gateway.data.relay.http.exchange;
 
 import io.netty.buffer.ByteBuf;
 
