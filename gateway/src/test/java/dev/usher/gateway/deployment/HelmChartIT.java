@@ -110,7 +110,7 @@ class HelmChartIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"{}", "gateway: {replicas: 3, config: {control: {address: '0.0.0.0:9000'}}}"})
+    @ValueSource(strings = {"{}", "gateway: {replicas: 3}\nclusterDomain: example.test"})
     void eachGatewayHasItsOwnNameAndTheAddressThatSidecarsUse(String values) throws IOException {
         render(values);
         var addresses = new ArrayList<HostAndPort>();
