@@ -42,7 +42,7 @@
       <artifactId>snakeyaml-engine</artifactId>
     </dependency>
     <dependency>
-      <!-- Creates test certificates; the sidecar itself only needs the JDK. -->
+      <!-- Reads older forms of keys for the gateway, and creates test certificates. A sidecar does not load it. -->
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
     </dependency>

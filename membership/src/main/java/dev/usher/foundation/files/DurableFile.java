@@ -14,18 +14,10 @@ import org.jspecify.annotations.Nullable;
 /// A file whose content is replaced atomically: a reader finds the old content or the new one, never a
 /// part. When [#write] has returned, the new content survives a power loss. Only the file's owner can read
 /// it. *Confined to one thread: one writer.*
-public final class DurableFile {
+public record DurableFile(Path path) {
 
-    private final Path path;
-    private final Path temporary;
-
-    public DurableFile(Path path) {
-        this.path = path.toAbsolutePath();
-        this.temporary = this.path.resolveSibling(path.getFileName() + ".next");
-    }
-
-    public Path path() {
-        return path;
+    public DurableFile {
+        path = path.toAbsolutePath();
     }
 
     /// Returns the content, or null when the file does not exist.
@@ -39,6 +31,7 @@ public final class DurableFile {
 
     /// Replaces the content. When it throws, the old content stays.
     public void write(byte[] content) throws IOException {
+        var temporary = path.resolveSibling(path.getFileName() + ".next");
         Files.deleteIfExists(temporary);
         Files.createFile(temporary, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         try (var channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {

@@ -15,16 +15,17 @@ record Deadline(Ticker ticker, long startNanos, long budgetNanos) {
         return ticker.nanos() - startNanos;
     }
 
-    long leftNanos() throws SocketTimeoutException {
-        var left = budgetNanos - spentNanos();
-        if (left <= 0) {
-            throw new SocketTimeoutException();
-        }
-        return left;
+    /// The result of a check that ends now.
+    ProbeResult result(ProbeResult.Cause cause, String description) {
+        return new ProbeResult(cause, description, spentNanos());
     }
 
     /// Rounded up, as zero means no timeout to a socket.
     int leftMillis() throws SocketTimeoutException {
-        return (int) Math.min(Integer.MAX_VALUE, TimeUnit.NANOSECONDS.toMillis(leftNanos() + 999_999));
+        long leftNanos = budgetNanos - spentNanos();
+        if (leftNanos <= 0) {
+            throw new SocketTimeoutException();
+        }
+        return (int) Math.min(Integer.MAX_VALUE, TimeUnit.NANOSECONDS.toMillis(leftNanos + 999_999));
     }
 }

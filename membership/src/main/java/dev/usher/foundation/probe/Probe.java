@@ -15,8 +15,10 @@ import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
 /// One health check attempt, repeatable: connects, sends a request, evaluates the answer and closes.
@@ -77,10 +79,10 @@ public final class Probe {
 
     private ProbeResult checkTcp(ProbeTarget.Tcp tcp, DeadlineSocket connected, Deadline deadline) throws IOException {
         if (tcp.tls() == null) {
-            return result(deadline, Cause.ANSWERED, "connected");
+            return deadline.result(Cause.ANSWERED, "connected");
         }
         try (var socket = startTls(tcp.tls(), connected)) {
-            var result = result(deadline, Cause.ANSWERED, "TLS handshake completed");
+            var result = deadline.result(Cause.ANSWERED, "TLS handshake completed");
             connected.changeDeadline(discardDeadline(deadline));
             endTls(socket);
             return result;
@@ -103,12 +105,36 @@ public final class Probe {
             throws IOException {
         try (var socket = startTls(grpc.tls(), connected)) {
             var answer = GrpcHealthCheck.call(socket, grpc.tls() == null ? "http" : "https", authority(grpc));
-            return result(deadline, answer.cause(), answer.description());
+            return deadline.result(answer.cause(), answer.description());
         }
     }
 
+    /// @throws SSLException when the handshake failed for another reason than the deadline
     private Socket startTls(@Nullable ProbeTls tls, Socket connected) throws IOException {
-        return tls == null ? connected : TlsHandshake.start(tls, connected, target);
+        if (tls == null) {
+            return connected;
+        }
+        var protocols = protocols();
+        var socket = tls.start(connected, target, protocols);
+        try {
+            socket.startHandshake();
+        } catch (SocketException e) {
+            throw new SSLHandshakeException("connection lost", e);
+        }
+        // Without ALPN, a server speaks HTTP/1.1.
+        if (!protocols.contains("http/1.1") && !protocols.contains(socket.getApplicationProtocol())) {
+            throw new SSLHandshakeException(TlsFailureDescriber.NO_APPLICATION_PROTOCOL);
+        }
+        return socket;
+    }
+
+    /// What is offered by ALPN. A check that sends no request accepts either protocol.
+    private List<String> protocols() {
+        return switch (target) {
+            case ProbeTarget.Tcp _ -> List.of("h2", "http/1.1");
+            case ProbeTarget.Http _ -> List.of("http/1.1");
+            case ProbeTarget.Grpc _ -> List.of("h2");
+        };
     }
 
     private static String readStatusLine(InputStream in) throws IOException {
@@ -123,15 +149,15 @@ public final class Probe {
 
     private static ProbeResult evaluate(String line, String path, Deadline deadline) {
         if (line.isEmpty()) {
-            return result(deadline, Cause.CLOSED, "connection closed without an answer");
+            return deadline.result(Cause.CLOSED, "connection closed without an answer");
         }
         if (!line.matches("HTTP/\\d\\.\\d \\d{3}( .*)?")) {
-            return result(deadline, Cause.BAD_ANSWER, "answered \"" + line + "\" (expected: HTTP/1.1 and a status)");
+            return deadline.result(Cause.BAD_ANSWER, "answered \"" + line + "\" (expected: HTTP/1.1 and a status)");
         }
         var status = Integer.parseInt(line, 9, 12, 10);
         return status >= 200 && status < 400
-                ? result(deadline, Cause.ANSWERED, "status " + status)
-                : result(deadline, Cause.BAD_STATUS, "GET " + path + ": status " + status + " (expected: 200..399)");
+                ? deadline.result(Cause.ANSWERED, "status " + status)
+                : deadline.result(Cause.BAD_STATUS, "GET " + path + ": status " + status + " (expected: 200..399)");
     }
 
     private static byte[] request(ProbeTarget.Http http) {
@@ -179,26 +205,20 @@ public final class Probe {
         var text = String.valueOf(e.getMessage());
         var localLimit = LocalResourceLimit.describe(e);
         if (localLimit != null) {
-            return result(deadline, Cause.LOCAL_LIMIT, localLimit);
+            return deadline.result(Cause.LOCAL_LIMIT, localLimit);
         }
         return switch (e) {
-            case UnknownHostException _ -> result(deadline, Cause.UNRESOLVED, text);
+            case UnknownHostException _ -> deadline.result(Cause.UNRESOLVED, text);
             case SocketTimeoutException _ ->
-                result(deadline, Cause.TIMEOUT, "no answer in " + timeout.toMillis() + "ms");
+                deadline.result(Cause.TIMEOUT, "no answer in " + timeout.toMillis() + "ms");
             case SSLException tlsFailure ->
-                result(
-                        deadline,
-                        Cause.TLS_FAILED,
-                        TlsFailureDescriber.describe(tlsFailure, String.join(" or ", TlsHandshake.protocols(target))));
-            case ConnectException _ when text.contains("refused") -> result(deadline, Cause.REFUSED, text);
-            case SocketException _ when text.contains("timed out") -> result(deadline, Cause.TIMEOUT, text);
+                deadline.result(
+                        Cause.TLS_FAILED, TlsFailureDescriber.describe(tlsFailure, String.join(" or ", protocols())));
+            case ConnectException _ when text.contains("refused") -> deadline.result(Cause.REFUSED, text);
+            case SocketException _ when text.contains("timed out") -> deadline.result(Cause.TIMEOUT, text);
             case SocketException _
-            when text.contains("reset") || text.contains("Broken pipe") -> result(deadline, Cause.RESET, text);
-            default -> result(deadline, Cause.UNREACHABLE, e.getClass().getSimpleName() + ": " + text);
+            when text.contains("reset") || text.contains("Broken pipe") -> deadline.result(Cause.RESET, text);
+            default -> deadline.result(Cause.UNREACHABLE, e.getClass().getSimpleName() + ": " + text);
         };
-    }
-
-    private static ProbeResult result(Deadline deadline, Cause cause, String description) {
-        return new ProbeResult(cause, description, deadline.spentNanos());
     }
 }

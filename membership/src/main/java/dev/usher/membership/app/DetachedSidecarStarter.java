@@ -1,7 +1,7 @@
 package dev.usher.membership.app;
 
 import dev.usher.membership.config.SidecarSettings;
-import dev.usher.membership.update.ProcessSessions;
+import dev.usher.membership.update.ProcessTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,7 +30,7 @@ public final class DetachedSidecarStarter {
         var path = file.toAbsolutePath();
         var log = path.resolveSibling(director + ".log");
         var command = List.of("nohup", launcher, "sidecar", path.toString(), "--director", director);
-        var process = new ProcessBuilder(ProcessSessions.inNewSession(command))
+        var process = new ProcessBuilder(ProcessTable.inNewSession(command))
                 .directory(path.resolveSibling(".").toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))

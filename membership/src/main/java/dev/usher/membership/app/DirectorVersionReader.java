@@ -7,46 +7,35 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /// Determines the Director's version: a configured text, or the first line (64 characters at most) that a
 /// command prints. A command that fails, prints nothing or runs too long leaves the version unknown, which
 /// blocks nothing else. *Immutable.*
-final class DirectorVersionReader {
+record DirectorVersionReader(DirectorVersionSettings source, Duration timeout) {
 
     private static final Logger LOG = System.getLogger(DirectorVersionReader.class.getName());
     private static final int VERSION_LENGTH_MAX = 64;
     private static final int OUTPUT_CHARS_MAX = 64 * 1024;
 
-    private final DirectorVersionSettings source;
-    private final Duration timeout;
-
-    DirectorVersionReader(DirectorVersionSettings source, Duration timeout) {
-        this.source = source;
-        this.timeout = timeout;
-    }
-
     /// The version, or an empty string if it is unknown. Blocks while a command runs.
     String read() {
-        return switch (source) {
-            case DirectorVersionSettings.Literal(var version) -> version;
-            case DirectorVersionSettings.Command(var command) -> runCommand(command);
-            case DirectorVersionSettings.Unknown _ -> "";
-        };
+        return source.command().isEmpty() ? Objects.requireNonNullElse(source.version(), "") : runCommand();
     }
 
-    private String runCommand(List<String> command) {
+    private String runCommand() {
         try {
-            var process = new ProcessBuilder(command)
+            var process = new ProcessBuilder(source.command())
                     .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
             try {
-                return awaitVersion(process, command);
+                return awaitVersion(process);
             } finally {
                 // The parent first, so that it starts no more children.
                 var children = process.descendants().toList();
@@ -54,11 +43,11 @@ final class DirectorVersionReader {
                 children.forEach(ProcessHandle::destroyForcibly);
             }
         } catch (IOException e) {
-            return logUnknown(command, describe(e));
+            return logUnknown(e.getMessage());
         }
     }
 
-    private String awaitVersion(Process process, List<String> command) {
+    private String awaitVersion(Process process) {
         var task = new FutureTask<>(() -> {
             var line = firstLine(process.inputReader());
             if (process.waitFor() != 0) {
@@ -69,11 +58,11 @@ final class DirectorVersionReader {
         Thread.ofPlatform().daemon().name("version").start(task);
         try {
             var version = task.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
-            return version.isEmpty() ? logUnknown(command, "no output") : version;
+            return version.isEmpty() ? logUnknown("no output") : version;
         } catch (TimeoutException _) {
-            return logUnknown(command, "still running after " + timeout.toMillis() + "ms");
+            return logUnknown("still running after " + timeout.toMillis() + "ms");
         } catch (ExecutionException e) {
-            return logUnknown(command, e.getCause() instanceof IOException reason ? describe(reason) : e.toString());
+            return logUnknown(e.getCause() instanceof IOException reason ? reason.getMessage() : e.toString());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return "";
@@ -97,15 +86,11 @@ final class DirectorVersionReader {
         return line.toString().strip();
     }
 
-    private static String describe(IOException e) {
-        return String.valueOf(e.getMessage());
-    }
-
-    private static String logUnknown(List<String> command, String problem) {
+    private String logUnknown(@Nullable String problem) {
         LOG.log(
                 Level.WARNING,
                 "version_of_director.command: {0}: {1} (expected: a version and exit code 0)",
-                command,
+                source.command(),
                 problem);
         return "";
     }

@@ -13,17 +13,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 
 /// Data folder of one sidecar, readable by its owner only. A file lock keeps other sidecars out; the
 /// operating system releases it when the process ends. The locked file has the id of that process. *Immutable.*
-final class SidecarDataFolder implements AutoCloseable {
+record SidecarDataFolder(Path path, FileChannel lock) implements AutoCloseable {
 
     private static final String LOCK_FILE_NAME = "lock";
-
-    private final Path path;
-    private final FileChannel lock;
-
-    private SidecarDataFolder(Path path, FileChannel lock) {
-        this.path = path;
-        this.lock = lock;
-    }
 
     /// Creates the folder if it is missing, and locks it.
     static SidecarDataFolder open(Path dataDir, String director) throws IOException {
@@ -56,10 +48,6 @@ final class SidecarDataFolder implements AutoCloseable {
         } catch (NoSuchFileException | NumberFormatException _) {
             return -1;
         }
-    }
-
-    Path path() {
-        return path;
     }
 
     @Override

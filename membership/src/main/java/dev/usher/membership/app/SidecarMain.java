@@ -4,7 +4,6 @@ import dev.usher.foundation.configreader.ConfigException;
 import dev.usher.foundation.systemd.SystemdNotifier;
 import dev.usher.membership.channel.GrpcControlChannelClient;
 import dev.usher.membership.config.SidecarSettings;
-import dev.usher.membership.mesh.SidecarToSidecarEncryption;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.System.Logger.Level;
@@ -114,8 +113,7 @@ public final class SidecarMain {
         }
         var self = cluster.director(director).orElseThrow();
         var address = InetAddress.getByName(self.address());
-        var lastPort =
-                cluster.security() instanceof SidecarToSidecarEncryption.Plaintext ? self.clientPort() : self.port();
+        var lastPort = cluster.usesMesh() ? self.port() : self.clientPort();
         for (int port = self.port(); port <= lastPort; port++) {
             try (var _ = new ServerSocket(port, 1, address)) {
                 LOG.log(Level.DEBUG, "port {0} of {1} is free", port, address);

@@ -4,7 +4,6 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.membership.channel.ControlChannelClient;
 import dev.usher.membership.channel.ControlChannelClientSettings;
 import dev.usher.membership.config.ClusterSettingsFromGateway;
-import dev.usher.membership.config.ClusterSettingsFromGateway.ParseResult;
 import dev.usher.membership.config.ProbeSettings;
 import dev.usher.membership.config.SidecarClusterSettings;
 import dev.usher.membership.config.SidecarConfigDirectorEntry;
@@ -211,7 +210,7 @@ final class SidecarRuntime {
                 stateFile.write(state);
                 loop.post(() -> handle(new SidecarEvent.StatePersisted()));
             } catch (IOException e) {
-                var problem = describe(e);
+                var problem = e.getClass().getSimpleName() + ": " + e.getMessage();
                 loop.post(() -> {
                     LOG.log(
                             Level.ERROR,
@@ -284,17 +283,19 @@ final class SidecarRuntime {
 
     private void applyConfiguration(ClusterConfiguration configuration) {
         unusableConfiguration = null;
-        switch (parse(configuration)) {
-            case ParseResult.Accepted(var managed) -> join(managed.cluster(), managed.ownDirector(), managed.probe());
-            case ParseResult.Rejected(var problem) -> {
-                unusableConfiguration = configuration;
-                LOG.log(
-                        Level.ERROR,
-                        "{0}: stored configuration not usable: {1}; waiting for enrolment or a newer configuration",
-                        director,
-                        problem);
-            }
+        ClusterSettingsFromGateway managed;
+        try {
+            managed = parse(configuration);
+        } catch (IllegalArgumentException problem) {
+            unusableConfiguration = configuration;
+            LOG.log(
+                    Level.ERROR,
+                    "{0}: stored configuration not usable: {1}; waiting for enrolment or a newer configuration",
+                    director,
+                    problem.getMessage());
+            return;
         }
+        join(managed.cluster(), managed.ownDirector(), managed.probe());
     }
 
     private void join(SidecarClusterSettings cluster, SidecarConfigDirectorEntry self, @Nullable ProbeSettings probe) {
@@ -307,7 +308,7 @@ final class SidecarRuntime {
         membership.setTarget(new HazelcastClusterJoiner.JoinTarget(cluster, self));
     }
 
-    private ParseResult parse(ClusterConfiguration configuration) {
+    private ClusterSettingsFromGateway parse(ClusterConfiguration configuration) {
         var identity = controlChannel.identity();
         var keyPair = identity == null
                 ? null
@@ -320,10 +321,14 @@ final class SidecarRuntime {
         if (directive.getUpdate().getOrder() == Order.DRAIN && directorMonitor.healthCheck() == null) {
             return "probe: missing (expected: a health check, to verify the update)";
         }
-        return directive.hasConfigure()
-                        && parse(directive.getConfigure().getCluster()) instanceof ParseResult.Rejected(var problem)
-                ? problem
-                : null;
+        try {
+            if (directive.hasConfigure()) {
+                var _ = parse(directive.getConfigure().getCluster());
+            }
+            return null;
+        } catch (IllegalArgumentException problem) {
+            return String.valueOf(problem.getMessage());
+        }
     }
 
     private ControlChannelClient openControlChannel() {
@@ -339,9 +344,5 @@ final class SidecarRuntime {
 
     private static String describe(Directive directive) {
         return directive.getActionCase() + " (" + directive.getId() + ") of epoch " + directive.getEpoch();
-    }
-
-    private static String describe(IOException e) {
-        return e.getClass().getSimpleName() + ": " + e.getMessage();
     }
 }

@@ -90,8 +90,7 @@ final class SidecarStateFile {
         if (size > FILE_BYTES_MAX) {
             throw new InvalidProtocolBufferException(size + " bytes (expected: at most " + FILE_BYTES_MAX + ")");
         }
-        var bytes = file.read();
-        return bytes == null ? new byte[0] : bytes;
+        return Files.readAllBytes(file.path());
     }
 
     private static SidecarState decode(byte[] bytes) throws InvalidProtocolBufferException {

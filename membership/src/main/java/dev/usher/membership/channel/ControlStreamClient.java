@@ -172,7 +172,8 @@ final class ControlStreamClient {
 
     private void receive(GrpcClientResponse<FromSidecar, FromGateway> response) {
         response.exceptionHandler(whileCurrent(this::onFailure));
-        response.endHandler(whileCurrent(_ -> onStreamEnded(response.status(), GrpcStatusMessageReader.of(response))));
+        response.endHandler(
+                whileCurrent(_ -> onStreamEnded(response.status(), ControlClientMethods.statusMessage(response))));
         response.handler(whileCurrent(this::onMessage));
     }
 

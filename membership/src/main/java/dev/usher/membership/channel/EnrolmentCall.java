@@ -9,7 +9,7 @@ import dev.usher.membership.protocol.proto.EnrolRequest;
 import io.vertx.core.Future;
 import io.vertx.core.net.Address;
 import io.vertx.grpc.client.GrpcClient;
-import io.vertx.grpc.common.GrpcStatus;
+import io.vertx.grpc.client.GrpcClientResponse;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -45,18 +45,16 @@ record EnrolmentCall(String director, KeyPair keyPair, String enrolmentKey) {
                 .compose(response -> response.last().transform(reply -> switch (response.status()) {
                     case OK -> reply.succeeded() ? storedIdentity(reply.result()) : Future.failedFuture(reply.cause());
                     case UNAUTHENTICATED, INVALID_ARGUMENT, PERMISSION_DENIED ->
-                        Future.failedFuture(new EnrolmentRejectedException(
-                                describe(response.status(), GrpcStatusMessageReader.of(response))));
+                        Future.failedFuture(new EnrolmentRejectedException(describe(response)));
                     case null -> Future.failedFuture(reply.cause());
-                    default ->
-                        Future.failedFuture(new IllegalStateException(
-                                describe(response.status(), GrpcStatusMessageReader.of(response))));
+                    default -> Future.failedFuture(new IllegalStateException(describe(response)));
                 }))
                 .timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
-    private static String describe(GrpcStatus status, String message) {
-        return message.isEmpty() ? status.name() : message;
+    private static String describe(GrpcClientResponse<?, ?> response) {
+        var message = ControlClientMethods.statusMessage(response);
+        return message.isEmpty() ? response.status().name() : message;
     }
 
     private EnrolRequest message() throws GeneralSecurityException {

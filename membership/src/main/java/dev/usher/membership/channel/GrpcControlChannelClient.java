@@ -88,23 +88,18 @@ public final class GrpcControlChannelClient implements ControlChannelClient {
                 .setInternalBlockingPoolSize(1)
                 .setFileSystemOptions(
                         new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false)));
-        return open(vertx, true, settings, listener);
+        return new GrpcControlChannelClient(vertx, true, settings, listener).start();
     }
 
     /// Starts to connect on the threads of `vertx`, which stays open on close.
     public static ControlChannelClient open(
             Vertx vertx, ControlChannelClientSettings settings, ControlChannelClientListener listener) {
-        return open(vertx, false, settings, listener);
+        return new GrpcControlChannelClient(vertx, false, settings, listener).start();
     }
 
-    private static ControlChannelClient open(
-            Vertx vertx,
-            boolean ownsVertx,
-            ControlChannelClientSettings settings,
-            ControlChannelClientListener listener) {
-        var controlChannel = new GrpcControlChannelClient(vertx, ownsVertx, settings, listener);
-        controlChannel.post(controlChannel::readIdentity);
-        return controlChannel;
+    private ControlChannelClient start() {
+        post(this::readIdentity);
+        return this;
     }
 
     @Override

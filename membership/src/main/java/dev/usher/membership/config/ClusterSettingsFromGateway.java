@@ -11,7 +11,6 @@ import java.security.KeyPair;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -26,32 +25,12 @@ public record ClusterSettingsFromGateway(
     private static final int BYTES_MAX = 64 * 1024;
     private static final int MILLIS_MAX = 60_000;
 
-    /// Result of validating a cluster configuration.
-    public sealed interface ParseResult {
-
-        record Accepted(ClusterSettingsFromGateway cluster) implements ParseResult {}
-
-        /// @param problem what was found and what was expected
-        record Rejected(String problem) implements ParseResult {}
-    }
-
     /// @param ownName the Director beside which this sidecar runs
     /// @param ownProbe health check settings of the sidecar's file, or null; those of the gateway take
     /// precedence
     /// @param enrolledKeys the key pair with which the sidecar enrolled, or null before that
-    public static ParseResult parse(
-            ClusterConfiguration received,
-            String ownName,
-            @Nullable ProbeSettings ownProbe,
-            @Nullable KeyPair enrolledKeys) {
-        try {
-            return new ParseResult.Accepted(read(received, ownName, ownProbe, enrolledKeys));
-        } catch (IllegalArgumentException problem) {
-            return new ParseResult.Rejected(String.valueOf(problem.getMessage()));
-        }
-    }
-
-    private static ClusterSettingsFromGateway read(
+    /// @throws IllegalArgumentException with what was found and what was expected
+    public static ClusterSettingsFromGateway parse(
             ClusterConfiguration received,
             String ownName,
             @Nullable ProbeSettings ownProbe,
@@ -93,7 +72,7 @@ public record ClusterSettingsFromGateway(
                 name,
                 text(name + ": address", received.getAddress(), HostSyntax.EXPECTED, HostSyntax::parse),
                 number(name + ": port", received.getPort(), 0, 1, 65_534),
-                Map.copyOf(received.getServicesMap()));
+                received.getServicesMap());
     }
 
     private static void check(SidecarClusterSettings cluster, boolean plaintextAccepted) {
@@ -104,7 +83,7 @@ public record ClusterSettingsFromGateway(
                 "cluster.directors: " + count + " (expected: " + DirectorQuorum.EXPECTED_SIZE + ")");
         var names = new HashSet<String>();
         var ownerByAddress = new HashMap<String, String>();
-        boolean plaintext = cluster.security() instanceof SidecarToSidecarEncryption.Plaintext;
+        boolean plaintext = !cluster.usesMesh();
         for (var director : directors) {
             require(names.add(director.name()), director.name() + ": twice (expected: each name once)");
             var lastPort = plaintext ? director.clientPort() : director.port();

@@ -82,6 +82,10 @@ public record SidecarClusterSettings(
         directors = List.copyOf(directors);
     }
 
+    public boolean usesMesh() {
+        return security instanceof SidecarToSidecarEncryption.MutualTls;
+    }
+
     /// The Director with that name.
     public Optional<SidecarConfigDirectorEntry> director(String directorName) {
         return directors.stream()

@@ -170,7 +170,7 @@ public record SidecarSettings(
         } else {
             checkCluster(section);
         }
-        checkVersionSource(section, directorVersionSource);
+        checkVersionSource(section);
     }
 
     private void checkGateways(ConfigSection section, boolean managed) {
@@ -191,13 +191,14 @@ public record SidecarSettings(
                         section.addMistake("gateways", each.address() + " twice (expected: each gateway once)"));
     }
 
-    private void checkVersionSource(ConfigSection section, DirectorVersionSettings version) {
-        if (update instanceof UpdateDriverSettings.Command && !(version instanceof DirectorVersionSettings.Command)) {
+    private void checkVersionSource(ConfigSection section) {
+        boolean hasVersion = directorVersionSource.version() != null;
+        boolean hasCommand = !directorVersionSource.command().isEmpty();
+        if (update instanceof UpdateDriverSettings.Command && (hasVersion || !hasCommand)) {
             section.addMistake(
                     "version_of_director", "no command (expected: one, to verify what update.command has installed)");
         }
-        if (update instanceof UpdateDriverSettings.ReleaseDirectory
-                && !(version instanceof DirectorVersionSettings.Unknown)) {
+        if (update instanceof UpdateDriverSettings.ReleaseDirectory && (hasVersion || hasCommand)) {
             section.addWarning(
                     "version_of_director", "has no effect, as the version is the name of the release's folder");
         }

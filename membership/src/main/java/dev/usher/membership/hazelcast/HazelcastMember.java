@@ -15,7 +15,6 @@ import dev.usher.membership.config.SidecarClusterSettings;
 import dev.usher.membership.config.SidecarConfigDirectorEntry;
 import dev.usher.membership.discovery.SidecarFinder;
 import dev.usher.membership.mesh.MeshRejectionCounter;
-import dev.usher.membership.mesh.RosterEntrySigner;
 import dev.usher.membership.mesh.SidecarMeshAddress;
 import dev.usher.membership.mesh.SidecarMeshNode;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
@@ -164,16 +163,11 @@ public final class HazelcastMember {
             SidecarConfigDirectorEntry self,
             SidecarClusterSettings after,
             SidecarConfigDirectorEntry next) {
+        boolean sameAddress = self.address().equals(next.address()) && self.port() == next.port();
         return before.name().equals(after.name())
                 && self.name().equals(next.name())
-                && switch (before.security()) {
-                    case SidecarToSidecarEncryption.MutualTls _ ->
-                        after.security() instanceof SidecarToSidecarEncryption.MutualTls;
-                    case SidecarToSidecarEncryption.Plaintext() ->
-                        after.security() instanceof SidecarToSidecarEncryption.Plaintext
-                                && self.address().equals(next.address())
-                                && self.port() == next.port();
-                };
+                && before.usesMesh() == after.usesMesh()
+                && (before.usesMesh() || sameAddress);
     }
 
     /// Applies a changed configuration for which [#canReconfigure] is true. Only members that were added or
@@ -322,9 +316,7 @@ public final class HazelcastMember {
         var keys = keyRotation.presented();
         var bytes = report.toByteArray();
         return codec.encode(
-                bytes,
-                RosterEntrySigner.sign(keys.key(), bytes, protocol),
-                keys.chain().getFirst().getEncoded());
+                bytes, protocol.sign(keys.key(), bytes), keys.chain().getFirst().getEncoded());
     }
 
     /// Removes the roster entry if it is still this sidecar's, and leaves the cluster gracefully; after

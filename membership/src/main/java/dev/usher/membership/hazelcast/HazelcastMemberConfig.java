@@ -12,7 +12,6 @@ import dev.usher.foundation.address.HostAndPort;
 import dev.usher.membership.config.SidecarClusterSettings;
 import dev.usher.membership.config.SidecarConfigDirectorEntry;
 import dev.usher.membership.mesh.MeshTrafficType;
-import dev.usher.membership.mesh.SidecarToSidecarEncryption;
 import dev.usher.membership.protocol.RosterConstants;
 import dev.usher.membership.protocol.RosterProtocol;
 import java.net.InetAddress;
@@ -98,20 +97,17 @@ final class HazelcastMemberConfig {
     private static void configureNetwork(
             AdvancedNetworkConfig network, SidecarClusterSettings cluster, SidecarConfigDirectorEntry self) {
         network.setEnabled(true);
-        switch (cluster.security()) {
-            case SidecarToSidecarEncryption.Plaintext() -> {
-                network.setMemberEndpointConfig(endpoint("member", self.port()));
-                network.setClientEndpointConfig(endpoint("client", self.clientPort()));
-            }
-            case SidecarToSidecarEncryption.MutualTls(var _) -> {
-                // Other members use a host name that each of them resolves to its own mesh egress.
-                var member = MeshTrafficType.MEMBER;
-                var client = MeshTrafficType.CLIENT;
-                network.setMemberEndpointConfig(endpoint("member", member.port())
-                        .setPublicAddress(member.hazelcastAddress(cluster.name(), self.name())));
-                network.setClientEndpointConfig(endpoint("client", client.port())
-                        .setPublicAddress(client.hazelcastAddress(cluster.name(), self.name())));
-            }
+        if (cluster.usesMesh()) {
+            // Other members use a host name that each of them resolves to its own mesh egress.
+            var member = MeshTrafficType.MEMBER;
+            var client = MeshTrafficType.CLIENT;
+            network.setMemberEndpointConfig(endpoint("member", member.port())
+                    .setPublicAddress(member.hazelcastAddress(cluster.name(), self.name())));
+            network.setClientEndpointConfig(endpoint("client", client.port())
+                    .setPublicAddress(client.hazelcastAddress(cluster.name(), self.name())));
+        } else {
+            network.setMemberEndpointConfig(endpoint("member", self.port()));
+            network.setClientEndpointConfig(endpoint("client", self.clientPort()));
         }
         var join = network.getJoin();
         join.getMulticastConfig().setEnabled(false);
@@ -122,11 +118,9 @@ final class HazelcastMemberConfig {
     /// The addresses at which the members of a cluster look for each other.
     static List<String> memberAddresses(SidecarClusterSettings cluster) {
         return cluster.directors().stream()
-                .map(each -> switch (cluster.security()) {
-                    case SidecarToSidecarEncryption.Plaintext() -> HostAndPort.format(each.address(), each.port());
-                    case SidecarToSidecarEncryption.MutualTls(var _) ->
-                        MeshTrafficType.MEMBER.hazelcastAddress(cluster.name(), each.name());
-                })
+                .map(each -> cluster.usesMesh()
+                        ? MeshTrafficType.MEMBER.hazelcastAddress(cluster.name(), each.name())
+                        : HostAndPort.format(each.address(), each.port()))
                 .toList();
     }
 

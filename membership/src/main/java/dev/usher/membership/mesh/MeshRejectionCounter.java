@@ -33,17 +33,10 @@ public final class MeshRejectionCounter {
 
     /// @param peer its address or Director, for the log
     void recordRejection(MeshRejectionReason reason, String peer, String detail) {
-        count(reason).total.increment();
-        count(reason)
-                .log
-                .log(unlogged -> LOG.log(
-                        Level.WARNING,
-                        "mesh of {0}: {1}: {2}: {3}{4}",
-                        cluster,
-                        peer,
-                        reason.label(),
-                        detail,
-                        unlogged));
+        var count = count(reason);
+        count.total.increment();
+        count.log.log(unlogged -> LOG.log(
+                Level.WARNING, "mesh of {0}: {1}: {2}: {3}{4}", cluster, peer, reason.label(), detail, unlogged));
     }
 
     private Count count(MeshRejectionReason reason) {

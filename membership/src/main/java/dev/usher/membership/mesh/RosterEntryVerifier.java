@@ -2,6 +2,8 @@ package dev.usher.membership.mesh;
 
 import dev.usher.foundation.pem.Pem;
 import dev.usher.foundation.time.Ticker;
+import dev.usher.membership.protocol.RosterProtocol;
+import dev.usher.membership.protocol.proto.RosterEntry;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
@@ -31,20 +33,17 @@ public final class RosterEntryVerifier {
     /// Returns why an entry is rejected, or null when it is valid.
     ///
     /// @param director one of the configured Directors
-    /// @param der the certificate in the entry
-    public @Nullable MeshRejectionReason rejectionReason(String director, byte[] report, byte[] signature, byte[] der) {
-        if (der.length == 0 || signature.length == 0) {
+    public @Nullable MeshRejectionReason rejectionReason(String director, RosterEntry entry) {
+        if (entry.getCertificate().isEmpty() || entry.getSignature().isEmpty()) {
             return MeshRejectionReason.NO_CERTIFICATE;
         }
         try {
-            var certificate = parse(director, der);
+            var certificate = parse(director, entry.getCertificate().toByteArray());
             var identity = trust.verify(certificate);
             if (identity != null && !identity.equals(new MeshIdentity(cluster, MeshIdentity.Role.DIRECTOR, director))) {
                 return MeshRejectionReason.WRONG_NAME;
             }
-            return RosterEntrySigner.verify(certificate.getPublicKey(), report, signature)
-                    ? null
-                    : MeshRejectionReason.SIGNATURE;
+            return RosterProtocol.isSigned(entry, certificate.getPublicKey()) ? null : MeshRejectionReason.SIGNATURE;
         } catch (MeshRejectedException e) {
             return e.reason();
         } catch (CertificateException _) {

@@ -4,30 +4,18 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.usher.membership.protocol.proto.DirectorReport;
 import dev.usher.membership.protocol.proto.RosterEntry;
+import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /// Encodes and decodes the roster map's values for one cluster. Does not verify signatures. *Immutable.*
-public final class RosterEntryCodec {
+public record RosterEntryCodec(String cluster) {
 
     public static final int BYTES_MAX = 16 * 1024;
 
-    private final String cluster;
-
-    /// Result of decoding a value.
-    public sealed interface ParsedRosterEntry {
-
-        /// A report about the Director whose name is the map's key.
-        ///
-        /// @param entry the value as received, with signature and certificate
-        record Valid(DirectorReport report, RosterEntry entry) implements ParsedRosterEntry {}
-
-        /// The value is too long, cannot be decoded, or is about another Director or cluster.
-        record Invalid(String problem) implements ParsedRosterEntry {}
-    }
-
-    public RosterEntryCodec(String cluster) {
-        this.cluster = cluster;
-    }
+    /// A report about the Director whose name is the map's key.
+    ///
+    /// @param entry the value as received, with signature and certificate
+    public record Decoded(DirectorReport report, RosterEntry entry) {}
 
     /// Encodes a report without a signature.
     public byte[] encode(DirectorReport report) {
@@ -54,28 +42,31 @@ public final class RosterEntryCodec {
 
     /// Decodes the value of the key `director`. The bytes come from other processes, so they may be
     /// anything.
-    public ParsedRosterEntry parse(String director, byte[] bytes) {
+    ///
+    /// @throws IOException if the value is too long, cannot be decoded, or is about another Director or cluster
+    public Decoded parse(String director, byte[] bytes) throws IOException {
         if (bytes.length > BYTES_MAX) {
-            return new ParsedRosterEntry.Invalid(bytes.length + " bytes (expected: at most " + BYTES_MAX + ")");
+            throw new IOException(bytes.length + " bytes (expected: at most " + BYTES_MAX + ")");
         }
         try {
             var entry = RosterEntry.parseFrom(bytes);
             var report = DirectorReport.parseFrom(entry.getReport());
             if (report.getDirector().equals(director) && report.getCluster().equals(cluster)) {
-                return new ParsedRosterEntry.Valid(report, entry);
+                return new Decoded(report, entry);
             }
-            return new ParsedRosterEntry.Invalid(
-                    "about another Director or cluster (expected: " + director + " in " + cluster + ")");
+            throw new IOException("about another Director or cluster (expected: " + director + " in " + cluster + ")");
         } catch (InvalidProtocolBufferException e) {
-            return new ParsedRosterEntry.Invalid("not a roster entry: " + e.getMessage());
+            throw new IOException("not a roster entry: " + e.getMessage());
         }
     }
 
     /// The report in the value of the key `director`, signed or not; null if there is none or it is
     /// invalid.
     public @Nullable DirectorReport parseOrNull(String director, byte @Nullable [] bytes) {
-        return bytes != null && parse(director, bytes) instanceof ParsedRosterEntry.Valid(var report, var _)
-                ? report
-                : null;
+        try {
+            return bytes == null ? null : parse(director, bytes).report();
+        } catch (IOException _) {
+            return null;
+        }
     }
 }

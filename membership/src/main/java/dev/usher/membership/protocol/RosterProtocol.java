@@ -1,6 +1,12 @@
 package dev.usher.membership.protocol;
 
+import dev.usher.foundation.crypto.Signatures;
+import dev.usher.membership.protocol.proto.RosterEntry;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.util.stream.Stream;
 
 /// The versions of the roster that released sidecars use, the newest first. They differ only in the name of the
 /// Hazelcast cluster and the prefix of signatures; members with different names never join each other.
@@ -24,8 +30,20 @@ public enum RosterProtocol {
         return "usher-" + number + "-" + cluster;
     }
 
+    public byte[] sign(PrivateKey key, byte[] report) throws GeneralSecurityException {
+        return Signatures.sign(key, signaturePrefix(), report);
+    }
+
+    /// Whether the private key of `key` has signed the entry's report. The prefix of each protocol means the same, and
+    /// a roster has entries with both while its sidecars change the protocol.
+    public static boolean isSigned(RosterEntry entry, PublicKey key) {
+        var report = entry.getReport().toByteArray();
+        var signature = entry.getSignature().toByteArray();
+        return Stream.of(values()).anyMatch(each -> Signatures.verify(key, signature, each.signaturePrefix(), report));
+    }
+
     /// The bytes before a report in what a sidecar signs. They keep signatures for other purposes from being valid.
-    public byte[] signaturePrefix() {
+    private byte[] signaturePrefix() {
         return signaturePrefix.getBytes(StandardCharsets.US_ASCII);
     }
 

@@ -211,7 +211,6 @@ public final class SidecarStateMachine {
         var undrained = gateways.entrySet().stream()
                 .filter(gateway -> !gateway.getValue().allowsShutdown())
                 .map(Map.Entry::getKey)
-                .sorted()
                 .toList();
         if (!undrained.isEmpty()) {
             actions.add(new SidecarAction.LogDrainTimeout(undrained));

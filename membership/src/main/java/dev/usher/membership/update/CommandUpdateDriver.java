@@ -16,30 +16,17 @@ import java.util.regex.Pattern;
 /// Driver `command`: runs the operator's program, without a shell and never two at once. Processes that the
 /// program leaves behind when it ends by itself keep running, as one may be the Director. *Thread-safe: its
 /// only state is the PID file, which [#install] alone uses.*
-final class CommandUpdateDriver implements UpdateDriver {
+record CommandUpdateDriver(
+        UpdateDriverSettings.Command settings,
+        String director,
+        DurableFile pidFile,
+        ProcessOutputFile output,
+        Supplier<String> versionLine)
+        implements UpdateDriver {
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
     private static final Pattern VERSION_IN_TEXT =
             Pattern.compile("(?<![\\w.])v?(\\d+\\.\\d(?:[\\w.+-]*[A-Za-z0-9])?)");
-
-    private final UpdateDriverSettings.Command settings;
-    private final String director;
-    private final DurableFile pidFile;
-    private final ProcessOutputFile output;
-    private final Supplier<String> versionLine;
-
-    CommandUpdateDriver(
-            UpdateDriverSettings.Command settings,
-            String director,
-            DurableFile pidFile,
-            ProcessOutputFile output,
-            Supplier<String> versionLine) {
-        this.settings = settings;
-        this.director = director;
-        this.pidFile = pidFile;
-        this.output = output;
-        this.versionLine = versionLine;
-    }
 
     @Override
     public void install(Installation installation, BooleanSupplier cancelled) throws IOException, InterruptedException {

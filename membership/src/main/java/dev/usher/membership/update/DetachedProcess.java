@@ -36,7 +36,7 @@ record DetachedProcess(
         var marker = ProcessHandle.current().pid() + "-" + Ticker.system().nanos();
         write(pidFile, "", "", marker, version);
         builder.environment().put(MARKER_VARIABLE, marker);
-        var child = builder.command(ProcessSessions.inNewSession(builder.command()))
+        var child = builder.command(ProcessTable.inNewSession(builder.command()))
                 .redirectInput(new File("/dev/null"))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(output.path().toFile()))

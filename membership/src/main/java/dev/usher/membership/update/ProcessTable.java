@@ -3,11 +3,14 @@ package dev.usher.membership.update;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 
-/// What Linux knows about processes beyond [ProcessHandle]. Without `/proc` the answers are those of the JDK.
-final class ProcessTable {
+/// What Linux offers for processes beyond [ProcessHandle]. Without `/proc` the answers are those of the JDK.
+public final class ProcessTable {
 
     /// Index in `/proc/PID/stat`, counted from the field after the program's name.
     private static final int START_TIME_FIELD = 19;
@@ -52,5 +55,14 @@ final class ProcessTable {
         } catch (IOException _) {
             return ""; // The process has ended, or belongs to another user.
         }
+    }
+
+    /// The command behind `setsid`, so that its process gets no Ctrl-C from its parent's terminal; unchanged on a
+    /// system without that program.
+    public static List<String> inNewSession(List<String> command) {
+        var setsid = Stream.of("/usr/bin/setsid", "/bin/setsid")
+                .filter(program -> Files.isExecutable(Path.of(program)))
+                .limit(1);
+        return Stream.concat(setsid, command.stream()).toList();
     }
 }

@@ -25,7 +25,7 @@ class DirectorVersionReaderIT {
         assertThat(readFromShell("echo 2.5.0; exit 3")).isEmpty();
         assertThat(readFromShell(":")).isEmpty();
         assertThat(new DirectorVersionReader(
-                                new DirectorVersionSettings.Command(List.of("/no/such/program")), Duration.ofSeconds(5))
+                                new DirectorVersionSettings(null, List.of("/no/such/program")), Duration.ofSeconds(5))
                         .read())
                 .isEmpty();
     }
@@ -35,7 +35,7 @@ class DirectorVersionReaderIT {
         var marker = "3601." + ProcessHandle.current().pid();
 
         var version = new DirectorVersionReader(
-                        new DirectorVersionSettings.Command(List.of("sh", "-c", "sleep " + marker + " & wait")),
+                        new DirectorVersionSettings(null, List.of("sh", "-c", "sleep " + marker + " & wait")),
                         Duration.ofSeconds(2))
                 .read();
 
@@ -50,16 +50,17 @@ class DirectorVersionReaderIT {
 
     @Test
     void aConfiguredVersionNeedsNoCommand() {
-        assertThat(new DirectorVersionReader(new DirectorVersionSettings.Literal("2.5.0"), Duration.ofSeconds(1))
+        assertThat(new DirectorVersionReader(new DirectorVersionSettings("2.5.0", List.of()), Duration.ofSeconds(1))
                         .read())
                 .isEqualTo("2.5.0");
-        assertThat(new DirectorVersionReader(new DirectorVersionSettings.Unknown(), Duration.ofSeconds(1)).read())
+        assertThat(new DirectorVersionReader(new DirectorVersionSettings(null, List.of()), Duration.ofSeconds(1))
+                        .read())
                 .isEmpty();
     }
 
     private static String readFromShell(String script) {
         return new DirectorVersionReader(
-                        new DirectorVersionSettings.Command(List.of("sh", "-c", script)), Duration.ofSeconds(5))
+                        new DirectorVersionSettings(null, List.of("sh", "-c", script)), Duration.ofSeconds(5))
                 .read();
     }
 }

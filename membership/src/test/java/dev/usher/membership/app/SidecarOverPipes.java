@@ -55,7 +55,7 @@ final class SidecarOverPipes implements ControlChannelClient.Opener, ControlChan
                 director,
                 null,
                 null,
-                new DirectorVersionSettings.Literal("2.5.0"),
+                new DirectorVersionSettings("2.5.0", List.of()),
                 List.of(new GatewayAddress("gateway-1", 8482, folder.resolve("ca.crt"))),
                 null,
                 folder,

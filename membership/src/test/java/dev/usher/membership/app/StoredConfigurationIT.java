@@ -61,7 +61,7 @@ class StoredConfigurationIT {
                 DIRECTOR,
                 null,
                 null,
-                new DirectorVersionSettings.Literal("2.5.0"),
+                new DirectorVersionSettings("2.5.0", List.of()),
                 List.of(new GatewayAddress("gateway-1", 8482, folder.resolve("ca.crt"))),
                 null,
                 folder,

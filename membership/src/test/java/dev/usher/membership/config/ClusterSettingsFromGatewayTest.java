@@ -1,8 +1,8 @@
 package dev.usher.membership.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.usher.membership.config.ClusterSettingsFromGateway.ParseResult;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
 import dev.usher.membership.protocol.proto.ClusterConfiguration;
 import dev.usher.membership.protocol.proto.DirectorConfiguration;
@@ -22,7 +22,7 @@ class ClusterSettingsFromGatewayTest {
         var result = ClusterSettingsFromGateway.parse(validCluster().build(), "director-2", null, null);
 
         assertThat(result)
-                .isEqualTo(new ParseResult.Accepted(new ClusterSettingsFromGateway(
+                .isEqualTo(new ClusterSettingsFromGateway(
                         new SidecarClusterSettings(
                                 "eu-west",
                                 7,
@@ -38,7 +38,7 @@ class ClusterSettingsFromGatewayTest {
                                 Duration.ofSeconds(1),
                                 Duration.ofMillis(500),
                                 2,
-                                3))));
+                                3)));
     }
 
     @Test
@@ -54,10 +54,9 @@ class ClusterSettingsFromGatewayTest {
                 1,
                 1);
 
-        assertThat(ClusterSettingsFromGateway.parse(validCluster().clearProbe().build(), "director-1", own, null))
-                .isInstanceOfSatisfying(
-                        ParseResult.Accepted.class,
-                        accepted -> assertThat(accepted.cluster().probe()).isEqualTo(own));
+        assertThat(ClusterSettingsFromGateway.parse(validCluster().clearProbe().build(), "director-1", own, null)
+                        .probe())
+                .isEqualTo(own);
     }
 
     @Test
@@ -65,10 +64,9 @@ class ClusterSettingsFromGatewayTest {
         var cluster = validCluster();
         cluster.getProbeBuilder().setTls(true);
 
-        assertThat(ClusterSettingsFromGateway.parse(cluster.build(), "director-1", null, null))
-                .isInstanceOfSatisfying(
-                        ParseResult.Accepted.class,
-                        accepted -> assertThat(accepted.cluster().probe()).returns(true, ProbeSettings::tls));
+        assertThat(ClusterSettingsFromGateway.parse(cluster.build(), "director-1", null, null)
+                        .probe())
+                .returns(true, ProbeSettings::tls);
     }
 
     @Test
@@ -107,10 +105,9 @@ class ClusterSettingsFromGatewayTest {
         var cluster = validCluster();
         change.accept(cluster);
 
-        assertThat(ClusterSettingsFromGateway.parse(cluster.build(), "director-1", null, null))
-                .isInstanceOfSatisfying(
-                        ParseResult.Rejected.class,
-                        rejected -> assertThat(rejected.problem()).startsWith(problem));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> ClusterSettingsFromGateway.parse(cluster.build(), "director-1", null, null))
+                .withMessageStartingWith(problem);
     }
 
     private static ClusterConfiguration.Builder validCluster() {

@@ -53,7 +53,7 @@ class SidecarSettingsTest {
                 .isEqualTo(new SidecarConfigDirectorEntry(
                         "director-1", "10.0.0.11", 8081, Map.of("http", 8080, "otlp_grpc", 4317)));
         assertThat(settings.directorVersionSource())
-                .isEqualTo(new DirectorVersionSettings.Command(List.of("/opt/director/bin/director", "--version")));
+                .isEqualTo(new DirectorVersionSettings(null, List.of("/opt/director/bin/director", "--version")));
         assertThat(loaded.warnings()).singleElement().asString().contains("plaintext: accepted");
     }
 
@@ -232,11 +232,12 @@ class SidecarSettingsTest {
 
     @Test
     void theVersionComesFromTheFileOrACommand() {
-        assertThat(parse(MINIMAL).value().directorVersionSource()).isEqualTo(new DirectorVersionSettings.Unknown());
+        assertThat(parse(MINIMAL).value().directorVersionSource())
+                .isEqualTo(new DirectorVersionSettings(null, List.of()));
         assertThat(parse(MINIMAL + "version_of_director: {version: \"2.5.0\"}\n")
                         .value()
                         .directorVersionSource())
-                .isEqualTo(new DirectorVersionSettings.Literal("2.5.0"));
+                .isEqualTo(new DirectorVersionSettings("2.5.0", List.of()));
         assertThatThrownBy(() -> parse(MINIMAL + "version_of_director: {version: a, command: [b]}\n"))
                 .hasMessageContaining("version_of_director.version: a together with command");
         assertThatThrownBy(() -> parse(MINIMAL + "version_of_director: {command: []}\n"))

@@ -8,6 +8,7 @@ import dev.usher.membership.protocol.RosterEntryCodec;
 import dev.usher.membership.protocol.proto.DirectorReport;
 import dev.usher.membership.protocol.proto.DirectorState;
 import dev.usher.membership.protocol.proto.RosterEntry;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
@@ -61,38 +62,30 @@ final class RosterEntryTracker {
         } else if (before != null && ByteBuffer.wrap(value).equals(before.value)) {
             rejections.onAccepted(director);
         } else {
-            verify(director, value, before, members, now);
+            try {
+                verify(director, value, members, now);
+            } catch (IOException e) {
+                rejections.onRejected(director, value, RosterRejectionReason.NONSENSE, String.valueOf(e.getMessage()));
+            }
         }
     }
 
-    private void verify(
-            DirectorName director,
-            byte[] value,
-            @Nullable TrackedReport before,
-            Map<String, String> members,
-            long now) {
-        switch (codec.parse(director.value(), value)) {
-            case RosterEntryCodec.ParsedRosterEntry.Invalid(var problem) ->
-                rejections.onRejected(director, value, RosterRejectionReason.NONSENSE, problem);
-            case RosterEntryCodec.ParsedRosterEntry.Valid(var report, var entry) -> {
-                var rejection = rejectionReason(director, report, entry, before, members);
-                if (rejection == null) {
-                    trackedReports.put(
-                            director,
-                            before != null && report.equals(before.report)
-                                    ? new TrackedReport(
-                                            report, ByteBuffer.wrap(value), before.changed, before.changedAtNanos)
-                                    : new TrackedReport(report, ByteBuffer.wrap(value), before != null, now));
-                    rejections.onAccepted(director);
-                } else {
-                    rejections.onRejected(
-                            director,
-                            value,
-                            rejection,
-                            "member " + report.getMember() + ", sequence " + report.getSequence());
-                }
-            }
+    private void verify(DirectorName director, byte[] value, Map<String, String> members, long now) throws IOException {
+        var before = trackedReports.get(director);
+        var decoded = codec.parse(director.value(), value);
+        var report = decoded.report();
+        var rejection = rejectionReason(director, report, decoded.entry(), before, members);
+        if (rejection != null) {
+            var detail = "member " + report.getMember() + ", sequence " + report.getSequence();
+            rejections.onRejected(director, value, rejection, detail);
+            return;
         }
+        trackedReports.put(
+                director,
+                before != null && report.equals(before.report)
+                        ? new TrackedReport(report, ByteBuffer.wrap(value), before.changed, before.changedAtNanos)
+                        : new TrackedReport(report, ByteBuffer.wrap(value), before != null, now));
+        rejections.onAccepted(director);
     }
 
     private @Nullable RosterRejectionReason rejectionReason(
@@ -102,11 +95,7 @@ final class RosterEntryTracker {
             @Nullable TrackedReport before,
             Map<String, String> members) {
         if (verifier != null) {
-            var reason = verifier.rejectionReason(
-                    director.value(),
-                    entry.getReport().toByteArray(),
-                    entry.getSignature().toByteArray(),
-                    entry.getCertificate().toByteArray());
+            var reason = verifier.rejectionReason(director.value(), entry);
             if (reason != null) {
                 return RosterRejectionReason.of(reason);
             }
@@ -141,16 +130,12 @@ final class RosterEntryTracker {
     private static DirectorRosterEntry toRosterEntry(
             DirectorName director, TrackedReport tracked, Map<String, String> members) {
         var report = Objects.requireNonNull(tracked.report);
+        var version = report.getVersion();
         return new DirectorRosterEntry(
                 director,
                 state(report.getState()),
                 report.getUndrainable(),
-                report.getVersion()
-                        .substring(
-                                0,
-                                Math.min(
-                                        VERSION_CHARACTERS_MAX,
-                                        report.getVersion().length())),
+                version.substring(0, Math.min(VERSION_CHARACTERS_MAX, version.length())),
                 report.getConfigRevision(),
                 director.value().equals(members.get(report.getMember())),
                 tracked.changed,

@@ -2,7 +2,6 @@ package dev.usher.gateway.control.roster;
 
 import dev.usher.foundation.address.HostAndPort;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
-import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.membership.mesh.MeshTrafficType;
@@ -31,7 +30,9 @@ public record RosterWatchTarget(
 
     /// The sidecars of the cluster's Directors.
     public static List<SidecarMeshAddress> sidecars(ClusterSettings settings) {
-        return settings.directors().stream().map(RosterWatchTarget::sidecar).toList();
+        return settings.directors().stream()
+                .map(each -> new SidecarMeshAddress(each.name().value(), each.address(), each.coordinationPort()))
+                .toList();
     }
 
     Set<DirectorName> directors() {
@@ -51,9 +52,5 @@ public record RosterWatchTarget(
                         MeshTrafficType.CLIENT.hazelcastAddress(cluster.value(), sidecar.name());
                 })
                 .toList();
-    }
-
-    private static SidecarMeshAddress sidecar(DirectorSettings director) {
-        return new SidecarMeshAddress(director.name().value(), director.address(), director.coordinationPort());
     }
 }

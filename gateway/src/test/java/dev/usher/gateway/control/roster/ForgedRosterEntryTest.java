@@ -7,7 +7,6 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.DirectorRosterEntry;
 import dev.usher.membership.mesh.MeshCredentials;
-import dev.usher.membership.mesh.RosterEntrySigner;
 import dev.usher.membership.mesh.RosterEntryVerifier;
 import dev.usher.membership.mesh.TestMeshAuthority;
 import dev.usher.membership.protocol.RosterEntryCodec;
@@ -254,7 +253,7 @@ class ForgedRosterEntryTest {
 
     private static byte[] sign(MeshCredentials keys, byte[] report) {
         try {
-            return RosterEntrySigner.sign(keys.key(), report, RosterProtocol.V3);
+            return RosterProtocol.V3.sign(keys.key(), report);
         } catch (GeneralSecurityException e) {
             throw new AssertionError(e);
         }
