@@ -4,8 +4,6 @@ import dev.usher.gateway.core.config.listener.ListenerTlsSettings;
 import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.ReferenceCountUtil;
-import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,12 +15,14 @@ import org.jspecify.annotations.Nullable;
 /// *Immutable,* except for the reference counts of its TLS contexts.
 final class CertificatesByServerName {
 
-    private final List<SslContext> contexts = new ArrayList<>();
-    private final Map<String, SslContext> byName = new HashMap<>();
-    private final List<ServedCertificate> served = new ArrayList<>();
-    private final List<CertificateWithKey> certificates = new ArrayList<>();
-    private final Map<Path, Instant> authorityExpiry = new HashMap<>();
-    private final Map<SslContext, StapledOcspResponse> ocspResponses = new HashMap<>();
+    /// @param ocsp what to staple to a handshake; null for nothing
+    record Entry(
+            CertificateWithKey certificate,
+            SslContext context,
+            @Nullable StapledOcspResponse ocsp) {}
+
+    private final List<Entry> entries = new ArrayList<>();
+    private final Map<String, Entry> byName = new HashMap<>();
     private @Nullable ClientCertificateVerifier clientVerifier;
 
     private CertificatesByServerName() {}
@@ -57,8 +57,8 @@ final class CertificatesByServerName {
         var loaded = new CertificatesByServerName();
         try {
             loaded.loadClientVerifier(options);
-            for (int i = 0; i < certificates.size(); i++) {
-                loaded.add(certificates.get(i), options.certificates().get(i), options);
+            for (int i = 0; i < entries.size(); i++) {
+                loaded.add(entries.get(i).certificate, options.certificates().get(i), options);
             }
             return loaded;
         } catch (CertificateLoadException _) {
@@ -71,7 +71,6 @@ final class CertificatesByServerName {
         var file = options.clientAuthorities();
         if (file != null) {
             clientVerifier = ClientCertificateVerifier.load(file, options.revocationLists());
-            authorityExpiry.put(file, clientVerifier.notAfter());
         }
     }
 
@@ -82,13 +81,9 @@ final class CertificatesByServerName {
                 ? null
                 : StapledOcspResponse.load(ocspFile, certificate.chain().getFirst());
         var context = ServerTlsContextFactory.create(certificate, options, clientVerifier, ocsp != null);
-        contexts.add(context);
-        certificates.add(certificate);
-        served.add(certificate.served());
-        certificate.served().names().forEach(name -> byName.putIfAbsent(name, context));
-        if (ocsp != null) {
-            ocspResponses.put(context, ocsp);
-        }
+        var entry = new Entry(certificate, context, ocsp);
+        entries.add(entry);
+        certificate.served().names().forEach(name -> byName.putIfAbsent(name, entry));
     }
 
     /// Null if clients are not asked for a certificate.
@@ -97,28 +92,18 @@ final class CertificatesByServerName {
         return clientVerifier;
     }
 
-    /// What to staple to a handshake with `context`; null for nothing.
-    @Nullable
-    StapledOcspResponse ocspResponse(SslContext context) {
-        return ocspResponses.get(context);
-    }
-
     boolean hasSingle() {
-        return contexts.size() == 1;
+        return entries.size() == 1;
     }
 
     List<ServedCertificate> served() {
-        return List.copyOf(served);
+        return entries.stream().map(entry -> entry.certificate.served()).toList();
     }
 
-    Map<Path, Instant> authorityExpiry() {
-        return Map.copyOf(authorityExpiry);
-    }
-
-    /// The context for `host`: that of the first certificate with exactly this name, else with a wildcard
+    /// The entry for `host`: that of the first certificate with exactly this name, else with a wildcard
     /// in place of its first label, else the first of all.
-    SslContext contextFor(@Nullable String host) {
-        var fallback = contexts.getFirst();
+    Entry entryFor(@Nullable String host) {
+        var fallback = entries.getFirst();
         if (host == null) {
             return fallback;
         }
@@ -129,6 +114,6 @@ final class CertificatesByServerName {
 
     /// Releases the contexts; each is freed when its last connection is closed.
     void release() {
-        contexts.forEach(ReferenceCountUtil::release);
+        entries.forEach(entry -> ReferenceCountUtil.release(entry.context));
     }
 }

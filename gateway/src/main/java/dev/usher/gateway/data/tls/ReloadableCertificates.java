@@ -118,7 +118,9 @@ public final class ReloadableCertificates implements CertificatesFromFiles, Auto
 
     @Override
     public Map<Path, Instant> authorityExpiry() {
-        return loaded().authorityExpiry();
+        var file = options.clientAuthorities();
+        var verifier = loaded().clientVerifier();
+        return file == null || verifier == null ? Map.of() : Map.of(file, verifier.notAfter());
     }
 
     /// Creates the first handler in the pipeline of a new connection. Add it before the channel is active
@@ -149,16 +151,16 @@ public final class ReloadableCertificates implements CertificatesFromFiles, Auto
     }
 
     SslHandler tlsHandler(@Nullable String host, ByteBufAllocator allocator, long timeoutMillis) {
-        CertificatesByServerName certificates;
+        CertificatesByServerName.Entry entry;
         SslContext context;
         do {
-            certificates = loaded();
-            context = tryRetain(certificates.contextFor(host));
+            entry = loaded().entryFor(host);
+            context = tryRetain(entry.context());
         } while (context == null);
         try {
             var handler = context.newHandler(allocator);
             handler.setHandshakeTimeoutMillis(timeoutMillis);
-            var ocsp = certificates.ocspResponse(context);
+            var ocsp = entry.ocsp();
             if (ocsp != null && clock.instant().isBefore(ocsp.nextUpdate())) {
                 ((ReferenceCountedOpenSslEngine) handler.engine()).setOcspResponse(ocsp.encoded());
             }

@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.relay.http;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.relay.http.grpc.GrpcErrorResponse;
+import dev.usher.gateway.data.relay.http.grpc.GrpcFields;
 import dev.usher.gateway.data.relay.http.message.ErrorResponse;
 import dev.usher.gateway.data.relay.http.message.RpcStatus;
 import dev.usher.gateway.data.relay.http.websocket.CloseFrames;
@@ -17,8 +17,8 @@ public final class CauseStatuses {
         var list = new SurfaceList();
         for (var cause : RejectionCause.values()) {
             int status = ErrorResponse.status(cause);
-            var trailer = new String(
-                    GrpcErrorResponse.trailer(cause, ErrorResponse.detail(cause), 0), StandardCharsets.US_ASCII);
+            var trailer =
+                    new String(GrpcFields.trailer(cause, ErrorResponse.detail(cause), 0), StandardCharsets.US_ASCII);
             list.put(cause.code(), "http", status);
             list.put(
                     cause.code(),

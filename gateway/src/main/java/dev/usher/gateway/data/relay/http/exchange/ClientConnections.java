@@ -4,7 +4,6 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// The client connections of one event loop, and the exchanges in flight on them. *Confined to one event loop.*
@@ -33,10 +32,12 @@ public final class ClientConnections {
         loop.heldBytesMax = newHeldBytesMax;
         long now = loop.readClock();
         pendingBytes = 0;
-        forEachConnection(connection -> {
+        // Backwards, as a connection may remove itself.
+        for (int i = connections.size() - 1; i >= 0; i--) {
+            var connection = connections.get(i).connection;
             pendingBytes += connection.pendingBytes();
             connection.checkTimeout(now, memoryShort);
-        });
+        }
     }
 
     /// Change of the bytes in buffers, as of the last timeout check, since the previous call.
@@ -47,7 +48,7 @@ public final class ClientConnections {
     }
 
     public void closeIdle() {
-        forEachConnection(ClientConnection::closeWhenIdle);
+        closeIdle(_ -> true);
     }
 
     /// The same for the connections that pass `filter`.
@@ -56,13 +57,6 @@ public final class ClientConnections {
                 .filter(registration -> filter.test(registration.accepted))
                 .toList()
                 .forEach(registration -> registration.connection.closeWhenIdle());
-    }
-
-    /// Calls `action` with each connection; it may close that one.
-    private void forEachConnection(Consumer<ClientConnection> action) {
-        for (int i = connections.size() - 1; i >= 0; i--) {
-            action.accept(connections.get(i).connection);
-        }
     }
 
     /// The exchanges in flight.

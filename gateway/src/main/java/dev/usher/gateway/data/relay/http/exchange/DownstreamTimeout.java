@@ -78,8 +78,7 @@ public final class DownstreamTimeout {
     /// Why the client must go now; null if it may stay.
     ///
     /// @param memoryShort whether buffer memory is short and bytes are buffered for this client
-    @Nullable
-    public RejectionCause expired(long nowNanos, boolean memoryShort) {
+    public @Nullable RejectionCause expired(long nowNanos, boolean memoryShort) {
         if (nowNanos - deadlineNanos >= 0) {
             return cause;
         }

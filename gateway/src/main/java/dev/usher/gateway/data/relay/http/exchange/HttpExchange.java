@@ -122,6 +122,11 @@ public final class HttpExchange extends RelayedExchange {
         return state == State.CONNECTING;
     }
 
+    /// Whether `response` has no body, whatever its fields say.
+    public boolean forbidsBody(HttpHead response) {
+        return headRequest || response.status == 204 || response.status == 304;
+    }
+
     /// Forwards the head of the final response.
     ///
     /// @param lengthKnown whether the head says how long the body is, or that there is none

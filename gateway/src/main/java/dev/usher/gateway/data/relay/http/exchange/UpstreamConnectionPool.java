@@ -1,17 +1,19 @@
 package dev.usher.gateway.data.relay.http.exchange;
 
+import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
+import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
 import java.time.Duration;
 
 /// Connections of one event loop to one port of one Director, for one protocol. *Confined to one event loop.*
-public interface UpstreamConnectionPool {
+public abstract class UpstreamConnectionPool {
 
     /// @param connections limit of open connections, idle ones included
     /// @param idleTimeout after which an unused connection is closed
-    record Limits(int connections, Duration idleTimeout) {}
+    public record Limits(int connections, Duration idleTimeout) {}
 
     /// Receives the outcome of [#connect].
-    interface ConnectCallback {
+    public interface ConnectCallback {
 
         /// @param stream for one exchange, which must release it
         void onConnected(DirectorStream stream);
@@ -19,24 +21,57 @@ public interface UpstreamConnectionPool {
         void onConnectFailure(ConnectFailure failure);
     }
 
+    protected final HttpEventLoopState loop;
+    protected final UpstreamEndpoint endpoint;
+    private final Limits limits;
+    protected int openCount;
+
+    /// Whether connections are closed as soon as they have no exchange.
+    protected boolean closed;
+
+    protected UpstreamConnectionPool(HttpEventLoopState loop, UpstreamEndpoint endpoint, Limits limits) {
+        this.loop = loop;
+        this.endpoint = endpoint;
+        this.limits = limits;
+    }
+
     /// Provides a stream to the Director: at once where an open connection can take it, else on a new one.
     ///
     /// @param timeout how long the Director may take to accept a connection
-    void connect(Duration timeout, ConnectCallback callback);
+    public abstract void connect(Duration timeout, ConnectCallback callback);
 
     /// Whether the Director does not speak the protocol, as the last attempt has shown. Then it is not asked for some
     /// time.
-    boolean suspended();
+    public abstract boolean suspended();
 
     /// How many connections are open or being opened.
-    int connections();
+    public int connections() {
+        return openCount;
+    }
 
     /// Closes connections that have been idle for longer than the limit.
-    void closeExpired();
+    public abstract void closeExpired();
 
     /// Closes the idle connections. Others may serve further exchanges, or close after those that they have.
-    void closeIdle();
+    public abstract void closeIdle();
 
     /// Closes the idle connections now and the others when they are released.
-    void closeWhenReleased();
+    public void closeWhenReleased() {
+        closed = true;
+        closeIdle();
+    }
+
+    protected boolean isFull() {
+        return openCount >= limits.connections();
+    }
+
+    protected ConnectFailure limitReached() {
+        return new ConnectFailure(
+                RejectionCause.OVERLOADED,
+                "connections: " + openCount + " (expected: fewer than " + limits.connections() + ")");
+    }
+
+    protected boolean hasExpired(long idleSinceNanos) {
+        return loop.ticker.nanos() - idleSinceNanos >= limits.idleTimeout().toNanos();
+    }
 }

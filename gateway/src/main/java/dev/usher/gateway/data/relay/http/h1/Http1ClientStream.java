@@ -28,8 +28,8 @@ final class Http1ClientStream implements ClientStream {
 
     private final Http1DownstreamHandler connection;
     private final ClientConnectionContext context;
-    private final HttpOutputBuffer output;
-    private final ChannelReading reading;
+    final HttpOutputBuffer output;
+    final ChannelReading reading;
 
     /// Null between two requests.
     @Nullable
@@ -49,20 +49,9 @@ final class Http1ClientStream implements ClientStream {
         this.reading = new ChannelReading(channel);
     }
 
-    HttpOutputBuffer output() {
-        return output;
-    }
-
-    ChannelReading reading() {
-        return reading;
-    }
-
     /// Starts the exchange for the head that was parsed last. `in` has what came after that head.
     void startExchange(ByteBuf in, long startedNanos) {
-        var request = context.loop().requestHead;
-        body = request.chunked
-                ? ProxiedMessageBody.ofChunks()
-                : ProxiedMessageBody.ofLength(Math.max(0, request.contentLength));
+        body = ProxiedMessageBody.of(context.loop().requestHead);
         connection.enter(DownstreamState.BODY);
         var current = createExchange(startedNanos, context.loop().lastNanos());
         current.start(in.readableBytes());
@@ -210,8 +199,8 @@ final class Http1ClientStream implements ClientStream {
     public int writeError(RejectionCause cause, String detail, RefusalStyle style, @Nullable String requestId) {
         keepAlive &= !context.stages().connection().closesAfterResponse() && canDiscardRequest();
         var out = output.startMessage(768, 0);
-        return ErrorResponse.of(cause, detail, style, context.loop().random.nextInt())
-                .withRequestId(requestId)
+        return ErrorResponse.of(
+                        cause, detail, style, requestId, context.loop().random.nextInt())
                 .write(!headRequest, !keepAlive, out);
     }
 
@@ -294,7 +283,7 @@ final class Http1ClientStream implements ClientStream {
     public void abort(RejectionCause cause) {
         output.discard();
         if (endsWithConnection) {
-            output.reset();
+            output.shutdown.reset();
         }
         connection.close();
     }

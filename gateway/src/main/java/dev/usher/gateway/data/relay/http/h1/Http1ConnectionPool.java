@@ -1,9 +1,7 @@
 package dev.usher.gateway.data.relay.http.h1;
 
-import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.relay.http.exchange.HttpEventLoopState;
 import dev.usher.gateway.data.relay.http.exchange.UpstreamConnectionPool;
-import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -13,19 +11,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The connection used last is reused first, so that surplus ones reach their idle timeout and are closed,
 /// and exchanges seldom get one that the Director is about to close. *Confined to one event loop.*
-public final class Http1ConnectionPool implements UpstreamConnectionPool {
+public final class Http1ConnectionPool extends UpstreamConnectionPool {
 
-    private final HttpEventLoopState loop;
-    private final UpstreamEndpoint endpoint;
-    private final Limits limits;
     private final ArrayDeque<Http1UpstreamHandler> idle = new ArrayDeque<>();
-    private int openCount;
-    private boolean closeReleased;
 
     public Http1ConnectionPool(HttpEventLoopState loop, UpstreamEndpoint endpoint, Limits limits) {
-        this.loop = loop;
-        this.endpoint = endpoint;
-        this.limits = limits;
+        super(loop, endpoint, limits);
     }
 
     @Override
@@ -33,10 +24,8 @@ public final class Http1ConnectionPool implements UpstreamConnectionPool {
         var connection = takeIdle();
         if (connection != null) {
             callback.onConnected(connection);
-        } else if (openCount >= limits.connections()) {
-            callback.onConnectFailure(new ConnectFailure(
-                    RejectionCause.OVERLOADED,
-                    "connections: " + openCount + " (expected: fewer than " + limits.connections() + ")"));
+        } else if (isFull()) {
+            callback.onConnectFailure(limitReached());
         } else {
             open(timeout, callback);
         }
@@ -55,11 +44,6 @@ public final class Http1ConnectionPool implements UpstreamConnectionPool {
             connection = idle.pollLast();
         }
         return connection;
-    }
-
-    @Override
-    public int connections() {
-        return openCount;
     }
 
     private void open(Duration timeout, ConnectCallback callback) {
@@ -83,7 +67,7 @@ public final class Http1ConnectionPool implements UpstreamConnectionPool {
     ///
     /// @param reusable whether another exchange may use it
     void release(Http1UpstreamHandler connection, boolean reusable) {
-        if (reusable && !closeReleased) {
+        if (reusable && !closed) {
             connection.idleSinceNanos = loop.lastNanos();
             idle.addLast(connection);
         } else {
@@ -93,8 +77,7 @@ public final class Http1ConnectionPool implements UpstreamConnectionPool {
 
     @Override
     public void closeExpired() {
-        long latestExpired = loop.ticker.nanos() - limits.idleTimeout().toNanos();
-        while (!idle.isEmpty() && idle.getFirst().idleSinceNanos - latestExpired <= 0) {
+        while (!idle.isEmpty() && hasExpired(idle.getFirst().idleSinceNanos)) {
             idle.removeFirst().channel().close();
         }
     }
@@ -104,11 +87,5 @@ public final class Http1ConnectionPool implements UpstreamConnectionPool {
         while (!idle.isEmpty()) {
             idle.removeFirst().channel().close();
         }
-    }
-
-    @Override
-    public void closeWhenReleased() {
-        closeReleased = true;
-        closeIdle();
     }
 }

@@ -13,7 +13,7 @@ import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.ChannelInputShutdownReadComplete;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// Netty handler of one HTTP/1.1 client connection: its state, its timeout and its orderly end. [Http1RequestReader]
 /// reads the requests and [Http1ClientStream] serves them. The next request is not read before the current one is
 /// answered, so a client that does not read its responses can send no more. *Confined to one event loop.*
-public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter implements ClientConnection {
+public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<ByteBuf> implements ClientConnection {
 
     private final ClientConnectionContext context;
     final ClientConnections clients;
@@ -56,7 +56,7 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
     }
 
     Channel channel() {
-        return stream().output().channel();
+        return stream().output.channel();
     }
 
     @Override
@@ -67,14 +67,9 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
     }
 
     @Override
-    public void channelRead(ChannelHandlerContext ctx, Object message) {
-        var in = (ByteBuf) message;
+    protected void channelRead0(ChannelHandlerContext ctx, ByteBuf in) {
         context.loop().readClock();
-        try {
-            input.onRead(in);
-        } finally {
-            in.release();
-        }
+        input.onRead(in);
     }
 
     /// Hands the connection over to a handler for HTTP/2, whose first bytes are `in`.
@@ -110,7 +105,7 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
     }
 
     void resumeReading() {
-        stream().reading().set(true);
+        stream().reading.set(true);
         if (!input.isProcessing()) {
             try {
                 input.processPending();
@@ -123,7 +118,7 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
     }
 
     private void lingerIfInputEnded() {
-        if (stream().reading().inputClosed()
+        if (stream().reading.inputClosed()
                 && state == DownstreamState.HEAD
                 && (input.isEmpty() || channel().isWritable() && !input.isPausing())) {
             linger();
@@ -136,8 +131,8 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
         if (!input.isProcessing()) {
             input.release();
         }
-        stream().reading().set(true);
-        if (stream().output().isShutdown()) {
+        stream().reading.set(true);
+        if (stream().output.shutdown.complete()) {
             onOutputShutdown();
         } else {
             stream().endOutput();
@@ -148,7 +143,7 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
         if (state != DownstreamState.LINGER) {
             return;
         }
-        if (stream().reading().inputClosed()) {
+        if (stream().reading.inputClosed()) {
             close();
         } else {
             timeout.startLingerTimeout();
@@ -185,7 +180,7 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
     @Override
     public long pendingBytes() {
         var exchange = stream().exchange;
-        long buffered = input.pendingBytes() + stream().output().pendingBytes();
+        long buffered = input.pendingBytes() + stream().output.pendingBytes();
         return exchange == null ? buffered : buffered + exchange.pendingBytes();
     }
 
@@ -215,7 +210,7 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
                         .onTimeout(
                                 expired,
                                 state == DownstreamState.BODY
-                                        && stream().reading().paused());
+                                        && stream().reading.paused());
             case DISCARD_BODY, LINGER -> close();
             case CLOSED, REPLACED -> {}
         }
@@ -256,12 +251,12 @@ public final class Http1DownstreamHandler extends ChannelInboundHandlerAdapter i
 
     /// The client half-closed; a response that it waits for is still sent.
     private void onInputClosed() {
-        stream().reading().onInputClosed();
+        stream().reading.onInputClosed();
         switch (state) {
             case HEAD -> lingerIfInputEnded();
             case DISCARD_BODY -> linger();
             case LINGER -> {
-                if (stream().output().isShutdown()) {
+                if (stream().output.shutdown.complete()) {
                     close();
                 }
             }

@@ -103,7 +103,7 @@ final class Http1RequestReader {
 
     /// Stops reading until the current request is answered or the client has read earlier responses.
     private boolean pauseReading() {
-        connection.stream().reading().set(false);
+        connection.stream().reading.set(false);
         return false;
     }
 

@@ -10,14 +10,15 @@ import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.http.message.HttpHeadParser;
 import dev.usher.gateway.data.relay.http.message.HttpHeadWriter;
 import dev.usher.gateway.data.relay.http.message.IncrementalHeadParser;
+import dev.usher.gateway.data.relay.http.message.PendingInput;
 import dev.usher.gateway.data.relay.http.websocket.WebSocketAcceptance;
 import dev.usher.gateway.data.relay.socket.ChannelReading;
 import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.util.Objects;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// exchange after the other.
 ///
 /// *Confined to one event loop,* that of the exchange's client connection.
-final class Http1UpstreamHandler extends ChannelInboundHandlerAdapter implements DirectorStream {
+final class Http1UpstreamHandler extends SimpleChannelInboundHandler<ByteBuf> implements DirectorStream {
 
     private static final int HEAD_BYTES_MAX = 64 * 1024;
 
@@ -40,7 +41,7 @@ final class Http1UpstreamHandler extends ChannelInboundHandlerAdapter implements
     private @Nullable HttpOutputBuffer output;
     private @Nullable ChannelReading reading;
     private @Nullable HttpExchange exchange;
-    private @Nullable ByteBuf partialHead;
+    private final PendingInput partialHead = new PendingInput();
 
     /// Continues the exchange once the Director has agreed to a WebSocket.
     private @Nullable UpgradedExchange webSocket;
@@ -167,19 +168,14 @@ final class Http1UpstreamHandler extends ChannelInboundHandlerAdapter implements
     }
 
     @Override
-    public void channelRead(ChannelHandlerContext ctx, Object message) {
-        var in = (ByteBuf) message;
+    protected void channelRead0(ChannelHandlerContext ctx, ByteBuf in) {
         loop.readClock();
-        try {
-            if (exchange == null) {
-                // An unrequested response must not become the answer to the next request.
-                ctx.close();
-                return;
-            }
-            read(partialHead == null ? in : partialHead.discardReadBytes().writeBytes(in));
-        } finally {
-            in.release();
+        if (exchange == null) {
+            // An unrequested response must not become the answer to the next request.
+            ctx.close();
+            return;
         }
+        read(partialHead.isEmpty() ? in : partialHead.append(in, channel()));
     }
 
     private void read(ByteBuf in) {
@@ -201,7 +197,7 @@ final class Http1UpstreamHandler extends ChannelInboundHandlerAdapter implements
         if (in.isReadable() && exchange == null) {
             channel().close();
         }
-        releasePartialHead();
+        partialHead.release();
     }
 
     /// Returns false when the head is incomplete or malformed.
@@ -209,9 +205,8 @@ final class Http1UpstreamHandler extends ChannelInboundHandlerAdapter implements
         var head = loop.responseHead;
         int length = headParser.parse(in, head, HEAD_BYTES_MAX);
         if (length == HttpHeadParser.INCOMPLETE) {
-            if (partialHead == null) {
-                partialHead = channel().alloc().buffer(Math.max(1024, in.readableBytes()), HEAD_BYTES_MAX * 4);
-                partialHead.writeBytes(in);
+            if (partialHead.isEmpty()) {
+                partialHead.hold(in, channel());
             }
             return false;
         }
@@ -221,7 +216,7 @@ final class Http1UpstreamHandler extends ChannelInboundHandlerAdapter implements
                         && exchange.requestHead().isWebSocketUpgrade()
                         && WebSocketAcceptance.isValid(exchange.requestHead(), head));
         if (length < 0 || conflictingLengths || unexpectedSwitch) {
-            otherProtocol = partialHead == null && isHttp2(in);
+            otherProtocol = partialHead.isEmpty() && isHttp2(in);
             fail(otherProtocol ? "answered by HTTP/2 (expected: HTTP/1.1)" : "sent an invalid HTTP/1.1 response head");
             return false;
         }
@@ -244,8 +239,8 @@ final class Http1UpstreamHandler extends ChannelInboundHandlerAdapter implements
     }
 
     private void startBody(HttpHead head, int bodyBytesHere, HttpExchange exchange) {
-        boolean withoutBody = exchange.headRequest || head.status == 204 || head.status == 304;
-        var newBody = withoutBody ? ProxiedMessageBody.ofLength(0) : createBody(head);
+        boolean withoutBody = exchange.forbidsBody(head);
+        var newBody = withoutBody ? ProxiedMessageBody.ofLength(0) : ProxiedMessageBody.of(head);
         body = newBody;
         // A faulty Director may still send a body where there must be none; it would be taken for the next
         // response.
@@ -255,16 +250,6 @@ final class Http1UpstreamHandler extends ChannelInboundHandlerAdapter implements
                 || exchange.headRequest
                 || withoutBody && (head.chunked || head.contentLength > 0);
         exchange.onResponseHead(head, !newBody.hasUnknownLength(), bodyBytesHere);
-    }
-
-    /// Determines where the body of a response ends (RFC 9112, 6.3).
-    private static ProxiedMessageBody createBody(HttpHead head) {
-        if (head.chunked) {
-            return ProxiedMessageBody.ofChunks();
-        }
-        return head.contentLength == HttpHead.NO_LENGTH
-                ? ProxiedMessageBody.untilClose()
-                : ProxiedMessageBody.ofLength(head.contentLength);
     }
 
     private void relayBody(ByteBuf in, ProxiedMessageBody body, HttpExchange exchange) {
@@ -282,13 +267,6 @@ final class Http1UpstreamHandler extends ChannelInboundHandlerAdapter implements
     private void fail(String reason) {
         failure = failure == null ? reason : failure;
         channel().close();
-    }
-
-    private void releasePartialHead() {
-        if (partialHead != null) {
-            partialHead.release();
-            partialHead = null;
-        }
     }
 
     @Override
@@ -336,7 +314,7 @@ final class Http1UpstreamHandler extends ChannelInboundHandlerAdapter implements
         if (exchange != null) {
             onConnectionLost(exchange);
         }
-        releasePartialHead();
+        partialHead.release();
         ctx.fireChannelInactive();
     }
 
@@ -351,7 +329,7 @@ final class Http1UpstreamHandler extends ChannelInboundHandlerAdapter implements
         } else if (body != null && body.endsWithConnection() && failure == null && !connectionBroken) {
             current.client().end(NO_TRAILER);
             current.onResponseEnd();
-        } else if (reused && body == null && partialHead == null && failure == null) {
+        } else if (reused && body == null && partialHead.isEmpty() && failure == null) {
             current.onResponseFailure(ResponseFailure.STALE_CONNECTION, reason);
         } else {
             current.onResponseFailure(

@@ -20,7 +20,7 @@ final class HttpOutputBuffer implements BodySink {
     private static final byte[] LINE_END = HttpCharacters.bytes("\r\n");
 
     private final Channel channel;
-    private final OutputShutdown shutdown;
+    final OutputShutdown shutdown;
     private @Nullable ByteBuf lastPiece;
     private boolean chunked;
     private boolean messageStarted;
@@ -112,15 +112,6 @@ final class HttpOutputBuffer implements BodySink {
         // TLS would discard what it has not encrypted yet.
         flush();
         shutdown.start(then);
-    }
-
-    /// Whether the connection is half-closed.
-    boolean isShutdown() {
-        return shutdown.complete();
-    }
-
-    void reset() {
-        shutdown.reset();
     }
 
     /// The buffer to write to.

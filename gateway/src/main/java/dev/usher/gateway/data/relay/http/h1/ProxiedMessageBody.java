@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.relay.http.h1;
 
 import dev.usher.gateway.data.relay.http.message.BodySink;
+import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.http.message.RequestRule;
 import io.netty.buffer.ByteBuf;
 import java.util.Objects;
@@ -24,6 +25,17 @@ final class ProxiedMessageBody {
         this.hasUnknownLength = remaining == Long.MAX_VALUE;
         this.remaining = remaining;
         this.chunks = chunks;
+    }
+
+    /// Determines where the body after `head` ends (RFC 9112, 6.3).
+    static ProxiedMessageBody of(HttpHead head) {
+        if (head.chunked) {
+            return ofChunks();
+        }
+        if (head.contentLength != HttpHead.NO_LENGTH) {
+            return ofLength(head.contentLength);
+        }
+        return head.isRequest ? ofLength(0) : untilClose();
     }
 
     static ProxiedMessageBody ofLength(long bytes) {

@@ -7,9 +7,8 @@ import dev.usher.gateway.data.relay.http.exchange.DownstreamTimeout;
 import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
 import dev.usher.gateway.data.relay.http.exchange.RelayedExchange;
 import dev.usher.gateway.data.relay.http.exchange.UpgradedExchange;
-import dev.usher.gateway.data.relay.http.grpc.GrpcErrorResponse;
+import dev.usher.gateway.data.relay.http.grpc.GrpcFields;
 import dev.usher.gateway.data.relay.http.grpc.GrpcMessagePosition;
-import dev.usher.gateway.data.relay.http.grpc.GrpcStatusReader;
 import dev.usher.gateway.data.relay.http.message.ErrorResponse;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.http.message.HttpHeadParser;
@@ -267,7 +266,7 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
         }
         headSent = status >= 200;
         client.writer().writeHeaders(id, Http2HeadWriter.response(response, status, client.http2), false);
-        var grpcStatus = grpc ? GrpcStatusReader.find(response) : null;
+        var grpcStatus = grpc ? GrpcFields.status(response) : null;
         if (grpcStatus != null && exchange != null) {
             exchange.summary().setGrpcStatus(grpcStatus, response.hasField("grpc-status-details-bin"));
         }
@@ -309,9 +308,9 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
     }
 
     @Override
-    long pendingBytes() {
+    public long pendingBytes() {
         int early = earlyFrames == null ? 0 : earlyFrames.readableBytes();
-        return early + queuedBytes() + (exchange == null ? 0 : exchange.pendingBytes());
+        return early + super.pendingBytes() + (exchange == null ? 0 : exchange.pendingBytes());
     }
 
     @Override
@@ -332,8 +331,8 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
             endWithGrpcStatus(cause, detail, requestId);
             return 0;
         }
-        var error = ErrorResponse.of(cause, detail, style, context.loop().random.nextInt())
-                .withRequestId(requestId);
+        var error = ErrorResponse.of(
+                cause, detail, style, requestId, context.loop().random.nextInt());
         client.writer().writeHeaders(id, Http2HeadWriter.error(error, client.http2), false);
         int bodyBytes = headRequest ? 0 : error.body().length;
         if (bodyBytes > 0) {
@@ -345,8 +344,7 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
 
     /// Without a response's head, the trailer is all of the response.
     private void endWithGrpcStatus(RejectionCause cause, String detail, @Nullable String requestId) {
-        var trailer =
-                GrpcErrorResponse.trailer(cause, detail, context.loop().random.nextInt());
+        var trailer = GrpcFields.trailer(cause, detail, context.loop().random.nextInt());
         if (headSent) {
             sendEnd(trailer);
             return;
@@ -371,9 +369,9 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
 
     @Override
     public void end(byte[] trailer) {
-        var grpcStatus = grpc ? GrpcStatusReader.find(trailer) : null;
+        var grpcStatus = grpc ? GrpcFields.status(trailer) : null;
         if (grpcStatus != null && exchange != null) {
-            exchange.summary().setGrpcStatus(grpcStatus, grpcStatus != 0 && GrpcStatusReader.hasDetails(trailer));
+            exchange.summary().setGrpcStatus(grpcStatus, grpcStatus != 0 && GrpcFields.hasDetails(trailer));
         }
         sendEnd(trailer);
     }

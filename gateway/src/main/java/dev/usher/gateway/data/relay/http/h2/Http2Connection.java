@@ -15,7 +15,7 @@ import dev.usher.gateway.data.relay.socket.ChannelReading;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.ChannelInputShutdownReadComplete;
 import io.netty.handler.codec.http2.Http2CodecUtil;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Netty handler of one HTTP/2 connection (RFC 9113): its frames, streams and settings, and the limits that
 /// protect it from its peer. *Confined to one event loop.*
-abstract class Http2Connection extends ChannelInboundHandlerAdapter implements Http2FrameReader.Listener {
+abstract class Http2Connection extends SimpleChannelInboundHandler<ByteBuf> implements Http2FrameReader.Listener {
 
     private static final int HEADER_BLOCK_FACTOR = 4;
 
@@ -59,6 +59,9 @@ abstract class Http2Connection extends ChannelInboundHandlerAdapter implements H
     private long heldBytes;
     final FrameBudget controlFrames;
     private boolean closing;
+
+    /// The last stream that the peer has opened and that was not ignored. A Director opens none.
+    int lastPeerStream;
 
     /// Whether more bytes may follow before this iteration of the event loop ends.
     private boolean reading;
@@ -133,13 +136,8 @@ abstract class Http2Connection extends ChannelInboundHandlerAdapter implements H
     }
 
     @Override
-    public void channelRead(ChannelHandlerContext ctx, Object message) {
-        var in = (ByteBuf) message;
-        try {
-            read(in);
-        } finally {
-            in.release();
-        }
+    protected void channelRead0(ChannelHandlerContext ctx, ByteBuf in) {
+        read(in);
     }
 
     void read(ByteBuf in) {
@@ -147,8 +145,8 @@ abstract class Http2Connection extends ChannelInboundHandlerAdapter implements H
         loop.readClock();
         var partial = pending.bytes();
         while (partial != null && in.isReadable()) {
-            pending.append(in.readSlice(Math.min(in.readableBytes(), reader.missingBytes(partial))), channel());
-            partial = Objects.requireNonNull(pending.bytes());
+            partial =
+                    pending.append(in.readSlice(Math.min(in.readableBytes(), reader.missingBytes(partial))), channel());
             readFrames(partial);
             if (!partial.isReadable()) {
                 pending.release();
@@ -164,21 +162,17 @@ abstract class Http2Connection extends ChannelInboundHandlerAdapter implements H
     }
 
     private void readFrames(ByteBuf in) {
-        boolean complete = false;
-        while (!complete) {
-            if (closing) {
-                in.skipBytes(in.readableBytes());
-                return;
-            }
+        while (!closing) {
             try {
-                reader.read(in, channel().alloc());
-                complete = true;
+                reader.read(in);
+                return;
             } catch (Http2Exception.StreamException error) {
                 onStreamError(error.streamId(), error.error(), String.valueOf(error.getMessage()));
             } catch (Http2Exception error) {
                 closeWithError(error.error(), String.valueOf(error.getMessage()));
             }
         }
+        in.skipBytes(in.readableBytes());
     }
 
     void onStreamError(int streamId, Http2Error error, String problem) {
@@ -193,7 +187,7 @@ abstract class Http2Connection extends ChannelInboundHandlerAdapter implements H
     /// Ends the connection and all its streams.
     void closeWithError(Http2Error error, String problem) {
         if (!closing) {
-            writer().writeGoAway(lastPeerStream(), error, problem);
+            writer().writeGoAway(lastPeerStream, error, problem);
             shutDown();
         }
     }
@@ -211,9 +205,6 @@ abstract class Http2Connection extends ChannelInboundHandlerAdapter implements H
 
     /// Whether reading is paused while one stream's receiver is slow.
     abstract boolean pausesForSlowReceivers();
-
-    /// The number of the last stream that the peer has opened and that was not ignored.
-    abstract int lastPeerStream();
 
     private void endStreams() {
         for (var stream : List.copyOf(streams.values())) {
@@ -250,7 +241,9 @@ abstract class Http2Connection extends ChannelInboundHandlerAdapter implements H
     }
 
     /// Called for data on a stream that is not open; ignores it if the peer could not know that.
-    abstract void onUnexpectedData(int streamId) throws Http2Exception;
+    void onUnexpectedData(int streamId) throws Http2Exception {
+        checkNotIdle(streamId);
+    }
 
     @Override
     public void onData(int streamId, ByteBuf in, int count) throws Http2Exception {

@@ -15,17 +15,14 @@ import org.jspecify.annotations.Nullable;
 
 /// Connections by HTTP/2, which many exchanges share. There is one, and more only when the Director limits how many
 /// requests or how much data each may have. *Confined to one event loop.*
-public final class Http2ConnectionPool implements UpstreamConnectionPool {
+public final class Http2ConnectionPool extends UpstreamConnectionPool {
 
     static final String SETTINGS_LATE = "sent no HTTP/2 settings in time";
 
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(60);
 
-    private final HttpEventLoopState loop;
     private final Http2EventLoopState http2;
-    private final UpstreamEndpoint endpoint;
-    private final Limits limits;
 
     /// Connections that take new exchanges.
     private final ArrayList<Http2UpstreamHandler> ready = new ArrayList<>(1);
@@ -40,16 +37,12 @@ public final class Http2ConnectionPool implements UpstreamConnectionPool {
 
     private boolean suspended;
     private long suspendedUntilNanos;
-    private int openCount;
-    private boolean closed;
     private boolean hasSpokenHttp2;
 
     public Http2ConnectionPool(
             HttpEventLoopState loop, Http2EventLoopState http2, UpstreamEndpoint endpoint, Limits limits) {
-        this.loop = loop;
+        super(loop, endpoint, limits);
         this.http2 = http2;
-        this.endpoint = endpoint;
-        this.limits = limits;
         this.pause = new Backoff(FIRST_PAUSE, MAX_PAUSE, loop.random::nextDouble);
     }
 
@@ -71,7 +64,7 @@ public final class Http2ConnectionPool implements UpstreamConnectionPool {
     public void connect(Duration timeout, ConnectCallback callback) {
         var connection = leastLoaded();
         // Some servers allow more data only when a request's body was processed, so one slow request could delay all.
-        boolean mayOpenAnother = openCount < limits.connections() && !opensNone();
+        boolean mayOpenAnother = !isFull() && !opensNone();
         if (connection != null && (connection.flow.hasSendWindow() || !mayOpenAnother)) {
             callback.onConnected(connection.newStream());
             return;
@@ -92,16 +85,9 @@ public final class Http2ConnectionPool implements UpstreamConnectionPool {
         return best;
     }
 
-    @Override
-    public int connections() {
-        return openCount;
-    }
-
     private void open(Duration timeout) {
-        if (openCount >= limits.connections()) {
-            failWaiting(new ConnectFailure(
-                    RejectionCause.OVERLOADED,
-                    "connections: " + openCount + " (expected: fewer than " + limits.connections() + ")"));
+        if (isFull()) {
+            failWaiting(limitReached());
             return;
         }
         openCount++;
@@ -177,9 +163,8 @@ public final class Http2ConnectionPool implements UpstreamConnectionPool {
 
     @Override
     public void closeExpired() {
-        long latestExpired = loop.ticker.nanos() - limits.idleTimeout().toNanos();
         for (var connection : List.copyOf(ready)) {
-            if (connection.streams.isEmpty() && connection.idleSinceNanos - latestExpired <= 0) {
+            if (connection.streams.isEmpty() && hasExpired(connection.idleSinceNanos)) {
                 connection.closeWhenIdle();
             }
         }
@@ -188,11 +173,5 @@ public final class Http2ConnectionPool implements UpstreamConnectionPool {
     @Override
     public void closeIdle() {
         List.copyOf(ready).forEach(Http2UpstreamHandler::closeWhenIdle);
-    }
-
-    @Override
-    public void closeWhenReleased() {
-        closed = true;
-        closeIdle();
     }
 }

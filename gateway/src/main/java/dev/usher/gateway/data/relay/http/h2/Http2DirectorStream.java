@@ -4,7 +4,7 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.relay.http.exchange.DirectorStream;
 import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
 import dev.usher.gateway.data.relay.http.exchange.ResponseFailure;
-import dev.usher.gateway.data.relay.http.grpc.GrpcTimeoutReader;
+import dev.usher.gateway.data.relay.http.grpc.GrpcFields;
 import dev.usher.gateway.data.relay.http.message.DefaultHost;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
 import io.netty.buffer.ByteBuf;
@@ -21,7 +21,6 @@ final class Http2DirectorStream extends Http2Stream implements DirectorStream {
     private static final int TRAILER_FIELDS_MAX = 64;
 
     private final Http2UpstreamHandler upstream;
-    private final boolean encrypted;
 
     /// Whether the connection may have been idle for long, and so closed by the Director.
     private final boolean onReusedConnection;
@@ -34,11 +33,10 @@ final class Http2DirectorStream extends Http2Stream implements DirectorStream {
     /// What the response's head says of its body; [HttpHead#NO_LENGTH] if nothing.
     private long contentLength;
 
-    Http2DirectorStream(int id, Http2UpstreamHandler upstream, boolean encrypted, boolean onReusedConnection) {
+    Http2DirectorStream(int id, Http2UpstreamHandler upstream) {
         super(id, upstream);
         this.upstream = upstream;
-        this.encrypted = encrypted;
-        this.onReusedConnection = onReusedConnection;
+        this.onReusedConnection = upstream.answered;
     }
 
     boolean responseStarted() {
@@ -50,7 +48,7 @@ final class Http2DirectorStream extends Http2Stream implements DirectorStream {
         exchange = newExchange;
         startedNanos = upstream.loop.lastNanos();
         var block = Http2HeadWriter.request(
-                request, DefaultHost.of(request, upstream.channel()), newExchange, encrypted, upstream.http2);
+                request, DefaultHost.of(request, upstream.channel()), newExchange, upstream.encrypted, upstream.http2);
         if (block.listSize() > upstream.peerSettings().headerListMax()) {
             rejectLater(newExchange);
             return;
@@ -82,8 +80,7 @@ final class Http2DirectorStream extends Http2Stream implements DirectorStream {
             return;
         }
         responseStarted = true;
-        boolean withoutBody = current.headRequest || head.status == 204 || head.status == 304;
-        contentLength = withoutBody ? 0 : head.contentLength;
+        contentLength = current.forbidsBody(head) ? 0 : head.contentLength;
         current.onResponseHead(head, contentLength != HttpHead.NO_LENGTH, 0);
         if (endStream) {
             onRemoteEnd();
@@ -120,7 +117,7 @@ final class Http2DirectorStream extends Http2Stream implements DirectorStream {
         if (!responseStarted || contentLength != HttpHead.NO_LENGTH && receivedBytes != contentLength) {
             throw malformed("incomplete response");
         }
-        upstream.onAnswered();
+        upstream.answered = true;
         var current = exchange;
         if (current != null) {
             current.client().end(trailer);
@@ -236,17 +233,12 @@ final class Http2DirectorStream extends Http2Stream implements DirectorStream {
 
     private boolean deadlinePassed(HttpExchange current) {
         long elapsed = upstream.loop.ticker.nanos() - startedNanos;
-        return elapsed >= GrpcTimeoutReader.nanos(current.requestHead());
+        return elapsed >= GrpcFields.timeoutNanos(current.requestHead());
     }
 
     @Override
     public void setReading(boolean enabled) {
         setReceiving(enabled);
-    }
-
-    @Override
-    public long pendingBytes() {
-        return queuedBytes();
     }
 
     @Override

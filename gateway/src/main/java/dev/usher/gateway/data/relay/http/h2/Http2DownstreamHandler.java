@@ -74,8 +74,6 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
     /// Requests that count against the limits for connections; adjusted when there are more, and a few times a second.
     private int countedRequests = 1;
 
-    private int lastStreamId;
-
     /// Streams that were reset by us last; frames on them may still be on their way.
     private int[] resetStreams = {};
 
@@ -160,7 +158,7 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
             countControlFrames(cost);
             return;
         }
-        lastStreamId = streamId;
+        lastPeerStream = streamId;
         controlFrames.giveBack(LATE_FRAMES);
         if (startStream(streamId, result, endStream)) {
             rejections.giveBack(1);
@@ -174,7 +172,7 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
         if (streamId % 2 == 0) {
             throw connectionError(Http2Error.PROTOCOL_ERROR, "stream with an even number");
         }
-        if (streamId > lastStreamId) {
+        if (streamId > lastPeerStream) {
             return !lastGoAwaySent;
         }
         if (!wasReset(streamId)) {
@@ -232,15 +230,15 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
     @Override
     void onUnexpectedData(int streamId) throws Http2Exception {
         checkNotIdle(streamId);
-        if (streamId <= lastStreamId && !wasReset(streamId)) {
+        if (streamId <= lastPeerStream && !wasReset(streamId)) {
             throw Http2Exception.streamError(streamId, Http2Error.STREAM_CLOSED, "DATA on a closed stream");
         }
     }
 
     @Override
     void checkNotIdle(int streamId) throws Http2Exception {
-        boolean ignored = lastGoAwaySent && streamId > lastStreamId && streamId % 2 != 0;
-        if (!ignored && (streamId > lastStreamId || streamId % 2 == 0)) {
+        boolean ignored = lastGoAwaySent && streamId > lastPeerStream && streamId % 2 != 0;
+        if (!ignored && (streamId > lastPeerStream || streamId % 2 == 0)) {
             throw connectionError(Http2Error.PROTOCOL_ERROR, "frame on a stream that was not opened");
         }
     }
@@ -286,8 +284,9 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
     public void onReset(int streamId, long error) throws Http2Exception {
         if (streams.get(streamId) instanceof Http2ClientStream stream
                 && stream.exchange() != null
-                && loop.lastNanos() - stream.startedNanos < EARLY_NANOS) {
-            countEarlyReset();
+                && loop.lastNanos() - stream.startedNanos < EARLY_NANOS
+                && !earlyResets.tryTake(1)) {
+            throw connectionError(Http2Error.ENHANCE_YOUR_CALM, "too many streams reset");
         }
         countIfClosed(streamId);
         super.onReset(streamId, error);
@@ -302,12 +301,6 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
     private void countIfClosed(int streamId) throws Http2Exception {
         if (!streams.containsKey(streamId)) {
             countControlFrames(1);
-        }
-    }
-
-    private void countEarlyReset() throws Http2Exception {
-        if (!earlyResets.tryTake(1)) {
-            throw connectionError(Http2Error.ENHANCE_YOUR_CALM, "too many streams reset");
         }
     }
 
@@ -347,17 +340,14 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
 
     @Override
     public boolean awaitsFirstRequest() {
-        return lastStreamId == 0 && !closing();
+        return lastPeerStream == 0 && !closing();
     }
 
     /// Closes the connection in two steps, so that no request is lost: first the client learns that it should open no
     /// more streams; when it knows that, those it has opened meanwhile are the last ones.
     @Override
     public void closeWhenIdle() {
-        if (closing()) {
-            return;
-        }
-        if (goAwayNanos == 0) {
+        if (!closing() && goAwayNanos == 0) {
             goAwayNanos = loop.ticker.nanos();
             writer().writeGoAway(Integer.MAX_VALUE, Http2Error.NO_ERROR, "");
             writer().writePing(false, GOAWAY_PING);
@@ -367,16 +357,11 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
     private void sendLastGoAway() {
         if (!lastGoAwaySent && !closing()) {
             lastGoAwaySent = true;
-            writer().writeGoAway(lastStreamId, Http2Error.NO_ERROR, "");
+            writer().writeGoAway(lastPeerStream, Http2Error.NO_ERROR, "");
             if (streams.isEmpty()) {
                 shutDown();
             }
         }
-    }
-
-    @Override
-    int lastPeerStream() {
-        return lastStreamId;
     }
 
     /// Only half-closes it at first: closing with unread bytes would reset the connection and could destroy what was
@@ -416,7 +401,7 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
         boolean withinHeaders = now - lastProgressNanos
                 >= context.settings().timeouts().header().toNanos();
         if (!closing() && (withinHeaders || streams.isEmpty() && timeout.expired(now, false) != null)) {
-            if (lastStreamId == 0) {
+            if (lastPeerStream == 0) {
                 context.recordClose(withinHeaders ? RejectionCause.HEADER_TIMEOUT : RejectionCause.IDLE_TIMEOUT);
             }
             closeWithError(

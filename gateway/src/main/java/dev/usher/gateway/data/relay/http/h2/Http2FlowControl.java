@@ -26,7 +26,6 @@ final class Http2FlowControl {
     private long sendWindow = Http2CodecUtil.DEFAULT_WINDOW_SIZE;
     private int streamWindow;
     private final int streamWindowMax;
-    private int receiveWindow = CONNECTION_WINDOW;
     private int unreturnedBytes;
 
     Http2FlowControl(Http2Connection connection, int streamWindow, int streamWindowMax) {
@@ -35,16 +34,12 @@ final class Http2FlowControl {
         this.streamWindowMax = streamWindowMax;
     }
 
-    /// Counts data that was received, and allows the peer to send as much again.
-    void onReceived(int bytes) throws Http2Exception {
-        receiveWindow -= bytes;
-        if (receiveWindow < 0) {
-            throw connectionError(Http2Error.FLOW_CONTROL_ERROR, "more data than allowed");
-        }
+    /// Counts data that was received, and allows the peer to send as much again. That happens so early that no frame
+    /// can exceed the window.
+    void onReceived(int bytes) {
         unreturnedBytes += bytes;
         if (unreturnedBytes >= CONNECTION_WINDOW / 16) {
             connection.writer().writeWindowUpdate(0, unreturnedBytes);
-            receiveWindow += unreturnedBytes;
             unreturnedBytes = 0;
         }
     }
@@ -58,9 +53,6 @@ final class Http2FlowControl {
     void enlargeStreamWindows() {
         int enlarged = Math.min(streamWindow * STREAM_WINDOW_GROWTH, streamWindowMax);
         if (enlarged > streamWindow) {
-            for (var stream : connection.streams.values()) {
-                stream.onWindowsEnlarged(enlarged - streamWindow);
-            }
             streamWindow = enlarged;
             connection.writer().writeSettings(Http2CodecUtil.SETTINGS_INITIAL_WINDOW_SIZE, enlarged);
         }

@@ -33,14 +33,8 @@ abstract class Http2Stream implements RelaySink {
     /// The trailer to be sent after the queue; null until the end of the message.
     private byte @Nullable [] trailer;
 
-    /// How many bytes the peer may still send.
-    private int receiveWindow;
-
     /// Received bytes by which the peer's window was not refilled yet.
     private int unreturnedBytes;
-
-    /// The window after it is refilled.
-    private int windowSize;
 
     long receivedBytes;
     private boolean paused;
@@ -53,12 +47,12 @@ abstract class Http2Stream implements RelaySink {
         this.id = id;
         this.connection = connection;
         this.sendWindow = connection.peerSettings().initialWindow();
-        this.receiveWindow = connection.flow.streamWindow();
-        this.windowSize = connection.flow.streamWindow();
     }
 
     /// Bytes in buffers that were received and not yet sent on.
-    abstract long pendingBytes();
+    public long pendingBytes() {
+        return queuedBytes;
+    }
 
     /// Called when data had to be queued, and when the queue is empty again.
     abstract void onWritabilityChange(boolean writable);
@@ -101,10 +95,6 @@ abstract class Http2Stream implements RelaySink {
 
     public boolean isWritable() {
         return queuedBytes == 0;
-    }
-
-    int queuedBytes() {
-        return queuedBytes;
     }
 
     boolean paused() {
@@ -233,8 +223,7 @@ abstract class Http2Stream implements RelaySink {
 
     /// Counts data that was received, and allows the peer to send as much again, unless reading is paused.
     void onReceived(int bytes) throws Http2Exception {
-        receiveWindow -= bytes;
-        if (receiveWindow < 0) {
+        if (unreturnedBytes + bytes > connection.flow.streamWindow()) {
             throw Http2Exception.streamError(id, Http2Error.FLOW_CONTROL_ERROR, "more data than allowed");
         }
         unreturnedBytes += bytes;
@@ -255,19 +244,13 @@ abstract class Http2Stream implements RelaySink {
     /// Refills the peer's window once half of it was used, and enlarges the windows of all streams, as this one's data
     /// is passed on without delay.
     void returnCredit() {
-        if (paused || remoteEnded || unreturnedBytes < windowSize / 2) {
+        if (paused || remoteEnded || unreturnedBytes < connection.flow.streamWindow() / 2) {
             return;
         }
         int increment = unreturnedBytes;
         unreturnedBytes = 0;
-        receiveWindow += increment;
         connection.writer().writeWindowUpdate(id, increment);
         connection.flow.enlargeStreamWindows();
-    }
-
-    void onWindowsEnlarged(int difference) {
-        windowSize += difference;
-        receiveWindow += difference;
     }
 
     /// Releases what is queued; called once, when the stream is closed.

@@ -41,7 +41,7 @@ final class Http2UpstreamHandler extends Http2Connection {
     private static final int STREAM_ID_MAX = Integer.MAX_VALUE - 2;
 
     private final Http2ConnectionPool pool;
-    private final boolean encrypted;
+    final boolean encrypted;
     private final Duration timeout;
     private @Nullable ScheduledFuture<?> settingsTimeout;
     private int nextStreamId = 1;
@@ -51,7 +51,7 @@ final class Http2UpstreamHandler extends Http2Connection {
     private boolean retired;
 
     /// Whether the Director has answered a request here.
-    private boolean answered;
+    boolean answered;
 
     /// Why the connection ended.
     private String endReason = "closed the connection";
@@ -131,7 +131,7 @@ final class Http2UpstreamHandler extends Http2Connection {
         if (nextStreamId >= STREAM_ID_MAX) {
             retire();
         }
-        return new Http2DirectorStream(id, this, encrypted, answered);
+        return new Http2DirectorStream(id, this);
     }
 
     /// Takes no more exchanges, and closes the connection after the last one.
@@ -220,16 +220,6 @@ final class Http2UpstreamHandler extends Http2Connection {
         }
     }
 
-    /// Called when the response to one request is complete.
-    void onAnswered() {
-        answered = true;
-    }
-
-    @Override
-    void onUnexpectedData(int streamId) throws Http2Exception {
-        checkNotIdle(streamId);
-    }
-
     @Override
     void checkNotIdle(int streamId) throws Http2Exception {
         if (streamId >= nextStreamId || streamId % 2 == 0) {
@@ -260,12 +250,6 @@ final class Http2UpstreamHandler extends Http2Connection {
     @Override
     void flushOtherSide(RelayedExchange exchange) {
         exchange.client().flush();
-    }
-
-    /// The Director opens no streams.
-    @Override
-    int lastPeerStream() {
-        return 0;
     }
 
     @Override

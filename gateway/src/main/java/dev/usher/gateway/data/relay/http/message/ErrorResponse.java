@@ -112,11 +112,14 @@ public record ErrorResponse(int status, String title, Map<String, String> fields
     /// @param cause one with a response
     /// @param randomNumber any number; spreads the retries of clients over time
     public static ErrorResponse of(RejectionCause cause, int randomNumber) {
-        return of(cause, detail(cause), RefusalStyle.STANDARD, randomNumber);
+        return of(cause, detail(cause), RefusalStyle.STANDARD, null, randomNumber);
     }
 
     /// The same for a sender that needs `style`.
-    public static ErrorResponse of(RejectionCause cause, String detail, RefusalStyle style, int randomNumber) {
+    ///
+    /// @param requestId under which the access log and `explain` have the request; null for none
+    public static ErrorResponse of(
+            RejectionCause cause, String detail, RefusalStyle style, @Nullable String requestId, int randomNumber) {
         int status = style.status(cause);
         var title = status == 413
                 ? "Content Too Large"
@@ -137,16 +140,10 @@ public record ErrorResponse(int status, String title, Map<String, String> fields
             case 429, 503 -> fields.put("Retry-After", Integer.toString(retryAfterSeconds(randomNumber)));
             default -> {}
         }
-        return new ErrorResponse(status, title, fields, body);
-    }
-
-    /// The same with the id under which the access log and `explain` have the request; null for none.
-    public ErrorResponse withRequestId(@Nullable String id) {
-        var all = new LinkedHashMap<>(fields);
-        if (id != null) {
-            all.put("X-Request-Id", id);
+        if (requestId != null) {
+            fields.put("X-Request-Id", requestId);
         }
-        return new ErrorResponse(status, title, all, body);
+        return new ErrorResponse(status, title, fields, body);
     }
 
     /// Writes it for HTTP/1.1.

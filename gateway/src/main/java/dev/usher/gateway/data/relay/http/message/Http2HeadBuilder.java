@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 /// *Confined to one event loop.*
 public final class Http2HeadBuilder extends DefaultHttp2Headers {
 
-    private static final byte[] STATUS_LINE_START = HttpCharacters.bytes("HTTP/1.1 ");
-    private static final byte[] LINE_END = HttpCharacters.bytes("\r\n");
-    private static final byte[] VERSION = HttpCharacters.bytes(" HTTP/1.1\r\n");
+    private static final AsciiString STATUS_LINE_START = AsciiString.cached("HTTP/1.1 ");
+    private static final AsciiString LINE_END = AsciiString.cached("\r\n");
+    private static final AsciiString VERSION = AsciiString.cached(" HTTP/1.1\r\n");
     private static final AsciiString HOST = AsciiString.cached("host");
     private static final AsciiString CONTENT_TYPE = AsciiString.cached("content-type");
     private static final AsciiString GRPC = AsciiString.cached("application/grpc");
@@ -194,9 +194,7 @@ public final class Http2HeadBuilder extends DefaultHttp2Headers {
                     target, RequestRule.HOST, value.contentEquals(target.value(target.hostField)));
             return;
         }
-        if (target.isRequest) {
-            cookies += name.equals(COOKIE) ? 1 : 0;
-        }
+        cookies += target.isRequest && name.equals(COOKIE) ? 1 : 0;
         target.lineStart[i] = length;
         append(name);
         target.nameEnd[i] = length;
@@ -287,12 +285,6 @@ public final class Http2HeadBuilder extends DefaultHttp2Headers {
         ensureWritable(text.length());
         System.arraycopy(text.array(), text.arrayOffset(), target.bytes, length, text.length());
         length += text.length();
-    }
-
-    private void append(byte[] text) {
-        ensureWritable(text.length);
-        System.arraycopy(text, 0, target.bytes, length, text.length);
-        length += text.length;
     }
 
     private void append(char character) {

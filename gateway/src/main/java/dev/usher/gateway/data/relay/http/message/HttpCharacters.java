@@ -79,7 +79,7 @@ public final class HttpCharacters {
         return true;
     }
 
-    private static int lower(int b) {
+    public static int lower(int b) {
         return b >= 'A' && b <= 'Z' ? b + ('a' - 'A') : b;
     }
 

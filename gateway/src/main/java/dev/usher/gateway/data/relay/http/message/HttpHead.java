@@ -77,8 +77,7 @@ public final class HttpHead extends HeaderFields implements RoutableRequest {
     public int requestIdEnd;
 
     /// What the Director gets in place of the request's own `traceparent`; null without tracing.
-    @Nullable
-    public String traceparent;
+    public @Nullable String traceparent;
 
     /// The WebSocket subprotocols that remain when the access token is taken from their list; both 0 when
     /// none was taken.
@@ -91,8 +90,7 @@ public final class HttpHead extends HeaderFields implements RoutableRequest {
     private boolean pathNormalised;
 
     /// What the head was written as for HTTP/2; null unless its sender repeats it.
-    @Nullable
-    public CachedHpackBlock encoded;
+    public @Nullable CachedHpackBlock encoded;
 
     /// What the beginning of a request that could not be parsed has shown of its sender; null for other requests.
     @Nullable

@@ -17,8 +17,7 @@ public final class PendingInput {
     private @Nullable ByteBuf bytes;
 
     /// Null when empty.
-    @Nullable
-    public ByteBuf bytes() {
+    public @Nullable ByteBuf bytes() {
         return bytes;
     }
 
@@ -35,16 +34,16 @@ public final class PendingInput {
                         .writeBytes(in);
     }
 
-    /// Appends the unread bytes of `in` to those that are buffered. The caller still releases `in`.
-    public void append(ByteBuf in, Channel channel) {
+    /// Appends the unread bytes of `in` to those that are buffered, and returns all. The caller still releases `in`.
+    public ByteBuf append(ByteBuf in, Channel channel) {
         var existing = Objects.requireNonNull(bytes);
         if (existing.writableBytes() >= in.readableBytes()) {
-            existing.writeBytes(in);
-        } else {
-            int capacity = (existing.readableBytes() + in.readableBytes()) * 2;
-            bytes = channel.alloc().directBuffer(capacity).writeBytes(existing).writeBytes(in);
-            existing.release();
+            return existing.writeBytes(in);
         }
+        int capacity = (existing.readableBytes() + in.readableBytes()) * 2;
+        bytes = channel.alloc().directBuffer(capacity).writeBytes(existing).writeBytes(in);
+        existing.release();
+        return bytes;
     }
 
     public int capacity() {

@@ -190,11 +190,6 @@ final class Http2FrameRecorder extends Http2Connection {
     }
 
     @Override
-    int lastPeerStream() {
-        return 0;
-    }
-
-    @Override
     void onUnexpectedData(int streamId) {}
 
     @Override

@@ -199,8 +199,7 @@ public final class HpackWriter {
         bytes[length++] = (byte) (isSensitive(source, nameStart, nameEnd) ? NEVER_INDEXED : 0);
         writeStringLength(nameLength);
         for (int i = nameStart; i < nameEnd; i++) {
-            byte b = source[i];
-            bytes[length++] = b >= 'A' && b <= 'Z' ? (byte) (b + ('a' - 'A')) : b;
+            bytes[length++] = (byte) HttpCharacters.lower(source[i]);
         }
         writeString(source, valueStart, valueLength);
     }

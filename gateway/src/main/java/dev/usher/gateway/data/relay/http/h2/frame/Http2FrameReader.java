@@ -4,7 +4,6 @@ import static io.netty.handler.codec.http2.Http2Exception.connectionError;
 import static io.netty.handler.codec.http2.Http2Exception.streamError;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
@@ -116,12 +115,12 @@ public final class Http2FrameReader {
     }
 
     /// Reads all frames that are complete in `in`, and the data of incomplete ones.
-    public void read(ByteBuf in, ByteBufAllocator allocator) throws Http2Exception {
-        while (dataStream == 0 ? readFrame(in, allocator) : readData(in)) {}
+    public void read(ByteBuf in) throws Http2Exception {
+        while (dataStream == 0 ? readFrame(in) : readData(in)) {}
     }
 
     /// Returns false when more bytes are needed.
-    private boolean readFrame(ByteBuf in, ByteBufAllocator allocator) throws Http2Exception {
+    private boolean readFrame(ByteBuf in) throws Http2Exception {
         if (in.readableBytes() < HEADER_BYTES) {
             return false;
         }
@@ -151,7 +150,7 @@ public final class Http2FrameReader {
         in.skipBytes(HEADER_BYTES);
         int end = start + HEADER_BYTES + length;
         try {
-            readPayload(type, flags, streamId, in, length, allocator);
+            readPayload(type, flags, streamId, in, length);
         } finally {
             progress |= headersStream == 0;
             in.readerIndex(end);
@@ -200,11 +199,10 @@ public final class Http2FrameReader {
         return true;
     }
 
-    private void readPayload(byte type, int flags, int streamId, ByteBuf in, int length, ByteBufAllocator allocator)
-            throws Http2Exception {
+    private void readPayload(byte type, int flags, int streamId, ByteBuf in, int length) throws Http2Exception {
         switch (type) {
-            case Http2FrameTypes.HEADERS -> readHeaders(flags, streamId, in, length, allocator);
-            case Http2FrameTypes.CONTINUATION -> readContinuation(flags, in, length, allocator);
+            case Http2FrameTypes.HEADERS -> readHeaders(flags, streamId, in, length);
+            case Http2FrameTypes.CONTINUATION -> readContinuation(flags, in, length);
             case Http2FrameTypes.PRIORITY -> readPriority(streamId, in, length);
             case Http2FrameTypes.RST_STREAM -> {
                 check(length == Integer.BYTES, Http2Error.FRAME_SIZE_ERROR, "RST_STREAM of the wrong length");
@@ -231,8 +229,7 @@ public final class Http2FrameReader {
         }
     }
 
-    private void readHeaders(int flags, int streamId, ByteBuf in, int length, ByteBufAllocator allocator)
-            throws Http2Exception {
+    private void readHeaders(int flags, int streamId, ByteBuf in, int length) throws Http2Exception {
         check(streamId != 0, Http2Error.PROTOCOL_ERROR, "HEADERS without a stream");
         boolean padded = (flags & Http2Flags.PADDED) != 0;
         boolean priority = (flags & Http2Flags.PRIORITY) != 0;
@@ -245,19 +242,19 @@ public final class Http2FrameReader {
         headersStream = streamId;
         headersEndStream = (flags & Http2Flags.END_STREAM) != 0;
         continuations = 0;
-        addFragment(flags, in, rest - padding, allocator);
+        addFragment(flags, in, rest - padding);
         if (dependsOnItself) {
             throw streamError(streamId, Http2Error.PROTOCOL_ERROR, "a stream that depends on itself");
         }
     }
 
-    private void readContinuation(int flags, ByteBuf in, int length, ByteBufAllocator allocator) throws Http2Exception {
+    private void readContinuation(int flags, ByteBuf in, int length) throws Http2Exception {
         check(headersStream != 0, Http2Error.PROTOCOL_ERROR, "CONTINUATION without HEADERS");
         check(++continuations <= CONTINUATIONS_MAX, Http2Error.ENHANCE_YOUR_CALM, "too many CONTINUATION frames");
-        addFragment(flags, in, length, allocator);
+        addFragment(flags, in, length);
     }
 
-    private void addFragment(int flags, ByteBuf in, int length, ByteBufAllocator allocator) throws Http2Exception {
+    private void addFragment(int flags, ByteBuf in, int length) throws Http2Exception {
         boolean complete = (flags & Http2Flags.END_HEADERS) != 0;
         var fragments = headerFragments;
         if (fragments == null && complete) {
@@ -272,7 +269,7 @@ public final class Http2FrameReader {
             return;
         }
         if (fragments == null) {
-            fragments = allocator.heapBuffer(2 * length);
+            fragments = in.alloc().heapBuffer(2 * length);
             headerFragments = fragments;
         }
         int total = fragments.readableBytes() + length;

@@ -44,8 +44,8 @@ public final class Http2HeadersDecoder extends DefaultHttp2HeadersDecoder {
     /// @return as [HttpHeadParser#parse]
     public int decodeRequest(int streamId, ByteBuf block, HttpHead target, boolean endStream) throws Http2Exception {
         var repeated = findRepeated(block, endStream ? Kind.HEAD_WITHOUT_BODY : Kind.HEAD);
-        if (repeated != null && repeated.head() != null) {
-            target.copyFrom(repeated.head());
+        if (repeated != null && repeated.head != null) {
+            target.copyFrom(repeated.head);
             return target.length;
         }
         return decodeHead(streamId, block, target, endStream, repeated);
@@ -54,12 +54,11 @@ public final class Http2HeadersDecoder extends DefaultHttp2HeadersDecoder {
     /// Decodes the head of a response, which is valid until the next one is decoded.
     ///
     /// @return null if it is malformed or too large
-    @Nullable
-    public HttpHead decodeResponse(int streamId, ByteBuf block, HttpHead target, boolean endStream)
+    public @Nullable HttpHead decodeResponse(int streamId, ByteBuf block, HttpHead target, boolean endStream)
             throws Http2Exception {
         var repeated = findRepeated(block, endStream ? Kind.HEAD_WITHOUT_BODY : Kind.HEAD);
-        if (repeated != null && repeated.head() != null) {
-            return repeated.head();
+        if (repeated != null && repeated.head != null) {
+            return repeated.head;
         }
         return decodeHead(streamId, block, target, endStream, repeated) > 0 ? target : null;
     }
@@ -78,8 +77,8 @@ public final class Http2HeadersDecoder extends DefaultHttp2HeadersDecoder {
     /// @return its fields, each with its line break; null if it is malformed or too large
     public byte @Nullable [] decodeTrailer(int streamId, ByteBuf block, HttpHead target) throws Http2Exception {
         var repeated = findRepeated(block, Kind.TRAILER);
-        if (repeated != null && repeated.trailer() != null) {
-            return repeated.trailer();
+        if (repeated != null && repeated.trailer != null) {
+            return repeated.trailer;
         }
         var trailer = decode(streamId, block, target, true) ? builder.trailerLines() : null;
         if (repeated != null && trailer != null) {

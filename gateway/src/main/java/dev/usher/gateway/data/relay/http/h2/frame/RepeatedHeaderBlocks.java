@@ -49,17 +49,10 @@ final class RepeatedHeaderBlocks {
         private int length;
         private Kind kind = Kind.HEAD;
 
-        private @Nullable HttpHead head;
-        private byte @Nullable [] trailer;
-
         @Nullable
-        HttpHead head() {
-            return head;
-        }
+        HttpHead head;
 
-        byte @Nullable [] trailer() {
-            return trailer;
-        }
+        byte @Nullable [] trailer;
 
         /// Keeps a copy of what the block was decoded to. The key of a WebSocket must be another one each time.
         void store(HttpHead decoded) {

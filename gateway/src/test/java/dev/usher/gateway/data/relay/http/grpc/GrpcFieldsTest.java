@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-class GrpcErrorResponseTest {
+class GrpcFieldsTest {
 
     /// What another attempt with the same request cannot change.
     private static final Set<RejectionCause> PERMANENT = EnumSet.of(
@@ -41,7 +41,7 @@ class GrpcErrorResponseTest {
 
     private static Map<String, String> trailer(RejectionCause cause, int randomNumber) {
         var text = new String(
-                GrpcErrorResponse.trailer(cause, ErrorResponse.detail(cause), randomNumber), StandardCharsets.US_ASCII);
+                GrpcFields.trailer(cause, ErrorResponse.detail(cause), randomNumber), StandardCharsets.US_ASCII);
         return Arrays.stream(text.split("\r\n", -1))
                 .filter(line -> !line.isEmpty())
                 .map(line -> line.split(": ", 2))

@@ -1,0 +1,87 @@
+package dev.usher.gateway.data.relay.http.grpc;
+
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.relay.http.message.HttpCharacters;
+import dev.usher.gateway.data.relay.http.message.HttpHead;
+import dev.usher.gateway.data.relay.http.message.RpcStatus;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// Reads and writes the header fields of a gRPC call: its status and its deadline. *Stateless.*
+public final class GrpcFields {
+    private static final byte[] STATUS = HttpCharacters.bytes("grpc-status:");
+
+    private GrpcFields() {}
+
+    /// How a rejection looks to a client: an [RpcStatus] in trailer fields, each with its line break.
+    ///
+    /// @param randomNumber any number; spreads the retries of clients over time
+    public static byte[] trailer(RejectionCause cause, String detail, int randomNumber) {
+        var lines = "grpc-status: " + RpcStatus.code(cause) + "\r\ngrpc-message: " + RpcStatus.message(cause, detail)
+                + "\r\n";
+        if (RpcStatus.mayRetry(cause)) {
+            var details = RpcStatus.protobufStatus(cause, detail, randomNumber);
+            lines += "grpc-status-details-bin: "
+                    + Base64.getEncoder().withoutPadding().encodeToString(details) + "\r\n";
+        }
+        return HttpCharacters.bytes(lines);
+    }
+
+    /// The status in the head of a response that consists of nothing else; null if there is none.
+    public static @Nullable Integer status(HttpHead response) {
+        int i = response.indexOf("grpc-status", 0);
+        return i < 0 ? null : parseStatus(response.bytes, response.valueStart[i]);
+    }
+
+    /// The status in a trailer; null if there is none.
+    public static @Nullable Integer status(byte[] trailer) {
+        int start = 0;
+        while (start + STATUS.length < trailer.length) {
+            if (Arrays.equals(trailer, start, start + STATUS.length, STATUS, 0, STATUS.length)) {
+                int value = start + STATUS.length;
+                return parseStatus(trailer, trailer[value] == ' ' ? value + 1 : value);
+            }
+            while (trailer[start] != '\n') {
+                start++;
+            }
+            start++;
+        }
+        return null;
+    }
+
+    /// Whether a trailer has more than status and message.
+    public static boolean hasDetails(byte[] trailer) {
+        return new String(trailer, StandardCharsets.ISO_8859_1).contains("grpc-status-details-bin:");
+    }
+
+    /// Statuses have at most two digits.
+    private static @Nullable Integer parseStatus(byte[] bytes, int start) {
+        int digit = bytes[start] - '0';
+        int next = bytes[start + 1] - '0';
+        if (digit < 0 || digit > 9) {
+            return null;
+        }
+        return next < 0 || next > 9 ? digit : digit * 10 + next;
+    }
+
+    /// How long the client waits by `grpc-timeout`, digits and a unit; for ever if the field is missing or malformed.
+    public static long timeoutNanos(HttpHead request) {
+        int i = request.indexOf("grpc-timeout", 0);
+        var value = i < 0 ? "" : request.value(i);
+        if (!value.matches("\\d{1,8}[HMSmun]")) {
+            return Long.MAX_VALUE;
+        }
+        var unit = switch (value.charAt(value.length() - 1)) {
+            case 'H' -> TimeUnit.HOURS;
+            case 'M' -> TimeUnit.MINUTES;
+            case 'S' -> TimeUnit.SECONDS;
+            case 'm' -> TimeUnit.MILLISECONDS;
+            case 'u' -> TimeUnit.MICROSECONDS;
+            default -> TimeUnit.NANOSECONDS;
+        };
+        return unit.toNanos(Long.parseLong(value, 0, value.length() - 1, 10));
+    }
+}
