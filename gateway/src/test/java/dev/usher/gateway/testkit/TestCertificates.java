@@ -98,7 +98,11 @@ public final class TestCertificates {
 
     /// A revocation list as PEM.
     public String revocationList(IssuedCertificate... revoked) {
-        var builder = new X509v2CRLBuilder(name, Date.from(NOT_BEFORE)).setNextUpdate(Date.from(NOT_AFTER));
+        return revocationList(NOT_AFTER, revoked);
+    }
+
+    public String revocationList(Instant nextUpdate, IssuedCertificate... revoked) {
+        var builder = new X509v2CRLBuilder(name, Date.from(NOT_BEFORE)).setNextUpdate(Date.from(nextUpdate));
         for (var issued : revoked) {
             builder.addCRLEntry(issued.leaf().getSerialNumber(), Date.from(NOT_BEFORE), 0);
         }

@@ -27,9 +27,15 @@ import org.jspecify.annotations.Nullable;
 /// A list that is past its next update is used all the same, with a warning: a job that failed to fetch a new one
 /// should not lock out all clients.
 ///
-/// PKIX validates the path, but its `PKIXRevocationChecker` is not used. That ignores such a list, refuses the clients
-/// of an authority without one, fetches lists from the addresses in a certificate, and never checks an intermediate
-/// authority that is in the file. *Immutable.*
+/// PKIX validates the path, but does not look at the lists. With Java 25, none of its modes keeps these rules:
+///
+/// - With the lists in a `CertStore`, it refuses all clients of an authority whose list is stale or missing. A
+///   `PKIXRevocationChecker` does the same, after it has asked the address in the certificate for a list.
+/// - With `SOFT_FAIL`, it admits a client that a stale list revokes.
+/// - With a date at which the stale list was current, it refuses the certificates that were issued since.
+/// - It admits the clients of a revoked intermediate authority that is in the file, as that is a trust anchor.
+///
+/// *Immutable.*
 public final class ClientCertificateVerifier implements X509TrustManager {
     private static final Logger LOG = System.getLogger(ClientCertificateVerifier.class.getName());
     private static final int LIST_BYTES_MAX = 16 << 20;

@@ -105,6 +105,16 @@ class WebSocketHandOverTest {
         assertThat(request.summary().cause()).isEqualTo(RejectionCause.ROUTE_CHANGED);
     }
 
+    @Test
+    void theDirectorsHeadMayArriveByteByByte() {
+        for (byte next : ("HTTP/1.1 101 Switching Protocols\r\nX-Long: " + "a".repeat(2000) + "\r\n" + UPGRADE)
+                .getBytes(US_ASCII)) {
+            director.writeInbound(Unpooled.buffer(16).writeByte(next));
+        }
+
+        assertThat(relay.clients.liveExchanges()).singleElement().matches(RelayedExchange::isStream);
+    }
+
     private void agree() {
         director.writeInbound(Unpooled.copiedBuffer("HTTP/1.1 101 Switching Protocols\r\n" + UPGRADE, US_ASCII));
     }
