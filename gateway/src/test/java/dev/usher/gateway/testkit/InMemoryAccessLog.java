@@ -19,12 +19,4 @@ final class InMemoryAccessLog implements AccessLog {
     List<AccessLogEntry> entries() {
         return List.copyOf(entries);
     }
-
-    @Override
-    public long dropped() {
-        return 0;
-    }
-
-    @Override
-    public void close() {}
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings;
+import dev.usher.gateway.core.config.process.GatewayProcessSettings;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.explain.Explanation;
@@ -27,6 +28,7 @@ import dev.usher.gateway.data.ingress.ServerSockets;
 import dev.usher.gateway.data.observability.GatewayMeters;
 import dev.usher.gateway.data.server.BoundListener;
 import dev.usher.gateway.data.server.DataPlane;
+import dev.usher.gateway.data.state.DeviceAccounts;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.DirectorRuntimeState.HealthStatus;
@@ -74,7 +76,11 @@ public final class TestGateway implements AutoCloseable {
     private final DirectorStateRegistry directorStates = new DirectorStateRegistry();
     private final SnapshotHolder snapshots = new SnapshotHolder();
     private final InMemoryAccessLog accessLog = new InMemoryAccessLog();
-    private final GatewayMeters meters = new GatewayMeters("test", snapshots, directorStates);
+    private final GatewayMeters meters = new GatewayMeters(
+            "test",
+            snapshots,
+            directorStates,
+            new DeviceAccounts(GatewayProcessSettings.DEVICE_ACCOUNTS_DEFAULT, Ticker.system()));
     private final AtomicInteger endedDrains = new AtomicInteger();
     private final List<DirectorRuntimeState> ejected = new CopyOnWriteArrayList<>();
     private final HealthMonitor healthMonitor;

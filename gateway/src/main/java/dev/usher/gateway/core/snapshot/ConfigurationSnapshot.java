@@ -5,6 +5,7 @@ import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.ServiceName;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -67,6 +68,13 @@ public record ConfigurationSnapshot(
             }
         }
         return missing;
+    }
+
+    /// The Directors of all clusters.
+    public List<Director> directors() {
+        return clusters.values().stream()
+                .flatMap(cluster -> cluster.directors().stream())
+                .toList();
     }
 
     public @Nullable ListenerPolicy listener(ListenerName name) {

@@ -4,20 +4,9 @@ import dev.usher.gateway.core.config.cluster.ServiceSettings;
 
 /// How connections with TLS to a service of Directors are verified. Two are equal if their settings are, whenever
 /// they were created. *Immutable.*
-public final class DirectorTls {
-
-    private final ServiceSettings.Tls settings;
-    private final DirectorCertificateVerifier trustManager;
-
-    public DirectorTls(ServiceSettings.Tls settings, DirectorCertificateVerifier trustManager) {
-        this.settings = settings;
-        this.trustManager = trustManager;
-    }
-
-    /// Checks the certificates' issuers and, for a connection, their names.
-    public DirectorCertificateVerifier trustManager() {
-        return trustManager;
-    }
+///
+/// @param trustManager checks the certificates' issuers and, for a connection, their names
+public record DirectorTls(ServiceSettings.Tls settings, DirectorCertificateVerifier trustManager) {
 
     /// The name that the certificate of the Director at `address` must have.
     public String serverName(String address) {

@@ -1,28 +1,27 @@
 package dev.usher.gateway.core.snapshot;
 
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/// Holds the current [ConfigurationSnapshot]. *Thread-safe:* one atomic reference.
+/// Holds the current [ConfigurationSnapshot]. *Thread-safe:* one volatile field.
 public final class SnapshotHolder {
 
-    private final AtomicReference<ConfigurationSnapshot> current = new AtomicReference<>(ConfigurationSnapshot.EMPTY);
+    private volatile ConfigurationSnapshot current = ConfigurationSnapshot.EMPTY;
     private final CopyOnWriteArrayList<Consumer<ConfigurationSnapshot>> subscribers = new CopyOnWriteArrayList<>();
 
     public ConfigurationSnapshot current() {
-        return current.get();
+        return current;
     }
 
     /// Replaces the snapshot by the result of `change`, then calls the subscribers. One call at a time.
     public synchronized void publish(UnaryOperator<ConfigurationSnapshot> change) {
-        var next = change.apply(current.get());
-        if (next.version() <= current.get().version()) {
-            throw new IllegalArgumentException("version: " + next.version() + " (expected: above "
-                    + current.get().version() + ")");
+        var next = change.apply(current);
+        if (next.version() <= current.version()) {
+            throw new IllegalArgumentException(
+                    "version: " + next.version() + " (expected: above " + current.version() + ")");
         }
-        current.set(next);
+        current = next;
         subscribers.forEach(subscriber -> subscriber.accept(next));
     }
 

@@ -69,6 +69,10 @@ public final class TokenDigestIndex {
         return slots[slot(first, second, third, fourth)];
     }
 
+    public @Nullable Token find(TokenDigest digest) {
+        return find(digest.first(), digest.second(), digest.third(), digest.fourth());
+    }
+
     /// The revoked tokens. All of them count as expired, so none can ever be accepted.
     public TokenDigestIndex revoked() {
         return revokedIndex == null ? EMPTY : revokedIndex;

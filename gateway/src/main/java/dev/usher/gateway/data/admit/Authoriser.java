@@ -177,9 +177,9 @@ public final class Authoriser implements RequestAuthoriser {
     }
 
     private boolean isShed(IpAddress source) {
-        var overload = condition.overload;
+        var requests = condition.overload.requests;
         return condition.memory.scarce()
-                || !(connection == null ? overload.wouldAdmitRequest(source) : overload.tryAdmitRequest(source));
+                || !(connection == null ? requests.wouldAdmit(source) : requests.tryAdmit(source));
     }
 
     private boolean hasUnlistedProxy() {

@@ -65,9 +65,9 @@ public record ConnectionAdmission(ProcessCondition condition, OpenFileBudget bud
         if (policy != null && policy.trustedProxies().contains(source)) {
             return null;
         }
-        var overload = condition.overload;
-        if (!overload.tryAdmitConnection(source)) {
-            return new Refusal(RejectionCause.OVERLOADED, overload.reason());
+        var shedder = condition.overload.connections;
+        if (!shedder.tryAdmit(source)) {
+            return new Refusal(RejectionCause.OVERLOADED, condition.overload.reason());
         }
         var limit = listener.rates().countForwardedConnection(source, listener.ticker.nanos());
         return limit == null ? null : new Refusal(RejectionCause.RATE_LIMITED, limit);
@@ -108,9 +108,9 @@ public record ConnectionAdmission(ProcessCondition condition, OpenFileBudget bud
             return new Refusal(RejectionCause.CONNECTION_LIMIT, ProcessFiles.shortage());
         }
         var source = sendsHeader || policy.trustedProxies().contains(peer) ? null : peer;
-        var overload = condition.overload;
-        if (source != null && !(counts ? overload.tryAdmitConnection(source) : overload.wouldAdmitConnection(source))) {
-            return new Refusal(RejectionCause.OVERLOADED, overload.reason());
+        var shedder = condition.overload.connections;
+        if (source != null && !(counts ? shedder.tryAdmit(source) : shedder.wouldAdmit(source))) {
+            return new Refusal(RejectionCause.OVERLOADED, condition.overload.reason());
         }
         var rates = listener.rates();
         long nowNanos = listener.ticker.nanos();

@@ -90,10 +90,7 @@ public final class OpenFileBudget {
     private long directorCount(ConfigurationSnapshot snapshot) {
         var known = directors;
         if (known.snapshotVersion != snapshot.version()) {
-            long count = snapshot.clusters().values().stream()
-                    .mapToLong(cluster -> cluster.directors().size())
-                    .sum();
-            known = new DirectorCount(snapshot.version(), count);
+            known = new DirectorCount(snapshot.version(), snapshot.directors().size());
             directors = known;
         }
         return known.count;

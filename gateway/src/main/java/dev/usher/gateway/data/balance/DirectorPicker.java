@@ -200,15 +200,12 @@ public final class DirectorPicker {
         if (own < HASH_IN_FLIGHT_ALWAYS_ALLOWED || settings.hashLoadLimitPercent() == 0) {
             return false;
         }
-        var shares = service.shares();
         long inFlight = 1;
-        long totalShare = 0;
         for (long bits = candidates; bits != 0; bits &= bits - 1) {
-            int each = Long.numberOfTrailingZeros(bits);
-            inFlight += load.applyAsInt(endpoint(each));
-            totalShare += shares[each];
+            inFlight += load.applyAsInt(endpoint(Long.numberOfTrailingZeros(bits)));
         }
-        return 100L * own * totalShare >= settings.hashLoadLimitPercent() * inFlight * shares[index];
+        return 100L * own * totalShare(candidates)
+                >= settings.hashLoadLimitPercent() * inFlight * service.shares()[index];
     }
 
     private int totalShare(long candidates) {

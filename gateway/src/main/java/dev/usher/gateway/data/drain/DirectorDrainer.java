@@ -54,13 +54,11 @@ public final class DirectorDrainer {
     /// Starts the new drains of `snapshot`, and forgets those that have ended or were undone.
     public synchronized void apply(ConfigurationSnapshot snapshot) {
         var draining = new HashSet<DirectorRuntimeState>();
-        for (var cluster : snapshot.clusters().values()) {
-            for (var director : cluster.directors()) {
-                if (director.eligibility() == Eligibility.DRAINING) {
-                    var state = directorStates.of(director);
-                    draining.add(state);
-                    startDrain(state, director.drainUntilNanos());
-                }
+        for (var director : snapshot.directors()) {
+            if (director.eligibility() == Eligibility.DRAINING) {
+                var state = directorStates.of(director);
+                draining.add(state);
+                startDrain(state, director.drainUntilNanos());
             }
         }
         drains.keySet().retainAll(draining);

@@ -30,7 +30,6 @@ public record DataPlaneExplainer(
         DecisionHistory refusals,
         SnapshotHolder snapshots)
         implements ExchangeExplainer {
-    private record Found(Kind kind, DecisionRecord record) {}
 
     @Override
     public CompletableFuture<Explanation> explain(HypotheticalExchange exchange) {
@@ -59,16 +58,18 @@ public record DataPlaneExplainer(
         // Read after the live ones, so that an exchange that ends meanwhile is not missed; and not on an event loop.
         return live.thenApplyAsync(records -> {
             var snapshot = snapshots.current();
-            return Stream.concat(records.stream().map(record -> new Found(Kind.LIVE, record)), ended(filter, limit))
+            var inFlight = records.stream().map(record -> new ExplanationBuilder(Kind.LIVE, record, snapshot));
+            var ended = ended(filter, limit).map(record -> new ExplanationBuilder(Kind.ENDED, record, snapshot));
+            return Stream.concat(inFlight, ended)
                     .sorted(Comparator.comparingLong(
-                            found -> -found.record.entry().startedAtMillis()))
+                            one -> -one.record().entry().startedAtMillis()))
                     .limit(limit)
-                    .map(found -> new ExplanationBuilder(found.kind, found.record, snapshot).build())
+                    .map(ExplanationBuilder::build)
                     .toList();
         });
     }
 
-    private Stream<Found> ended(ExplainQuery filter, int limit) {
+    private Stream<DecisionRecord> ended(ExplainQuery filter, int limit) {
         var histories = new ArrayList<DecisionHistory>();
         if (filter.refused()) {
             histories.add(refusals);
@@ -79,7 +80,6 @@ public record DataPlaneExplainer(
         return histories.stream()
                 .flatMap(history -> history.newestFirst()
                         .filter(record -> filter.matches(record.entry()))
-                        .limit(limit))
-                .map(record -> new Found(Kind.ENDED, record));
+                        .limit(limit));
     }
 }

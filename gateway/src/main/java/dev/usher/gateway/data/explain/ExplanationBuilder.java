@@ -23,11 +23,6 @@ import java.util.stream.IntStream;
 public record ExplanationBuilder(Kind kind, DecisionRecord record, ConfigurationSnapshot snapshot) {
 
     public Explanation build() {
-        return build(directors());
-    }
-
-    /// With other verdicts on the Directors, which say more than a record knows.
-    public Explanation build(List<DirectorVerdict> directors) {
         var refusing = record.refusingStage();
         var cause = record.entry().cause();
         var stages = new ArrayList<StageVerdict>();
@@ -41,7 +36,7 @@ public record ExplanationBuilder(Kind kind, DecisionRecord record, Configuration
                                 : new StageVerdict(stage, Verdict.PASSED, null, passed(stage)));
             }
         }
-        return new Explanation(kind, record.entry(), stages, directors);
+        return new Explanation(kind, record.entry(), stages, directors());
     }
 
     private boolean applies(Stage stage) {
@@ -116,7 +111,7 @@ public record ExplanationBuilder(Kind kind, DecisionRecord record, Configuration
     }
 
     /// The verdict on each Director of the choice.
-    public List<DirectorVerdict> directors() {
+    private List<DirectorVerdict> directors() {
         var choice = record.choice();
         return choice == null
                 ? List.of()

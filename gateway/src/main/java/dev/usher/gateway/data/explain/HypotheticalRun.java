@@ -78,9 +78,9 @@ final class HypotheticalRun {
         var cause = connect(admission);
         cause = cause == null ? authorise(request) : cause;
         cause = cause == null ? chooseDirector(Objects.requireNonNull(authenticated), request) : cause;
-        var builder =
-                new ExplanationBuilder(Explanation.Kind.HYPOTHETICAL, record(cause), state.clusters.currentSnapshot());
-        return builder.build(withCurrentDetails(builder.directors()));
+        var kind = Explanation.Kind.HYPOTHETICAL;
+        var built = new ExplanationBuilder(kind, record(cause), state.clusters.currentSnapshot()).build();
+        return new Explanation(kind, built.exchange(), built.stages(), withCurrentDetails(built.directors()));
     }
 
     /// By the parser of real requests, so that both are routed alike.
@@ -150,7 +150,7 @@ final class HypotheticalRun {
                         .filter(token -> token.name().equals(sent.name()))
                         .max(Comparator.comparingLong(Token::expiresAtMillis))
                         .orElse(null)
-                : tokens.find(digest.first(), digest.second(), digest.third(), digest.fourth());
+                : tokens.find(digest);
         return found == null
                 ? new Token(sent.name(), digest == null ? UNKNOWN_DIGEST : digest, 0, Set.of(), null)
                 : found;
@@ -210,20 +210,15 @@ final class HypotheticalRun {
     /// Adds what a record does not keep: the texts of health checks and ejections, and when they end.
     private List<DirectorVerdict> withCurrentDetails(List<DirectorVerdict> verdicts) {
         var service = routed == null ? null : state.clusters.service(routed);
-        var detailed = new ArrayList<>(verdicts);
-        for (int i = 0; service != null && i < verdicts.size(); i++) {
-            var verdict = verdicts.get(i);
-            var now = ClusterRotationReader.describe(service.rotation(), i, verdict.reason(), ticker);
+        if (service == null) {
+            return verdicts;
+        }
+        var detailed = new ArrayList<DirectorVerdict>();
+        for (var verdict : verdicts) {
+            var now = ClusterRotationReader.describe(service.rotation(), detailed.size(), verdict.reason(), ticker);
             var text = now.detail().isEmpty() ? verdict.detail() : now.detail();
-            detailed.set(
-                    i,
-                    new DirectorVerdict(
-                            verdict.name(),
-                            verdict.chosen(),
-                            now.weight(),
-                            verdict.reason(),
-                            text,
-                            now.untilEpochMillis()));
+            detailed.add(new DirectorVerdict(
+                    verdict.name(), verdict.chosen(), now.weight(), verdict.reason(), text, now.untilEpochMillis()));
         }
         return detailed;
     }

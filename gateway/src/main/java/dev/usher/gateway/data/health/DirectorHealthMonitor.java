@@ -2,6 +2,7 @@ package dev.usher.gateway.data.health;
 
 import dev.usher.foundation.probe.ProbeListener;
 import dev.usher.foundation.probe.ProbeResult;
+import dev.usher.foundation.probe.ProbedHealth;
 import dev.usher.foundation.probe.RepeatedCheck;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.state.DirectorHealth;
@@ -126,7 +127,7 @@ final class DirectorHealthMonitor implements ProbeListener {
 
     @Override
     public boolean healthKnown() {
-        return director.healthCheckStatus().health() != DirectorHealth.UNKNOWN;
+        return director.checkedHealth() != DirectorHealth.UNKNOWN;
     }
 
     @Override
@@ -135,7 +136,7 @@ final class DirectorHealthMonitor implements ProbeListener {
     }
 
     @Override
-    public void onHealthChanged(dev.usher.foundation.probe.ProbedHealth health, ProbeResult result) {
+    public void onHealthChanged(ProbedHealth health, ProbeResult result) {
         var next = switch (health) {
             case UNKNOWN ->
                 throw new IllegalStateException("health of " + director + ": UNKNOWN (expected: a known one)");
@@ -145,8 +146,7 @@ final class DirectorHealthMonitor implements ProbeListener {
             case DOWN -> DirectorHealth.DOWN;
         };
         // New check settings do not give a Director that is down another silence timeout.
-        boolean staysDown =
-                next == DirectorHealth.SILENT && director.healthCheckStatus().health() == DirectorHealth.DOWN;
+        boolean staysDown = next == DirectorHealth.SILENT && director.checkedHealth() == DirectorHealth.DOWN;
         if (!staysDown && recordHealth(next, result)) {
             report(health.name().toLowerCase(Locale.ROOT), next == DirectorHealth.UP, reason(result, check));
             if (next == DirectorHealth.DOWN) {
@@ -157,7 +157,7 @@ final class DirectorHealthMonitor implements ProbeListener {
 
     /// @return whether the health changed
     private synchronized boolean recordHealth(DirectorHealth health, ProbeResult result) {
-        if (running == null || director.healthCheckStatus().health() == health) {
+        if (running == null || director.checkedHealth() == health) {
             return false;
         }
         director.updateHealthCheckStatus(new HealthStatus(

@@ -46,28 +46,25 @@ final class EjectedEndpointRecovery implements ProbeListener {
         if (current == null) {
             return;
         }
-        stop();
         long nowNanos = dependencies.ticker().nanos();
         backoff.recordEjection(current.unreachable(), nowNanos);
         endpoint.setEjectedUntil(nowNanos + backoff.remainingNanos(nowNanos));
         ejection = current;
-        check = newCheck;
-        successesInARow = 0;
-        running = start(newCheck);
+        restart(newCheck);
     }
 
     /// Goes on with `newCheck` if that has another target or other TLS settings: the old one may never pass.
     synchronized void replaceCheck(HealthCheckTargetAndSchedule newCheck) {
         if (running != null && check != null && !check.target().equals(newCheck.target())) {
-            stop();
-            check = newCheck;
-            successesInARow = 0;
-            running = start(newCheck);
+            restart(newCheck);
         }
     }
 
-    private RepeatedCheck start(HealthCheckTargetAndSchedule newCheck) {
-        return ejection != null && ejection.udp()
+    private void restart(HealthCheckTargetAndSchedule newCheck) {
+        stop();
+        check = newCheck;
+        successesInARow = 0;
+        running = ejection != null && ejection.udp()
                 ? new DirectorUdpPortCheck(endpoint.address(), dependencies.timers(), this)
                 : dependencies.scheduler().start(newCheck, this);
     }

@@ -133,8 +133,7 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
 
     /// Whether every Director was found up or down at least once; the gateway is not ready before that.
     public boolean allDirectorsChecked() {
-        return monitors.keySet().stream()
-                .noneMatch(state -> state.healthCheckStatus().health() == DirectorHealth.UNKNOWN);
+        return monitors.keySet().stream().noneMatch(state -> state.checkedHealth() == DirectorHealth.UNKNOWN);
     }
 
     @Override

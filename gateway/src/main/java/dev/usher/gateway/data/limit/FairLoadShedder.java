@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// The allowance halves in each second of overload and doubles in each other one, until nobody exceeds it. Sources are
 /// counted only meanwhile, and in fixed memory: each in two slots, of which the lower counts (a count-min sketch).
 /// *Thread-safe:* atomic counters; [#endSecond] is called by one thread.
-final class FairLoadShedder {
+public final class FairLoadShedder {
     /// What each source may always send in a second.
     static final int ALLOWANCE_MIN = 10;
 
@@ -31,7 +31,7 @@ final class FairLoadShedder {
     }
 
     /// Counts one more of `source`, and says whether it is within the allowance.
-    boolean tryAdmit(IpAddress source) {
+    public boolean tryAdmit(IpAddress source) {
         var current = counts;
         if (current == null) {
             return true;
@@ -42,7 +42,7 @@ final class FairLoadShedder {
     }
 
     /// What [#tryAdmit] would say.
-    boolean wouldAdmit(IpAddress source) {
+    public boolean wouldAdmit(IpAddress source) {
         var current = counts;
         long hash = hash(source);
         return current == null || Math.min(current.get(firstSlot(hash)), current.get(secondSlot(hash))) < allowance;

@@ -1,8 +1,6 @@
 package dev.usher.gateway.data.limit;
 
-import dev.usher.foundation.time.ThreadCpuClock;
 import dev.usher.gateway.core.config.process.LoadSheddingSettings;
-import dev.usher.gateway.core.net.IpAddress;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -33,17 +31,13 @@ public final class OverloadGuard {
     private final LoadSheddingSettings settings;
     private final LongSupplier threadCpuNanos;
     private final IntPredicate heapExceedsPercent;
-    private final FairLoadShedder connections;
-    private final FairLoadShedder requests;
+    public final FairLoadShedder connections;
+    public final FairLoadShedder requests;
     private final List<EventLoopLag> eventLoops = new CopyOnWriteArrayList<>();
     private volatile String reason = "";
 
     /// @param heapExceedsPercent whether more of the heap than that is in use; may block
-    public OverloadGuard(LoadSheddingSettings settings, IntPredicate heapExceedsPercent, RandomGenerator random) {
-        this(settings, heapExceedsPercent, random, new ThreadCpuClock()::nanos);
-    }
-
-    OverloadGuard(
+    public OverloadGuard(
             LoadSheddingSettings settings,
             IntPredicate heapExceedsPercent,
             RandomGenerator random,
@@ -116,21 +110,5 @@ public final class OverloadGuard {
     /// Why load is shed, or was last.
     public String reason() {
         return reason;
-    }
-
-    public boolean tryAdmitConnection(IpAddress source) {
-        return connections.tryAdmit(source);
-    }
-
-    public boolean tryAdmitRequest(IpAddress source) {
-        return requests.tryAdmit(source);
-    }
-
-    public boolean wouldAdmitConnection(IpAddress source) {
-        return connections.wouldAdmit(source);
-    }
-
-    public boolean wouldAdmitRequest(IpAddress source) {
-        return requests.wouldAdmit(source);
     }
 }

@@ -12,28 +12,42 @@ final class RateLimiterTable {
     static final int KEYS_MAX = 100_000;
 
     private final int perSecond;
+    private final String refusal;
     private final ConcurrentHashMap<Object, RateLimiter> limiters = new ConcurrentHashMap<>();
 
+    /// @param setting its key under `limits`
     /// @param perSecond may be [RateLimitSettings#UNLIMITED]
-    RateLimiterTable(int perSecond) {
+    RateLimiterTable(String setting, int perSecond) {
         this.perSecond = perSecond;
+        this.refusal = "limits." + setting + " is " + perSecond;
     }
 
-    /// The limiter of `key`; null if it has none.
+    /// Counts one for `key` and returns null, or returns which limit is reached. A null key has no limit.
     @Nullable
-    RateLimiter of(@Nullable Object key, long nowNanos) {
+    String count(@Nullable Object key, long nowNanos) {
         if (perSecond == RateLimitSettings.UNLIMITED || key == null) {
             return null;
         }
         var limiter = limiters.get(key);
-        return limiter != null || limiters.size() >= KEYS_MAX
-                ? limiter
-                : limiters.computeIfAbsent(key, _ -> new RateLimiter(perSecond, nowNanos));
+        if (limiter == null && limiters.size() < KEYS_MAX) {
+            limiter = limiters.computeIfAbsent(key, _ -> new RateLimiter(perSecond, nowNanos));
+        }
+        return limiter == null || limiter.tryAcquire(nowNanos) ? null : refusal;
     }
 
-    boolean isExhausted(@Nullable Object key, long nowNanos) {
+    /// What [#count] would say.
+    @Nullable
+    String peek(@Nullable Object key, long nowNanos) {
         var limiter = key == null ? null : limiters.get(key);
-        return limiter != null && limiter.isExhausted(nowNanos);
+        return limiter != null && limiter.isExhausted(nowNanos) ? refusal : null;
+    }
+
+    /// Takes back a [#count].
+    void uncount(@Nullable Object key) {
+        var limiter = key == null ? null : limiters.get(key);
+        if (limiter != null) {
+            limiter.release();
+        }
     }
 
     void removeUnused(long nowNanos) {

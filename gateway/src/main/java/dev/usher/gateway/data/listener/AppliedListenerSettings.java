@@ -18,17 +18,16 @@ public record AppliedListenerSettings(
         ListenerRateLimiters rates,
         int generation) {
 
-    AppliedListenerSettings(ListenerSettings settings, @Nullable ReloadableCertificates certificates, long nowNanos) {
-        this(settings, certificates, new ListenerRateLimiters(settings.limits().rates(), nowNanos), 0);
+    AppliedListenerSettings(ListenerSettings settings, @Nullable ReloadableCertificates certificates) {
+        this(settings, certificates, new ListenerRateLimiters(settings.limits().rates()), 0);
     }
 
-    AppliedListenerSettings replacedBy(
-            ListenerSettings next, @Nullable ReloadableCertificates nextCertificates, long nowNanos) {
+    AppliedListenerSettings replacedBy(ListenerSettings next, @Nullable ReloadableCertificates nextCertificates) {
         var nextRates = next.limits().rates();
         return new AppliedListenerSettings(
                 next,
                 nextCertificates,
-                nextRates.equals(settings.limits().rates()) ? rates : new ListenerRateLimiters(nextRates, nowNanos),
+                nextRates.equals(settings.limits().rates()) ? rates : new ListenerRateLimiters(nextRates),
                 settings.reloadTo(next) == ListenerReload.AT_ONCE ? generation : generation + 1);
     }
 

@@ -62,7 +62,7 @@ public final class ListenerContext {
             Map<ListenerName, ListenerContext> listening) {
         this.ticker = shared.ticker();
         this.name = settings.name();
-        this.setup = new AppliedListenerSettings(settings, certificates, ticker.nanos());
+        this.setup = new AppliedListenerSettings(settings, certificates);
         this.httpProxyHeaderSenders = httpProxyHeaderSenders(settings);
         this.refusals = refusals;
         this.listening = listening;
@@ -91,7 +91,7 @@ public final class ListenerContext {
     }
 
     public void update(ListenerSettings settings, @Nullable ReloadableCertificates certificates) {
-        setup = setup.replacedBy(settings, certificates, ticker.nanos());
+        setup = setup.replacedBy(settings, certificates);
         httpProxyHeaderSenders = httpProxyHeaderSenders(settings);
         limiter.setLimits(settings.limits());
     }

@@ -6,6 +6,7 @@ import dev.usher.gateway.data.upstream.ReconnectTargets;
 import io.netty.channel.EventLoop;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BinaryOperator;
@@ -62,10 +63,6 @@ public final class EventLoops {
     }
 
     public EventLoopState stateOf(EventLoop eventLoop) {
-        var state = states.get(eventLoop);
-        if (state == null) {
-            throw new IllegalStateException("event loop: " + eventLoop + " (expected: one of the data plane)");
-        }
-        return state;
+        return Objects.requireNonNull(states.get(eventLoop), "not an event loop of the data plane");
     }
 }

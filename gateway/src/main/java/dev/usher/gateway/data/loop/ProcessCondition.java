@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.loop;
 
 import dev.usher.foundation.log.LogThrottle;
+import dev.usher.foundation.time.ThreadCpuClock;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.environment.DataPlaneOptions;
@@ -23,7 +24,8 @@ public final class ProcessCondition {
 
     public ProcessCondition(DataPlaneOptions options, long bufferBytes, Ticker ticker) {
         this.memory = new BufferMemoryMonitor(bufferBytes, ticker);
-        this.overload = new OverloadGuard(options.loadShedding(), options.heapExceedsPercent(), new SecureRandom());
+        this.overload = new OverloadGuard(
+                options.loadShedding(), options.heapExceedsPercent(), new SecureRandom(), new ThreadCpuClock()::nanos);
         this.internalErrors = new LogThrottle(ticker);
     }
 

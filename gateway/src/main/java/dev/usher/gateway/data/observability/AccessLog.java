@@ -14,28 +14,19 @@ import org.jspecify.annotations.Nullable;
 public interface AccessLog extends AutoCloseable {
 
     /// Writes nothing.
-    AccessLog DISABLED = new AccessLog() {
-        @Override
-        public void write(AccessLogEntry entry) {}
-
-        @Override
-        public long dropped() {
-            return 0;
-        }
-
-        @Override
-        public void close() {}
-    };
+    AccessLog DISABLED = _ -> {};
 
     /// Queues the line of a finished exchange or rejected connection.
     void write(AccessLogEntry entry);
 
     /// How many lines were lost because the queue was full or the file could not be written.
-    long dropped();
+    default long dropped() {
+        return 0;
+    }
 
     /// Writes the queued lines, then stops.
     @Override
-    void close();
+    default void close() {}
 
     /// Appends to the configured file, and creates it again when log rotation has moved it away.
     ///

@@ -21,7 +21,6 @@ final class AccessLogRateLimiter {
     private static final int LATE_SECONDS_MAX = 5;
 
     private final ConcurrentHashMap<RejectionCause, CauseCounter> counters = new ConcurrentHashMap<>();
-    private final AtomicLong suppressedTotal = new AtomicLong();
 
     /// Whether `entry` gets a line of its own. Requests and relayed connections always do.
     boolean allowsLine(AccessLogEntry entry) {
@@ -34,20 +33,17 @@ final class AccessLogRateLimiter {
             return true;
         }
         counter.suppressed.incrementAndGet();
-        suppressedTotal.incrementAndGet();
         return false;
     }
 
     /// Whether there are suppressed entries that [#takeSuppressedCount] has not returned yet.
     boolean hasSuppressed() {
-        return suppressedTotal.get() != 0;
+        return counters.values().stream().anyMatch(counter -> counter.suppressed.get() != 0);
     }
 
     /// How many entries were suppressed for `cause` since the last call.
     long takeSuppressedCount(RejectionCause cause) {
-        long count = counterFor(cause).suppressed.getAndSet(0);
-        suppressedTotal.addAndGet(-count);
-        return count;
+        return counterFor(cause).suppressed.getAndSet(0);
     }
 
     private CauseCounter counterFor(RejectionCause cause) {

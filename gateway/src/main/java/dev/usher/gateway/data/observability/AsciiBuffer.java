@@ -3,11 +3,10 @@ package dev.usher.gateway.data.observability;
 import dev.usher.gateway.core.net.IpAddress;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.HexFormat;
 
 /// Growable buffer of ASCII text. *Confined to one thread.*
 final class AsciiBuffer {
-
-    private static final String HEX = "0123456789abcdef";
 
     private byte[] bytes;
     private int length;
@@ -121,16 +120,9 @@ final class AsciiBuffer {
             if (printable) {
                 put(c);
             } else {
-                putEscaped(c);
+                put('\\').put('u').put(HexFormat.of().toHexDigits(c));
             }
         }
         return text.length() > limit ? put("...") : this;
-    }
-
-    private void putEscaped(char c) {
-        put('\\').put('u');
-        for (int shift = 12; shift >= 0; shift -= 4) {
-            put(HEX.charAt(c >>> shift & 0xf));
-        }
     }
 }

@@ -141,9 +141,6 @@ final class AsynchronousAccessLog implements AccessLog {
     }
 
     private void addSuppressedCounts() {
-        if (!rateLimiter.hasSuppressed()) {
-            return;
-        }
         for (var cause : RejectionCause.values()) {
             long count = rateLimiter.takeSuppressedCount(cause);
             if (count > 0) {

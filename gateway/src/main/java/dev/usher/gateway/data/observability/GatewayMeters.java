@@ -1,7 +1,5 @@
 package dev.usher.gateway.data.observability;
 
-import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.core.config.process.GatewayProcessSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.ServiceName;
@@ -63,15 +61,6 @@ public final class GatewayMeters {
     volatile LongSupplier accessLogDropped = () -> 0;
     volatile Consumer<GaugeWriter> controlPlaneGauges = _ -> {};
     private @Nullable PrometheusMeterRegistry registry;
-
-    /// With the default limit of Device accounts, on the system's clock.
-    public GatewayMeters(String version, SnapshotHolder snapshots, DirectorStateRegistry directorStates) {
-        this(
-                version,
-                snapshots,
-                directorStates,
-                new DeviceAccounts(GatewayProcessSettings.DEVICE_ACCOUNTS_DEFAULT, Ticker.system()));
-    }
 
     /// @param version this gateway's version, for `usher_build_info`
     public GatewayMeters(

@@ -224,23 +224,18 @@ final class PrometheusMetricsCollector {
         var requests = counter(
                 "usher_director_requests",
                 "Finished exchanges with a Director, by whether the Director failed or refused them.");
-        for (var cluster : meters.snapshots.current().clusters().values()) {
-            for (var director : cluster.directors()) {
-                var state = meters.directorStates.of(director);
-                var labels = Labels.of(
-                        "cluster",
-                        cluster.name().value(),
-                        "director",
-                        director.name().value());
-                var current = label(director, state);
-                for (var label : DIRECTOR_STATES) {
-                    states.add(label.equals(current) ? 1 : 0, labels.add("state", label));
-                }
-                lookups.add(HostLookup.of(director.address()).problem() == null ? 0 : 1, labels);
-                inFlight.add(state.inFlight(), labels);
-                requests.add(state.successes(), labels.add("outcome", "ok"));
-                requests.add(state.failures(), labels.add("outcome", "failed"));
+        for (var director : meters.snapshots.current().directors()) {
+            var state = meters.directorStates.of(director);
+            var labels =
+                    labels(director.cluster()).add("director", director.name().value());
+            var current = label(director, state);
+            for (var label : DIRECTOR_STATES) {
+                states.add(label.equals(current) ? 1 : 0, labels.add("state", label));
             }
+            lookups.add(HostLookup.of(director.address()).problem() == null ? 0 : 1, labels);
+            inFlight.add(state.inFlight(), labels);
+            requests.add(state.successes(), labels.add("outcome", "ok"));
+            requests.add(state.failures(), labels.add("outcome", "failed"));
         }
     }
 
@@ -297,11 +292,9 @@ final class PrometheusMetricsCollector {
                 .help("Long-lived streams of the most loaded Director in rotation, divided by its fair share.");
         metrics.add(gauge);
         for (var imbalance : meters.streamImbalances) {
-            gauge.dataPoint(GaugeDataPointSnapshot.builder()
-                    .labels(labels(imbalance.cluster())
-                            .add("service", imbalance.service().value()))
-                    .value(imbalance.ratio())
-                    .build());
+            var labels = labels(imbalance.cluster())
+                    .add("service", imbalance.service().value());
+            gauge.dataPoint(new GaugeDataPointSnapshot(imbalance.ratio(), labels, null));
         }
     }
 
@@ -312,10 +305,7 @@ final class PrometheusMetricsCollector {
     private Metric counter(String name, String help) {
         var counter = CounterSnapshot.builder().name(name).help(help);
         metrics.add(counter);
-        return (value, labels) -> counter.dataPoint(CounterDataPointSnapshot.builder()
-                .labels(labels)
-                .value((double) value)
-                .build());
+        return (value, labels) -> counter.dataPoint(new CounterDataPointSnapshot((double) value, labels, null, 0));
     }
 
     private Metric gauge(String name, String help) {
@@ -325,10 +315,7 @@ final class PrometheusMetricsCollector {
     private Metric newGauge(String name, String help) {
         var gauge = GaugeSnapshot.builder().name(name).help(help);
         metrics.add(gauge);
-        return (value, labels) -> gauge.dataPoint(GaugeDataPointSnapshot.builder()
-                .labels(labels)
-                .value((double) value)
-                .build());
+        return (value, labels) -> gauge.dataPoint(new GaugeDataPointSnapshot((double) value, labels, null));
     }
 
     /// One metric of the scrape. Counts stay below 2^53, so that a double holds them exactly.

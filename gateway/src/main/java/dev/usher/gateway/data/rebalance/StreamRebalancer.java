@@ -1,13 +1,13 @@
 package dev.usher.gateway.data.rebalance;
 
 import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.core.config.cluster.RebalanceSettings;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.HashKeys;
 import dev.usher.gateway.core.exchange.RoutableRequest;
 import dev.usher.gateway.core.exchange.ServerName;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ServiceName;
-import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.data.environment.DataPlaneDependencies;
@@ -54,7 +54,7 @@ public final class StreamRebalancer {
     private final ReconnectTargets targets;
     private final Set<ClusterName> requests = ConcurrentHashMap.newKeySet();
     private Map<ServiceKey, RebalancePlanner<DirectorRuntimeState>> planners = Map.of();
-    private Map<ServiceKey, Map<DirectorRuntimeState, Integer>> lastWeights = Map.of();
+    private Map<ServiceKey, ServiceState> observed = Map.of();
     private @Nullable CompletableFuture<List<Census>> counting;
     private long periods;
 
@@ -67,7 +67,9 @@ public final class StreamRebalancer {
     /// @param inRotation whether each is healthy and past its slow start
     /// @param weights 0 for those that get nothing because of their weight or zone
     private record ServiceState(
-            Map<DirectorRuntimeState, Boolean> inRotation, Map<DirectorRuntimeState, Integer> weights) {}
+            Map<DirectorRuntimeState, Boolean> inRotation,
+            Map<DirectorRuntimeState, Integer> weights,
+            RebalanceSettings settings) {}
 
     /// An HTTP stream or a syslog connection.
     private interface MovableStream {
@@ -119,7 +121,7 @@ public final class StreamRebalancer {
         if (count != null && count.isDone()) {
             counting = null;
             if (!count.isCompletedExceptionally()) {
-                onCounted(count.join(), snapshot, due, now);
+                onCounted(count.join(), due, now);
             }
         }
         periods++;
@@ -133,15 +135,18 @@ public final class StreamRebalancer {
     private Set<ServiceKey> observe(ConfigurationSnapshot snapshot, long now) {
         var due = new HashSet<ServiceKey>();
         var next = new HashMap<ServiceKey, RebalancePlanner<DirectorRuntimeState>>();
-        var weights = new HashMap<ServiceKey, Map<DirectorRuntimeState, Integer>>();
+        var states = new HashMap<ServiceKey, ServiceState>();
         for (var cluster : snapshot.clusters().values()) {
             boolean requested = requests.remove(cluster.name());
             boolean draining = cluster.directors().stream().anyMatch(director -> drains(director, now));
-            services(cluster, now).forEach((key, service) -> {
+            var rotations = new ClusterRotationReader(cluster, shared.directorStates(), now).services();
+            rotations.forEach((name, rotation) -> {
+                var key = new ServiceKey(cluster.name(), name);
+                var service = stateOf(rotation, now);
                 var planner = planners.getOrDefault(key, new RebalancePlanner<>());
                 next.put(key, planner);
-                weights.put(key, service.weights);
-                if (hasChanged(lastWeights.getOrDefault(key, Map.of()), service.weights)) {
+                states.put(key, service);
+                if (hasChanged(observed.getOrDefault(key, service).weights, service.weights)) {
                     planner.onWeightsChanged(cluster.rebalance(), now);
                 }
                 if (requested) {
@@ -153,7 +158,7 @@ public final class StreamRebalancer {
             });
         }
         planners = next;
-        lastWeights = weights;
+        observed = states;
         return due;
     }
 
@@ -169,17 +174,9 @@ public final class StreamRebalancer {
         return director.eligibility() == Director.Eligibility.DRAINING && now - director.drainUntilNanos() < 0;
     }
 
-    private Map<ServiceKey, ServiceState> services(Cluster cluster, long now) {
-        var services = new HashMap<ServiceKey, ServiceState>();
-        new ClusterRotationReader(cluster, shared.directorStates(), now)
-                .services()
-                .forEach(
-                        (name, rotation) -> services.put(new ServiceKey(cluster.name(), name), stateOf(rotation, now)));
-        return services;
-    }
-
     private static ServiceState stateOf(ServiceRotation rotation, long now) {
-        var service = new ServiceState(new HashMap<>(), new HashMap<>());
+        var settings = rotation.cluster().cluster().rebalance();
+        var service = new ServiceState(new HashMap<>(), new HashMap<>(), settings);
         // A slow Director keeps its streams, and gets none from the others.
         long candidates = rotation.cluster().withHealth(rotation.cluster().candidates(), DirectorHealth.UP);
         long preferred = rotation.inRotation();
@@ -249,23 +246,21 @@ public final class StreamRebalancer {
         }
     }
 
-    private void onCounted(List<Census> counts, ConfigurationSnapshot snapshot, Set<ServiceKey> due, long now) {
+    private void onCounted(List<Census> counts, Set<ServiceKey> due, long now) {
         var byEndpoint = counts.stream().collect(Collectors.groupingBy(census -> census.endpoint));
         var imbalances = new ArrayList<GatewayMeters.StreamImbalance>();
-        for (var cluster : snapshot.clusters().values()) {
-            services(cluster, now).forEach((key, service) -> {
-                Function<DirectorRuntimeState, List<Census>> streamsOf =
-                        director -> byEndpoint.getOrDefault(new EndpointKey(director, key.service()), List.of());
-                Function<DirectorRuntimeState, StreamLoad> loads =
-                        director -> load(streamsOf.apply(director), service.weights.getOrDefault(director, 0));
-                imbalances.add(new GatewayMeters.StreamImbalance(
-                        key.cluster(), key.service(), imbalance(service.inRotation, loads)));
-                if (due.contains(key)) {
-                    var moves = Objects.requireNonNull(planners.get(key)).step(loads, cluster.rebalance(), now);
-                    moves.forEach(move -> moveOne(streamsOf.apply(move.from()), move.to(), now));
-                }
-            });
-        }
+        observed.forEach((key, service) -> {
+            Function<DirectorRuntimeState, List<Census>> streamsOf =
+                    director -> byEndpoint.getOrDefault(new EndpointKey(director, key.service()), List.of());
+            Function<DirectorRuntimeState, StreamLoad> loads =
+                    director -> load(streamsOf.apply(director), service.weights.getOrDefault(director, 0));
+            imbalances.add(new GatewayMeters.StreamImbalance(
+                    key.cluster(), key.service(), imbalance(service.inRotation, loads)));
+            if (due.contains(key)) {
+                var moves = Objects.requireNonNull(planners.get(key)).step(loads, service.settings, now);
+                moves.forEach(move -> moveOne(streamsOf.apply(move.from()), move.to(), now));
+            }
+        });
         shared.meters().streamImbalances(imbalances);
     }
 

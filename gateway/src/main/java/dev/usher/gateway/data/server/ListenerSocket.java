@@ -21,5 +21,7 @@ interface ListenerSocket {
     void stop();
 
     /// Like [#stop], and frees the address at once, even if replies are still awaited.
-    void release();
+    default void release() {
+        stop();
+    }
 }

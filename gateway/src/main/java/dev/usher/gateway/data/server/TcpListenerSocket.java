@@ -97,11 +97,6 @@ final class TcpListenerSocket implements ListenerSocket {
         }
     }
 
-    @Override
-    public void release() {
-        stop();
-    }
-
     /// Hands each new connection to the listener that has the socket now.
     private static final class Acceptor extends ChannelInboundHandlerAdapter {
         private final AtomicInteger users = new AtomicInteger();

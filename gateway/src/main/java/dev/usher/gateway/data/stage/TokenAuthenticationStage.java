@@ -74,7 +74,8 @@ public final class TokenAuthenticationStage {
             return hasCredential ? RejectionCause.TOKEN_UNKNOWN : RejectionCause.TOKEN_MISSING;
         }
         if (nowMillis >= token.expiresAtMillis()) {
-            return isRevoked(routed, token.digest()) ? RejectionCause.TOKEN_REVOKED : RejectionCause.TOKEN_EXPIRED;
+            boolean revoked = routed.cluster().tokens().revoked().find(token.digest()) != null;
+            return revoked ? RejectionCause.TOKEN_REVOKED : RejectionCause.TOKEN_EXPIRED;
         }
         return inScope(token, routed) ? null : RejectionCause.TOKEN_SCOPE;
     }
@@ -92,7 +93,7 @@ public final class TokenAuthenticationStage {
         return token != null && nowMillis >= token.expiresAtMillis() && tokenRequired(exchange.routed());
     }
 
-    public static boolean tokenRequired(RoutedExchange routed) {
+    private static boolean tokenRequired(RoutedExchange routed) {
         return switch (routed.listener().tokenRequirement()) {
             case REQUIRED, FIRST_LINE -> true;
             case NOT_REQUIRED, CLIENT_CERTIFICATE -> false;
@@ -108,14 +109,6 @@ public final class TokenAuthenticationStage {
         var tokens = routed.cluster().tokens();
         var token = tokens.find(first, second, third, fourth);
         return token != null ? token : tokens.revoked().find(first, second, third, fourth);
-    }
-
-    private static boolean isRevoked(RoutedExchange routed, TokenDigest digest) {
-        return routed.cluster()
-                        .tokens()
-                        .revoked()
-                        .find(digest.first(), digest.second(), digest.third(), digest.fourth())
-                != null;
     }
 
     private @Nullable Token hashAndFind(RoutedExchange routed, byte[] bytes, int offset, int length) {

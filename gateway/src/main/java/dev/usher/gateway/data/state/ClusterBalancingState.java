@@ -5,6 +5,7 @@ import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.core.status.ExclusionReason;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.function.Predicate;
 
 /// The balancer's view of one cluster of a snapshot: its Directors with their runtime state, and its retry
@@ -34,6 +35,15 @@ public final class ClusterBalancingState {
         long bits = 0;
         for (int i = 0; i < directorStates.length; i++) {
             bits |= test.test(director(i)) ? 1L << i : 0;
+        }
+        return bits;
+    }
+
+    /// Those of `directors` that the cluster has, as a bit set of their indexes.
+    public long bitsOf(Collection<DirectorRuntimeState> directors) {
+        long bits = 0;
+        for (int i = 0; i < directorStates.length; i++) {
+            bits |= directors.contains(directorStates[i]) ? 1L << i : 0;
         }
         return bits;
     }
@@ -74,10 +84,7 @@ public final class ClusterBalancingState {
     public long withHealth(long directors, DirectorHealth health) {
         long found = 0;
         for (long bits = directors; bits != 0; bits &= bits - 1) {
-            if (directorStates[Long.numberOfTrailingZeros(bits)]
-                            .healthCheckStatus()
-                            .health()
-                    == health) {
+            if (directorStates[Long.numberOfTrailingZeros(bits)].checkedHealth() == health) {
                 found |= Long.lowestOneBit(bits);
             }
         }
@@ -91,7 +98,7 @@ public final class ClusterBalancingState {
             case DRAINING -> ExclusionReason.DRAINING;
             case WITHDRAWN_BY_SIDECAR -> ExclusionReason.WITHDRAWN;
             case ELIGIBLE ->
-                directorStates[index].healthCheckStatus().health() == DirectorHealth.UNKNOWN
+                directorStates[index].checkedHealth() == DirectorHealth.UNKNOWN
                         ? ExclusionReason.NOT_CHECKED
                         : ExclusionReason.UNHEALTHY;
         };
@@ -105,22 +112,16 @@ public final class ClusterBalancingState {
 
     /// Whether some Director has not been checked yet.
     public boolean anyUnchecked() {
-        for (var state : directorStates) {
-            if (state.healthCheckStatus().health() == DirectorHealth.UNKNOWN) {
-                return true;
-            }
-        }
-        return false;
+        return unchecked() != 0;
     }
 
     /// Whether no Director has been checked yet, so that the cluster's health is unknown.
     public boolean allUnchecked() {
-        for (var state : directorStates) {
-            if (state.healthCheckStatus().health() != DirectorHealth.UNKNOWN) {
-                return false;
-            }
-        }
-        return true;
+        return Long.bitCount(unchecked()) == directorStates.length;
+    }
+
+    private long unchecked() {
+        return withHealth((1L << directorStates.length) - 1, DirectorHealth.UNKNOWN);
     }
 
     /// The position of the next exchange: one more with each call, never negative.

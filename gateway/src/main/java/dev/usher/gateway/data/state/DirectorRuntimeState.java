@@ -88,6 +88,10 @@ public final class DirectorRuntimeState {
         return healthCheckStatus;
     }
 
+    public DirectorHealth checkedHealth() {
+        return healthCheckStatus.health;
+    }
+
     /// Its health by health checks; if they pass, the first ejection of one of its services.
     public HealthStatus healthStatus() {
         var status = healthCheckStatus;

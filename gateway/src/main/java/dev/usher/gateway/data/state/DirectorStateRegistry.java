@@ -28,11 +28,7 @@ public final class DirectorStateRegistry {
     /// Removes Directors that are no longer in `snapshot`.
     public void retain(ConfigurationSnapshot snapshot) {
         var present = new HashSet<Key>();
-        for (var cluster : snapshot.clusters().values()) {
-            for (var director : cluster.directors()) {
-                present.add(new Key(director.cluster(), director.name()));
-            }
-        }
+        snapshot.directors().forEach(director -> present.add(new Key(director.cluster(), director.name())));
         states.keySet().retainAll(present);
     }
 

@@ -74,7 +74,7 @@ public final class ServiceRotation {
     public void applyCircuitBreaker(DirectorChoice choice) {
         int limit = settings.circuitBreaker().inFlightMax();
         for (long bits = limit == 0 ? 0 : choice.remaining(); bits != 0; bits &= bits - 1) {
-            if (inFlight(Long.numberOfTrailingZeros(bits)) >= limit) {
+            if (endpoints.endpoint(Long.numberOfTrailingZeros(bits)).inFlight() >= limit) {
                 choice.exclude(Long.lowestOneBit(bits), ExclusionReason.CIRCUIT_OPEN);
             }
         }
@@ -147,11 +147,6 @@ public final class ServiceRotation {
             sum += fullWeight(Long.numberOfTrailingZeros(bits));
         }
         return sum;
-    }
-
-    /// The exchanges that the Director has in flight for this service.
-    public int inFlight(int index) {
-        return endpoints.endpoint(index).inFlight();
     }
 
     /// The share of each Director, at least 1. The array never changes; it is replaced when a share does.

@@ -10,14 +10,11 @@ import dev.usher.gateway.core.status.ExclusionReason;
 import dev.usher.gateway.data.balance.DirectorPicker;
 import dev.usher.gateway.data.balance.DirectorQuery;
 import dev.usher.gateway.data.balance.DirectorQuery.Traffic;
-import dev.usher.gateway.data.relay.http.exchange.UpstreamConnectionPool;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
-import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
 import dev.usher.gateway.data.state.ClusterBalancingState;
 import dev.usher.gateway.data.state.DirectorChoice;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.EndpointOutlierDetector;
-import dev.usher.gateway.data.state.LatencyHistogram;
 import dev.usher.gateway.data.state.ServiceRotation;
 import dev.usher.gateway.data.state.TrafficCounters;
 import dev.usher.gateway.data.upstream.UpstreamPools.EndpointPools;
@@ -58,24 +55,9 @@ public final class ClusterConnectionPools {
             return index < 0 ? null : endpoints().endpoint(index);
         }
 
-        /// The pool for `request` of the Director at `index`, which must offer the service.
-        UpstreamConnectionPool pool(int index, HttpHead request, boolean unusual) {
-            var both = Objects.requireNonNull(pools[index]);
-            return usesHttp2(request) ? both.http2(unusual) : both.http1();
-        }
-
-        /// Opens connections to `endpoint`, or is null if that is not one of this service.
-        @Nullable
-        UpstreamEndpoint connector(EndpointHealth endpoint) {
-            long bit = endpoints().bitOf(endpoint);
-            return bit == 0
-                    ? null
-                    : Objects.requireNonNull(pools[Long.numberOfTrailingZeros(bit)])
-                            .endpoint();
-        }
-
-        LatencyHistogram latency(int index) {
-            return Objects.requireNonNull(pools[index]).latency();
+        /// Those of the Director at `index`, which must offer the service.
+        EndpointPools poolsOf(int index) {
+            return Objects.requireNonNull(pools[index]);
         }
 
         /// Describes a request, real or hypothetical, to the picker.
@@ -86,7 +68,7 @@ public final class ClusterConnectionPools {
             if (usesHttp2(request)) {
                 for (int i = 0; i < pools.length; i++) {
                     var both = pools[i];
-                    withoutHttp2 |= both != null && both.http2(unusual).suspended() ? 1L << i : 0;
+                    withoutHttp2 |= both != null && both.pool(true, unusual).suspended() ? 1L << i : 0;
                 }
             }
             var traffic = request.isWebSocketUpgrade() ? Traffic.WEBSOCKET : Traffic.REQUEST;

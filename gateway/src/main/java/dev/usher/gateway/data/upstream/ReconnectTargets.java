@@ -49,12 +49,7 @@ public final class ReconnectTargets {
             taken.add((take ? queue.remove() : queue.element()).director());
             return queue.isEmpty() ? null : queue;
         });
-        for (int i = 0; i < cluster.directorCount(); i++) {
-            if (taken.contains(cluster.directorState(i))) {
-                return 1L << i;
-            }
-        }
-        return 0;
+        return cluster.bitsOf(taken);
     }
 
     /// Forgets the targets of Agents that did not come back to this gateway.

@@ -60,11 +60,7 @@ public final class ServiceDirectorSelector implements DirectorSelector {
         if (service == null) {
             return null;
         }
-        var cluster = service.rotation().cluster();
-        long lastResort = 0;
-        for (int i = 0; !avoided.isEmpty() && i < cluster.directorCount(); i++) {
-            lastResort |= avoided.contains(cluster.directorState(i)) ? 1L << i : 0;
-        }
+        long lastResort = service.rotation().cluster().bitsOf(avoided);
         lastChoice =
                 service.picker().choose(service.picker().query(traffic, key).tried(0, lastResort));
         int index = lastChoice.picked();
@@ -141,7 +137,8 @@ public final class ServiceDirectorSelector implements DirectorSelector {
     /// Opens TCP connections to `endpoint`; null if that no longer belongs to the service.
     public @Nullable UpstreamEndpoint connector(EndpointHealth endpoint) {
         var service = service();
-        return service == null ? null : service.connector(endpoint);
+        long bit = service == null ? 0 : service.endpoints().bitOf(endpoint);
+        return service == null || bit == 0 ? null : service.poolsOf(Long.numberOfTrailingZeros(bit)).endpoint;
     }
 
     private @Nullable ClusterConnectionPools cluster() {

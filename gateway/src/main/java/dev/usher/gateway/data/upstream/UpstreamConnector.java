@@ -44,7 +44,8 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
             exchange.summary().countStart(cluster.traffic, exchange.requestHead());
         }
         var service = cluster.findService(routed.service());
-        boolean unusual = service != null && service.usesHttp2(exchange.requestHead()) && exchange.isUnusual();
+        boolean http2 = service != null && service.usesHttp2(exchange.requestHead());
+        boolean unusual = http2 && exchange.isUnusual();
         int index = service == null ? -1 : choose(service, unusual);
         if (service == null || index < 0) {
             exchange.reject(orEarlierFailure(cluster.noDirectorCause(
@@ -55,9 +56,9 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
             exchange.summary().countRetry();
         }
         exchange.triedDirectors().add(index);
-        exchange.summary().recordLatencyIn(service.latency(index));
+        exchange.summary().recordLatencyIn(service.poolsOf(index).latency);
         slot = InFlightSlot.acquire(service.endpoints().endpoint(index));
-        service.pool(index, exchange.requestHead(), unusual).connect(timeouts.connect(), this);
+        service.poolsOf(index).pool(http2, unusual).connect(timeouts.connect(), this);
     }
 
     /// A Director that did not fail, but could not take the request, is picked again only if there is no other.

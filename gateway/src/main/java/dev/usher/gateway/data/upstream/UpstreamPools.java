@@ -53,8 +53,8 @@ public final class UpstreamPools {
 
     /// The connections to one Director's port, which may speak both protocols, and the latency of their responses.
     final class EndpointPools {
-        private final UpstreamEndpoint endpoint;
-        private final LatencyHistogram latency = new LatencyHistogram();
+        final UpstreamEndpoint endpoint;
+        final LatencyHistogram latency = new LatencyHistogram();
         private UpstreamConnectionPool http1;
         private UpstreamConnectionPool http2;
         private UpstreamConnectionPool unusualHttp2;
@@ -78,19 +78,10 @@ public final class UpstreamPools {
             }
         }
 
-        UpstreamEndpoint endpoint() {
-            return endpoint;
-        }
-
-        LatencyHistogram latency() {
-            return latency;
-        }
-
-        UpstreamConnectionPool http1() {
-            return http1;
-        }
-
-        UpstreamConnectionPool http2(boolean unusualRequest) {
+        UpstreamConnectionPool pool(boolean usesHttp2, boolean unusualRequest) {
+            if (!usesHttp2) {
+                return http1;
+            }
             return unusualRequest ? unusualHttp2 : http2;
         }
 

@@ -83,8 +83,8 @@ class WeightsAndHashingTest {
         IntStream.range(0, 10_000)
                 .forEach(key -> service.occupy(service.choose(key).picked()));
 
-        assertThat(service.rotation.inFlight(0)).isCloseTo(1_000, within(20));
-        assertThat(service.rotation.inFlight(1)).isCloseTo(2_000, within(20));
+        assertThat(service.rotation.endpoints().endpoint(0).inFlight()).isCloseTo(1_000, within(20));
+        assertThat(service.rotation.endpoints().endpoint(1).inFlight()).isCloseTo(2_000, within(20));
     }
 
     @Test
@@ -147,12 +147,16 @@ class WeightsAndHashingTest {
         for (int i = 0; i < 1_000; i++) {
             service.occupy(service.choose(7).picked());
             if (i == DirectorPicker.HASH_IN_FLIGHT_ALWAYS_ALLOWED - 1) {
-                assertThat(service.rotation.inFlight(home)).isEqualTo(i + 1);
+                assertThat(service.rotation.endpoints().endpoint(home).inFlight())
+                        .isEqualTo(i + 1);
                 assertThat(service.choose(7).reason(home)).isEqualTo(ExclusionReason.HASH_LOAD_LIMIT);
             }
         }
 
-        assertThat(IntStream.range(0, 5).map(service.rotation::inFlight).max()).hasValue(300);
+        assertThat(IntStream.range(0, 5)
+                        .map(i -> service.rotation.endpoints().endpoint(i).inFlight())
+                        .max())
+                .hasValue(300);
     }
 
     @Test

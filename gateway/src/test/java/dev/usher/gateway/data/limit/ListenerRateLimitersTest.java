@@ -87,7 +87,7 @@ class ListenerRateLimitersTest {
     private ListenerRateLimiters limits(
             int all, int bySource, int handshakes, int requestsBySource, int requestsByToken) {
         return new ListenerRateLimiters(
-                new RateLimitSettings(all, bySource, handshakes, requestsBySource, requestsByToken), time.nanos());
+                new RateLimitSettings(all, bySource, handshakes, requestsBySource, requestsByToken));
     }
 
     private static long passed(int attempts, Supplier<@Nullable String> attempt) {

@@ -91,7 +91,7 @@ class OverloadGuardTest {
 
     private long send(IpAddress source, int requests) {
         return IntStream.range(0, requests)
-                .filter(_ -> monitor.tryAdmitRequest(source))
+                .filter(_ -> monitor.requests.tryAdmit(source))
                 .count();
     }
 }

@@ -2,12 +2,15 @@ package dev.usher.gateway.data.observability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.cluster.BalancingPolicy;
+import dev.usher.gateway.core.config.process.GatewayProcessSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
+import dev.usher.gateway.data.state.DeviceAccounts;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.DirectorRuntimeState.HealthStatus;
 import dev.usher.gateway.data.state.DirectorStateRegistry;
@@ -29,7 +32,11 @@ class GatewayMetersTest {
 
     private final SnapshotHolder snapshots = new SnapshotHolder();
     private final DirectorStateRegistry directorStates = new DirectorStateRegistry();
-    private final GatewayMeters meters = new GatewayMeters("1.2.3", snapshots, directorStates);
+    private final GatewayMeters meters = new GatewayMeters(
+            "1.2.3",
+            snapshots,
+            directorStates,
+            new DeviceAccounts(GatewayProcessSettings.DEVICE_ACCOUNTS_DEFAULT, Ticker.system()));
     private final ListenerMeters agents = meters.listener(new ListenerName("agents"));
     private final ExchangeMeters euWest = agents.forCluster(SampleClusters.EU_WEST);
 
