@@ -98,7 +98,6 @@ final class ControlPlaneBuilder {
                 ? null
                 : storeApi(stored, heartbeat, startRollouts(heartbeat, data));
 
-        ClusterStateGauges.register(data.meters(), clusterStates);
         data.meters().rosterRejections(rosterWatchers::rejectionCounts);
         channel.registerCertificates(data.certificates());
         return new Components(clusterStates, holds, channel, rosterWatchers, reconciler, storeApi);

@@ -29,6 +29,7 @@ public final class ControlPlaneMetrics {
     public void write(GaugeWriter out) {
         writeGateway(out);
         writeTokens(out);
+        api.clusterStates().clusters().forEach(cluster -> ClusterStateGauges.write(cluster, out));
         var conditions = api.events().lastConditions();
         if (conditions != null) {
             ConditionGauges.write(conditions, api.directorStatusProvider().directorStatuses(), out);

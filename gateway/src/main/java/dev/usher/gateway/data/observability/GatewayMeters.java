@@ -4,7 +4,6 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
-import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import dev.usher.gateway.core.status.DirectorStatus;
 import dev.usher.gateway.core.status.GaugeWriter;
 import dev.usher.gateway.data.state.DeviceAccounts;
@@ -21,7 +20,6 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -50,10 +48,7 @@ public final class GatewayMeters {
     final LongAdder reloadsApplied = new LongAdder();
     final LongAdder reloadsRejected = new LongAdder();
     volatile Map<String, Instant> certificates = Map.of();
-    volatile Supplier<Map<ClusterName, Boolean>> quorum = Map::of;
-    volatile Supplier<Map<ClusterName, Duration>> rosterAges = Map::of;
     volatile Supplier<Map<ClusterName, Map<String, Long>>> rosterRejections = Map::of;
-    volatile Supplier<Map<ClusterName, ClusterUpdateStatus>> updateStatuses = Map::of;
     volatile List<StreamImbalance> streamImbalances = List.of();
     volatile Supplier<List<DirectorStatus>> directorStatuses = List::of;
     volatile BooleanSupplier sheddingLoad = () -> false;
@@ -122,21 +117,6 @@ public final class GatewayMeters {
     /// Sets the source of how many spans had each outcome.
     public void spanCounts(Supplier<Map<String, Long>> supplier) {
         spanCounts = supplier;
-    }
-
-    /// Sets the source of which clusters have a quorum; clusters where this is unknown are not in the map.
-    public void quorum(Supplier<Map<ClusterName, Boolean>> supplier) {
-        quorum = supplier;
-    }
-
-    /// Sets the source of how far each cluster is with its updates.
-    public void updateStatuses(Supplier<Map<ClusterName, ClusterUpdateStatus>> supplier) {
-        updateStatuses = supplier;
-    }
-
-    /// Sets the source of the time since each cluster's roster was last read.
-    public void rosterAges(Supplier<Map<ClusterName, Duration>> supplier) {
-        rosterAges = supplier;
     }
 
     /// Sets the source of rejected mesh peers and roster entries of each cluster, by reason.

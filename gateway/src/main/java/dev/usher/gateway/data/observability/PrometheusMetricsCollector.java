@@ -4,7 +4,6 @@ import dev.usher.foundation.address.HostLookup;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.snapshot.Director;
-import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import dev.usher.gateway.core.status.DeviceStatus;
 import dev.usher.gateway.core.status.GaugeWriter;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
@@ -61,7 +60,6 @@ final class PrometheusMetricsCollector {
         addDeviceMetrics();
         addDirectorMetrics();
         addClusterMetrics();
-        addRolloutMetrics();
         addStreamImbalances();
         var build =
                 Labels.of("version", meters.version, "java", Runtime.version().toString());
@@ -249,24 +247,7 @@ final class PrometheusMetricsCollector {
         };
     }
 
-    private void addRolloutMetrics() {
-        var step = gauge("usher_rollout_step", "Number of the latest step of a cluster's rollout; 0 while none runs.");
-        var state = gauge("usher_rollout_state", "1 for the state of a cluster's updates, 0 for the other states.");
-        var pending = gauge("usher_rollout_pending_directors", "Directors that are going to get another version.");
-        meters.updateStatuses.get().forEach((cluster, status) -> {
-            step.add(status.step(), labels(cluster));
-            pending.add(status.scheduledVersions().size(), labels(cluster));
-            for (var each : ClusterUpdateStatus.State.values()) {
-                state.add(each == status.state() ? 1 : 0, labels(cluster).add("state", each.label()));
-            }
-        });
-    }
-
     private void addClusterMetrics() {
-        var quorum = gauge(
-                "usher_cluster_quorum",
-                "1 if the gateway sees a majority of a cluster's configured Directors, else 0.");
-        meters.quorum.get().forEach((cluster, hasQuorum) -> quorum.add(hasQuorum ? 1 : 0, labels(cluster)));
         var unknownClusters = gauge(
                 "usher_route_unknown_cluster",
                 "1 for each cluster that a listener's routes name and that does not exist.");
@@ -275,8 +256,6 @@ final class PrometheusMetricsCollector {
                 .unknownClusters()
                 .forEach((listener, clusters) -> clusters.forEach(
                         cluster -> unknownClusters.add(1, labels(cluster).add("listener", listener.value()))));
-        var rosterAge = gauge("usher_roster_age_seconds", "Time since a cluster's roster was last read.");
-        meters.rosterAges.get().forEach((cluster, age) -> rosterAge.add(age.toSeconds(), labels(cluster)));
         var rosterRejections = counter(
                 "usher_roster_refused",
                 "Mesh peers and roster entries that were rejected when a cluster's roster was read, by reason.");

@@ -2,6 +2,8 @@ package dev.usher.gateway.control.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.gateway.control.cluster.ClusterFixtures;
+import dev.usher.gateway.control.cluster.ClusterWithCurrentState;
 import dev.usher.gateway.control.store.DeviceRow;
 import dev.usher.gateway.control.store.TokenSilence;
 import dev.usher.gateway.core.config.GatewayConfiguration;
@@ -18,10 +20,12 @@ import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
+import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import dev.usher.gateway.core.status.DeviceStatus;
 import dev.usher.gateway.core.status.DirectorRotationStatus;
 import dev.usher.gateway.core.status.DirectorStatus;
 import dev.usher.gateway.core.status.GaugeWriter;
+import dev.usher.gateway.core.status.LastReadClusterRoster;
 import dev.usher.gateway.core.status.ListenerDevices;
 import dev.usher.gateway.testkit.SampleClusters;
 import dev.usher.gateway.testkit.TestCertificates;
@@ -49,6 +53,24 @@ class ControlPlaneGaugesTest {
     private final GaugeWriter out = (name, _) ->
             (value, labels) -> assertThat(written.put((name + " " + String.join(" ", labels)).strip(), value))
                     .isNull();
+
+    @Test
+    void tellsQuorumRosterAgeAndUpdatesOfACluster() {
+        var settings = ClusterFixtures.cluster(3);
+        var roster = new LastReadClusterRoster(settings.name(), true, 1, 1, List.of(), 0);
+        long now = Duration.ofMillis(12_900).toNanos();
+
+        ClusterStateGauges.write(
+                new ClusterWithCurrentState(settings, List.of(), roster, false, null, ClusterUpdateStatus.IDLE, now),
+                out);
+
+        var labels = " cluster " + settings.name();
+        assertThat(written)
+                .containsEntry("usher_cluster_quorum" + labels, 0L)
+                .containsEntry("usher_roster_age_seconds" + labels, 12L)
+                .containsEntry("usher_rollout_state" + labels + " state idle", 1L)
+                .containsEntry("usher_rollout_state" + labels + " state failed", 0L);
+    }
 
     @Test
     void countsTokensAndTellsWhenValidOnesExpire() {

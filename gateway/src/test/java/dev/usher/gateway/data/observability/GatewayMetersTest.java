@@ -18,7 +18,6 @@ import dev.usher.gateway.data.state.InFlightSlot;
 import dev.usher.gateway.testkit.SampleClusters;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -159,8 +158,6 @@ class GatewayMetersTest {
                         "usher_config_reloads_total{result=\"applied\"} 1.0",
                         "usher_config_reloads_total{result=\"refused\"} 1.0",
                         "usher_tls_certificate_not_after_seconds{certificate=\"agents: gateway.crt\"} 1.8E9",
-                        "usher_cluster_quorum{cluster=\"eu-west\"} 0.0",
-                        "usher_roster_age_seconds{cluster=\"eu-west\"} 12.0",
                         "usher_roster_refused_total{cluster=\"eu-west\",reason=\"untrusted\"} 2.0",
                         "usher_roster_refused_total{cluster=\"eu-west\",reason=\"word_replayed\"} 5.0",
                         "usher_access_log_dropped_total 7.0")
@@ -190,8 +187,6 @@ class GatewayMetersTest {
         meters.configReloaded(true);
         meters.configReloaded(false);
         meters.certificates(Map.of("agents: gateway.crt", Instant.ofEpochSecond(1_800_000_000)));
-        meters.quorum(() -> Map.of(SampleClusters.EU_WEST, false));
-        meters.rosterAges(() -> Map.of(SampleClusters.EU_WEST, Duration.ofMillis(12_900)));
         meters.rosterRejections(() -> Map.of(SampleClusters.EU_WEST, Map.of("untrusted", 2L, "word_replayed", 5L)));
         meters.accessLogDropped(() -> 7);
     }
