@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Event loops count in [ListenerMeters] and [ExchangeMeters], which costs them one adder; names, labels
 /// and text are made when the metrics are scraped. Values that other classes have already (Director states,
-/// quorum, dropped log lines) are read then.
+/// dropped log lines) are read then.
 /// *Thread-safe.* Bounded by the listeners and clusters that were ever configured.
 public final class GatewayMeters {
 
