@@ -27,7 +27,7 @@ public class RateLimitBenchmark {
     private static final int STRIDE = 7919;
 
     private final ListenerRateLimiters limiters =
-            new ListenerRateLimiters(new RateLimitSettings(100, 100, 100, 100, 100), 0);
+            new ListenerRateLimiters(new RateLimitSettings(100, 100, 100, 100, 100));
     private final IpAddress[] sources =
             IntStream.range(0, CLIENTS).mapToObj(IpAddress::v4).toArray(IpAddress[]::new);
     private final TokenDigest[] tokens = IntStream.range(0, CLIENTS)
