@@ -1,12 +1,9 @@
 package dev.usher.gateway.data.observability;
 
-import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.core.config.process.GatewayProcessSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
-import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import dev.usher.gateway.core.status.DirectorStatus;
 import dev.usher.gateway.core.status.GaugeWriter;
 import dev.usher.gateway.data.state.DeviceAccounts;
@@ -23,7 +20,6 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -40,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Event loops count in [ListenerMeters] and [ExchangeMeters], which costs them one adder; names, labels
 /// and text are made when the metrics are scraped. Values that other classes have already (Director states,
-/// quorum, dropped log lines) are read then.
+/// dropped log lines) are read then.
 /// *Thread-safe.* Bounded by the listeners and clusters that were ever configured.
 public final class GatewayMeters {
 
@@ -52,10 +48,7 @@ public final class GatewayMeters {
     final LongAdder reloadsApplied = new LongAdder();
     final LongAdder reloadsRejected = new LongAdder();
     volatile Map<String, Instant> certificates = Map.of();
-    volatile Supplier<Map<ClusterName, Boolean>> quorum = Map::of;
-    volatile Supplier<Map<ClusterName, Duration>> rosterAges = Map::of;
     volatile Supplier<Map<ClusterName, Map<String, Long>>> rosterRejections = Map::of;
-    volatile Supplier<Map<ClusterName, ClusterUpdateStatus>> updateStatuses = Map::of;
     volatile List<StreamImbalance> streamImbalances = List.of();
     volatile Supplier<List<DirectorStatus>> directorStatuses = List::of;
     volatile BooleanSupplier sheddingLoad = () -> false;
@@ -63,15 +56,6 @@ public final class GatewayMeters {
     volatile LongSupplier accessLogDropped = () -> 0;
     volatile Consumer<GaugeWriter> controlPlaneGauges = _ -> {};
     private @Nullable PrometheusMeterRegistry registry;
-
-    /// With the default limit of Device accounts, on the system's clock.
-    public GatewayMeters(String version, SnapshotHolder snapshots, DirectorStateRegistry directorStates) {
-        this(
-                version,
-                snapshots,
-                directorStates,
-                new DeviceAccounts(GatewayProcessSettings.DEVICE_ACCOUNTS_DEFAULT, Ticker.system()));
-    }
 
     /// @param version this gateway's version, for `usher_build_info`
     public GatewayMeters(
@@ -133,21 +117,6 @@ public final class GatewayMeters {
     /// Sets the source of how many spans had each outcome.
     public void spanCounts(Supplier<Map<String, Long>> supplier) {
         spanCounts = supplier;
-    }
-
-    /// Sets the source of which clusters have a quorum; clusters where this is unknown are not in the map.
-    public void quorum(Supplier<Map<ClusterName, Boolean>> supplier) {
-        quorum = supplier;
-    }
-
-    /// Sets the source of how far each cluster is with its updates.
-    public void updateStatuses(Supplier<Map<ClusterName, ClusterUpdateStatus>> supplier) {
-        updateStatuses = supplier;
-    }
-
-    /// Sets the source of the time since each cluster's roster was last read.
-    public void rosterAges(Supplier<Map<ClusterName, Duration>> supplier) {
-        rosterAges = supplier;
     }
 
     /// Sets the source of rejected mesh peers and roster entries of each cluster, by reason.

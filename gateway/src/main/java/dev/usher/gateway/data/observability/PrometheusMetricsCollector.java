@@ -4,7 +4,6 @@ import dev.usher.foundation.address.HostLookup;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.snapshot.Director;
-import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import dev.usher.gateway.core.status.DeviceStatus;
 import dev.usher.gateway.core.status.GaugeWriter;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
@@ -61,7 +60,6 @@ final class PrometheusMetricsCollector {
         addDeviceMetrics();
         addDirectorMetrics();
         addClusterMetrics();
-        addRolloutMetrics();
         addStreamImbalances();
         var build =
                 Labels.of("version", meters.version, "java", Runtime.version().toString());
@@ -224,23 +222,18 @@ final class PrometheusMetricsCollector {
         var requests = counter(
                 "usher_director_requests",
                 "Finished exchanges with a Director, by whether the Director failed or refused them.");
-        for (var cluster : meters.snapshots.current().clusters().values()) {
-            for (var director : cluster.directors()) {
-                var state = meters.directorStates.of(director);
-                var labels = Labels.of(
-                        "cluster",
-                        cluster.name().value(),
-                        "director",
-                        director.name().value());
-                var current = label(director, state);
-                for (var label : DIRECTOR_STATES) {
-                    states.add(label.equals(current) ? 1 : 0, labels.add("state", label));
-                }
-                lookups.add(HostLookup.of(director.address()).problem() == null ? 0 : 1, labels);
-                inFlight.add(state.inFlight(), labels);
-                requests.add(state.successes(), labels.add("outcome", "ok"));
-                requests.add(state.failures(), labels.add("outcome", "failed"));
+        for (var director : meters.snapshots.current().directors()) {
+            var state = meters.directorStates.of(director);
+            var labels =
+                    labels(director.cluster()).add("director", director.name().value());
+            var current = label(director, state);
+            for (var label : DIRECTOR_STATES) {
+                states.add(label.equals(current) ? 1 : 0, labels.add("state", label));
             }
+            lookups.add(HostLookup.of(director.address()).problem() == null ? 0 : 1, labels);
+            inFlight.add(state.inFlight(), labels);
+            requests.add(state.successes(), labels.add("outcome", "ok"));
+            requests.add(state.failures(), labels.add("outcome", "failed"));
         }
     }
 
@@ -254,24 +247,7 @@ final class PrometheusMetricsCollector {
         };
     }
 
-    private void addRolloutMetrics() {
-        var step = gauge("usher_rollout_step", "Number of the latest step of a cluster's rollout; 0 while none runs.");
-        var state = gauge("usher_rollout_state", "1 for the state of a cluster's updates, 0 for the other states.");
-        var pending = gauge("usher_rollout_pending_directors", "Directors that are going to get another version.");
-        meters.updateStatuses.get().forEach((cluster, status) -> {
-            step.add(status.step(), labels(cluster));
-            pending.add(status.scheduledVersions().size(), labels(cluster));
-            for (var each : ClusterUpdateStatus.State.values()) {
-                state.add(each == status.state() ? 1 : 0, labels(cluster).add("state", each.label()));
-            }
-        });
-    }
-
     private void addClusterMetrics() {
-        var quorum = gauge(
-                "usher_cluster_quorum",
-                "1 if the gateway sees a majority of a cluster's configured Directors, else 0.");
-        meters.quorum.get().forEach((cluster, hasQuorum) -> quorum.add(hasQuorum ? 1 : 0, labels(cluster)));
         var unknownClusters = gauge(
                 "usher_route_unknown_cluster",
                 "1 for each cluster that a listener's routes name and that does not exist.");
@@ -280,8 +256,6 @@ final class PrometheusMetricsCollector {
                 .unknownClusters()
                 .forEach((listener, clusters) -> clusters.forEach(
                         cluster -> unknownClusters.add(1, labels(cluster).add("listener", listener.value()))));
-        var rosterAge = gauge("usher_roster_age_seconds", "Time since a cluster's roster was last read.");
-        meters.rosterAges.get().forEach((cluster, age) -> rosterAge.add(age.toSeconds(), labels(cluster)));
         var rosterRejections = counter(
                 "usher_roster_refused",
                 "Mesh peers and roster entries that were rejected when a cluster's roster was read, by reason.");
@@ -297,11 +271,9 @@ final class PrometheusMetricsCollector {
                 .help("Long-lived streams of the most loaded Director in rotation, divided by its fair share.");
         metrics.add(gauge);
         for (var imbalance : meters.streamImbalances) {
-            gauge.dataPoint(GaugeDataPointSnapshot.builder()
-                    .labels(labels(imbalance.cluster())
-                            .add("service", imbalance.service().value()))
-                    .value(imbalance.ratio())
-                    .build());
+            var labels = labels(imbalance.cluster())
+                    .add("service", imbalance.service().value());
+            gauge.dataPoint(new GaugeDataPointSnapshot(imbalance.ratio(), labels, null));
         }
     }
 
@@ -312,10 +284,7 @@ final class PrometheusMetricsCollector {
     private Metric counter(String name, String help) {
         var counter = CounterSnapshot.builder().name(name).help(help);
         metrics.add(counter);
-        return (value, labels) -> counter.dataPoint(CounterDataPointSnapshot.builder()
-                .labels(labels)
-                .value((double) value)
-                .build());
+        return (value, labels) -> counter.dataPoint(new CounterDataPointSnapshot((double) value, labels, null, 0));
     }
 
     private Metric gauge(String name, String help) {
@@ -325,10 +294,7 @@ final class PrometheusMetricsCollector {
     private Metric newGauge(String name, String help) {
         var gauge = GaugeSnapshot.builder().name(name).help(help);
         metrics.add(gauge);
-        return (value, labels) -> gauge.dataPoint(GaugeDataPointSnapshot.builder()
-                .labels(labels)
-                .value((double) value)
-                .build());
+        return (value, labels) -> gauge.dataPoint(new GaugeDataPointSnapshot((double) value, labels, null));
     }
 
     /// One metric of the scrape. Counts stay below 2^53, so that a double holds them exactly.

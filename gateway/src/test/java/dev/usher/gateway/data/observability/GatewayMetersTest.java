@@ -2,12 +2,15 @@ package dev.usher.gateway.data.observability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.cluster.BalancingPolicy;
+import dev.usher.gateway.core.config.process.GatewayProcessSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
+import dev.usher.gateway.data.state.DeviceAccounts;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.DirectorRuntimeState.HealthStatus;
 import dev.usher.gateway.data.state.DirectorStateRegistry;
@@ -15,7 +18,6 @@ import dev.usher.gateway.data.state.InFlightSlot;
 import dev.usher.gateway.testkit.SampleClusters;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +31,11 @@ class GatewayMetersTest {
 
     private final SnapshotHolder snapshots = new SnapshotHolder();
     private final DirectorStateRegistry directorStates = new DirectorStateRegistry();
-    private final GatewayMeters meters = new GatewayMeters("1.2.3", snapshots, directorStates);
+    private final GatewayMeters meters = new GatewayMeters(
+            "1.2.3",
+            snapshots,
+            directorStates,
+            new DeviceAccounts(GatewayProcessSettings.DEVICE_ACCOUNTS_DEFAULT, Ticker.system()));
     private final ListenerMeters agents = meters.listener(new ListenerName("agents"));
     private final ExchangeMeters euWest = agents.forCluster(SampleClusters.EU_WEST);
 
@@ -152,8 +158,6 @@ class GatewayMetersTest {
                         "usher_config_reloads_total{result=\"applied\"} 1.0",
                         "usher_config_reloads_total{result=\"refused\"} 1.0",
                         "usher_tls_certificate_not_after_seconds{certificate=\"agents: gateway.crt\"} 1.8E9",
-                        "usher_cluster_quorum{cluster=\"eu-west\"} 0.0",
-                        "usher_roster_age_seconds{cluster=\"eu-west\"} 12.0",
                         "usher_roster_refused_total{cluster=\"eu-west\",reason=\"untrusted\"} 2.0",
                         "usher_roster_refused_total{cluster=\"eu-west\",reason=\"word_replayed\"} 5.0",
                         "usher_access_log_dropped_total 7.0")
@@ -183,8 +187,6 @@ class GatewayMetersTest {
         meters.configReloaded(true);
         meters.configReloaded(false);
         meters.certificates(Map.of("agents: gateway.crt", Instant.ofEpochSecond(1_800_000_000)));
-        meters.quorum(() -> Map.of(SampleClusters.EU_WEST, false));
-        meters.rosterAges(() -> Map.of(SampleClusters.EU_WEST, Duration.ofMillis(12_900)));
         meters.rosterRejections(() -> Map.of(SampleClusters.EU_WEST, Map.of("untrusted", 2L, "word_replayed", 5L)));
         meters.accessLogDropped(() -> 7);
     }
