@@ -1,6 +1,8 @@
 package dev.usher.gateway.app;
 
+import dev.usher.gateway.app.process.EventLoopFactory;
 import dev.usher.gateway.app.process.ProgramFingerprint;
+import dev.usher.gateway.app.reload.CertificateReloader;
 import dev.usher.gateway.app.reload.ConfigurationReloader;
 import dev.usher.gateway.control.api.AdminApiDependencies;
 import dev.usher.gateway.control.api.GatewayInfo;
@@ -8,27 +10,37 @@ import dev.usher.gateway.control.api.ReadinessCondition;
 import dev.usher.gateway.control.api.StoreApiDependencies;
 import dev.usher.gateway.control.api.events.EventBroadcaster;
 import dev.usher.gateway.control.api.events.EventStreamDependencies;
+import dev.usher.gateway.control.api.server.AdminServer;
+import dev.usher.gateway.control.api.server.AdminServerBinding;
 import dev.usher.gateway.control.monitoring.ControlPlaneMetrics;
 import dev.usher.gateway.control.token.TokenUseRecorder;
 import dev.usher.gateway.data.tls.CertificateLoadException;
+import dev.usher.gateway.data.tls.ReloadableCertificates;
+import io.vertx.core.Vertx;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Builds and starts what operators and monitoring see: management API, event streams, readiness and metrics.
 final class AdminBuilder {
 
     private final StartupContext context;
-    private final AdminServerLifecycle server;
+    private final @Nullable ReloadableCertificates certificates;
+private final Vertx vertx;
 
-    record Components(AdminServerLifecycle server, EventBroadcaster events) {}
+    record Components(AdminServer server, EventBroadcaster events) {}
 
-    /// Loads the certificate of the management API.
+    /// Loads the certificate of the management API and creates its event loop; binds nothing yet.
     AdminBuilder(StartupContext context) throws CertificateLoadException {
         this.context = context;
-        this.server = new AdminServerLifecycle(
-                context.configuration(), context.startupSockets().sockets());
-        context.onStop(server::close);
+        var admin = context.configuration().admin();
+var addresses = Stream.concat(Stream.of(admin.address()), Stream.ofNullable(context.configuration().metricsAddress()));
+this.certificates = CertificateReloader.load(admin.tls());
+this.vertx = EventLoopFactory.forManagementApi(context.startupSockets().sockets(), addresses.toList());
+context.onStop(() -> vertx.close().await());
+if (certificates != null) { context.onStop(certificates::close); }
     }
 
     /// Returns once the server listens.
@@ -40,7 +52,7 @@ final class AdminBuilder {
             AdminApiAuthenticationSetup operatorAccess,
             ConfigurationReloader reloader,
             Supplier<String> scrape) {
-        server.registerCertificates(data.certificates());
+        
         var events = startEvents(data, control);
         var api = new AdminApiDependencies(
                 new GatewayInfo(
@@ -68,14 +80,30 @@ final class AdminBuilder {
         var gauges =
                 new ControlPlaneMetrics(api, control.controlChannel()::authority, tokenUses(data, control.storeApi()));
         data.meters().controlPlaneGauges(gauges::write);
-        server.open(api);
-        context.onStop(server::stop);
+        var server = startServer(api, data.certificates());
+context.onStop(() -> server.stop().await());
         // Ends the event streams before their connections close.
         context.onStop(events::close);
         return new Components(server, events);
     }
 
-    private EventBroadcaster startEvents(DataPlaneBuilder.Components data, ControlPlaneBuilder.Components control) {
+    private AdminServer startServer(AdminApiDependencies api, CertificateReloader reloader) {
+var address = context.configuration().admin().address();
+var files = context.configuration().admin().tls();
+var metrics = context.configuration().metricsAddress();
+var tls = files == null ? null : new AdminServerBinding.Tls(files.certificate(), files.key());
+var server = new CompletableFuture<AdminServer>();
+if (certificates != null) {
+// Before the server reads the files, so that no change is missed. The reloader starts later.
+reloader.add("admin", certificates, () -> server.resultNow().reloadCertificate());
+}
+var adminBinding = new AdminServerBinding(address.host(), address.port(), tls);
+var metricsBinding = metrics == null ? null : AdminServerBinding.plainHttp(metrics.host(), metrics.port());
+server.complete(AdminServer.start(vertx, adminBinding, metricsBinding, api).await());
+return server.resultNow();
+}
+
+private EventBroadcaster startEvents(DataPlaneBuilder.Components data, ControlPlaneBuilder.Components control) {
         var stored = control.storeApi();
         var events = new EventBroadcaster(new EventStreamDependencies(
                 control.clusterStates(),

@@ -5,7 +5,6 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.app.process.EventLoopFactory;
 import dev.usher.gateway.app.process.StartupSockets;
-import dev.usher.gateway.app.process.SystemInstantSource;
 import dev.usher.gateway.app.reload.CertificateReloader;
 import dev.usher.gateway.control.certificate.CertificateAuthority;
 import dev.usher.gateway.control.channel.ControlChannelDependencies;
@@ -19,8 +18,6 @@ import dev.usher.gateway.control.reconcile.StoreComponents;
 import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
-import dev.usher.gateway.core.config.listener.ListenerTlsSettings;
-import dev.usher.gateway.core.config.listener.ListenerTlsSettings.MinVersion;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
@@ -79,11 +76,7 @@ final class ControlChannelLifecycle implements AutoCloseable {
         this.ticker = ticker;
         this.drainTargets = drainTargets;
         var settings = configuration.control();
-        this.certificates = settings == null
-                ? null
-                : ReloadableCertificates.open(
-                        new ListenerTlsSettings(List.of(settings.tls()), MinVersion.TLS_1_2),
-                        SystemInstantSource.INSTANCE);
+        this.certificates = CertificateReloader.load(settings == null ? null : settings.tls());
         this.servedClusters = ServedClusters.declared(configuration.clusters(), Set.of());
         if (settings != null) {
             loadAuthority();

@@ -90,8 +90,7 @@ final class DataPlaneBuilder {
                 context.configuration().listeners(),
                 new ListenerChange.Dependencies(dataPlane, certificates, timers, settings.drainTimeout()));
         context.onStop(listeners::close);
-        var shutdown = new GracefulShutdown(
-                settings, dataPlane, listeners, context.startupSockets().sockets(), timers, meters);
+        var shutdown = new GracefulShutdown(context, dataPlane, listeners, meters);
         var drainer =
                 new DirectorDrainer(directorStates, dataPlane::cut, reportChange, ticker, dataPlane::closeIdleUpstream);
         snapshots.onPublished(health::apply);

@@ -220,7 +220,7 @@ final class Gateway {
         reloader.close();
         data.shutdown().giveWay(control.controlChannel()::stop);
         admin.events().close();
-        admin.server().finish(LAST_API_REQUESTS_TIMEOUT);
+        admin.server().finish(LAST_API_REQUESTS_TIMEOUT).await();
     }
 
     /// Stops as described in [GracefulShutdown], and returns once everything is closed.

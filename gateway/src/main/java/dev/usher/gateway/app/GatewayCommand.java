@@ -1,9 +1,7 @@
 package dev.usher.gateway.app;
 
 import dev.usher.foundation.systemd.SystemdNotifier;
-import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.app.cli.Terminal;
-import dev.usher.gateway.app.command.ExitCodes;
+import dev.usher.gateway.app.cli.BaseCommand;
 import dev.usher.gateway.app.process.LoggingSetup;
 import dev.usher.gateway.app.process.ProgramFingerprint;
 import dev.usher.gateway.app.process.SighupHandler;
@@ -13,7 +11,6 @@ import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -24,12 +21,10 @@ import picocli.CommandLine.Parameters;
         description = {
             "Runs a gateway until SIGTERM or Ctrl-C; requests in flight may then finish.",
             "Changes of FILE are applied automatically, and on SIGHUP."
-        },
-        mixinStandardHelpOptions = true)
-final class GatewayCommand implements Callable<Integer> {
+        })
+final class GatewayCommand extends BaseCommand {
 
-    private final Terminal terminal;
-    private final Ticker ticker;
+    
 
     @Parameters(paramLabel = "FILE", description = "The configuration, as in config/gateway.yaml.")
     private Path file = Path.of("");
@@ -40,38 +35,33 @@ final class GatewayCommand implements Callable<Integer> {
                     + " listening sockets, and lets it finish its requests. If this start fails, that one goes on.")
     private boolean takeover;
 
-    GatewayCommand(Terminal terminal, Ticker ticker) {
-        this.terminal = terminal;
-        this.ticker = ticker;
-    }
+    
 
     @Override
     public Integer call() throws IOException {
         var sighup = SighupHandler.install();
         var program = ProgramFingerprint.identify();
         var watcher = new ConfigurationFileWatcher(file);
-        var loaded = GatewayConfiguration.load(file);
-        loaded.warnings().forEach(warning -> terminal.err().println("warning: " + warning));
-        terminal.err().flush();
-        LoggingSetup.install(loaded.value().log().format());
+        var configuration = withWarnings(GatewayConfiguration.load(file));
+        LoggingSetup.install(configuration.log().format());
         var systemd = SystemdNotifier.fromEnvironment();
-        var startupSockets = StartupSockets.obtain(loaded.value(), takeover, systemd);
-        var options = new Gateway.StartOptions(watcher, loaded.value(), startupSockets, this::printFirstUser);
+        var startupSockets = StartupSockets.obtain(configuration, takeover, systemd);
+        var options = new Gateway.StartOptions(watcher, configuration, startupSockets, this::printFirstUser);
         try {
-            var gateway = new Gateway(options, ticker);
+            var gateway = new Gateway(options, context().ticker());
             sighup.onSignal(gateway::reload);
             new GatewayProcessLifecycle(gateway, options, program, systemd).run();
             return 0;
         } catch (CertificateLoadException problem) {
-            terminal.err().println(problem.getMessage());
-            return ExitCodes.BAD_CONFIGURATION;
+            err().println(problem.getMessage());
+            return BAD_CONFIGURATION;
         }
     }
 
     /// Prints the first user's password, which is shown nowhere else and never logged.
     private void printFirstUser(String email, String password) {
-        terminal.out().println("First user: " + email + ", valid until admin.users has a user");
-        terminal.out().println("Password, shown this once: " + password);
-        terminal.out().flush();
+        out().println("First user: " + email + ", valid until admin.users has a user");
+        out().println("Password, shown this once: " + password);
+        out().flush();
     }
 }

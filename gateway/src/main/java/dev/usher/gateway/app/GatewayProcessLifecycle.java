@@ -1,7 +1,7 @@
 package dev.usher.gateway.app;
 
 import dev.usher.foundation.systemd.SystemdNotifier;
-import dev.usher.gateway.app.command.ExitCodes;
+import dev.usher.gateway.app.cli.BaseCommand;
 import dev.usher.gateway.app.process.StartupSockets;
 import dev.usher.gateway.app.takeover.CommandSocket;
 import dev.usher.gateway.app.takeover.CommandSocketClient;
@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 
 /// Joins a started [Gateway] to the machine: its command socket, systemd, the process that it replaces and the one
 /// that replaces it. *Thread-safe.*
-final class GatewayProcessLifecycle implements SocketHandover.Observer {
+final class GatewayProcessLifecycle  {
 
     /// For closing the store, the logs and the event loops.
     private static final Duration CLOSE_TIME = Duration.ofSeconds(30);
@@ -33,7 +33,7 @@ final class GatewayProcessLifecycle implements SocketHandover.Observer {
         this.startupSockets = options.startupSockets();
         this.systemd = systemd;
         this.takingOver = startupSockets.predecessor() != null;
-        this.handover = new SocketHandover(startupSockets.sockets(), systemd, this);
+        this.handover = new SocketHandover(startupSockets.sockets(), systemd, gateway::setBeingReplaced, replaced);
         this.commandSocket = new CommandSocket(
                 CommandSocket.pathOf(options.configuration().gateway()),
                 new CommandSocketClient.Status(
@@ -60,24 +60,11 @@ final class GatewayProcessLifecycle implements SocketHandover.Observer {
         replaced.join();
     }
 
-    @Override
-    public void onBegun() {
-        gateway.setBeingReplaced(true);
-    }
-
-    @Override
-    public void onFailed() {
-        gateway.setBeingReplaced(false);
-    }
-
-    @Override
-    public void onReplaced() {
-        replaced.complete(null);
-    }
+    
 
     /// Stops the gateway, and sets the exit code: SIGTERM is no failure.
     private void shutDown() {
-        int code = ExitCodes.FAILED;
+        int code = BaseCommand.FAILED;
         try {
             commandSocket.close();
             if (takingOver || replaced.isDone()) {
@@ -92,7 +79,7 @@ final class GatewayProcessLifecycle implements SocketHandover.Observer {
                 predecessor.awaitEnd();
             }
             handover.report(gateway.lostSinceLastScrape());
-            code = takingOver ? ExitCodes.FAILED : 0;
+            code = takingOver ? BaseCommand.FAILED : 0;
         } finally {
             Runtime.getRuntime().halt(code);
         }

@@ -35,18 +35,12 @@ final class GracefulShutdown {
     private volatile boolean hasBegun;
     private volatile boolean replaced;
 
-    GracefulShutdown(
-            GatewayProcessSettings settings,
-            DataPlane dataPlane,
-            DataPlaneListeners listeners,
-            ServerSockets sockets,
-            Timers timers,
-            GatewayMeters meters) {
-        this.settings = settings;
+    GracefulShutdown(StartupContext context, DataPlane dataPlane, DataPlaneListeners listeners, GatewayMeters meters) {
+        this.settings = context.configuration().gateway();
         this.dataPlane = dataPlane;
         this.listeners = listeners;
-        this.sockets = sockets;
-        this.timers = timers;
+        this.sockets = context.startupSockets().sockets();
+        this.timers = context.timers();
         this.meters = meters;
     }
 
@@ -101,9 +95,9 @@ final class GracefulShutdown {
             awaitFirstRequests();
         }
         dataPlane.closeIdleDownstream();
-        boolean finished = exchangesFinish(settings.drainTimeout());
+        boolean finished = becomesZero(dataPlane::inFlight, settings.drainTimeout());
         int cut = finished ? 0 : dataPlane.cutAll().join();
-        boolean disconnected = connectionsClose();
+        dataPlane.closeIdleDownstream(); boolean disconnected = becomesZero(dataPlane::downstreamConnections, DISCONNECT_TIMEOUT);
         var losses = describe(LostMessages.read(meters).since(lostBefore));
         LOG.log(
                 losses.isEmpty() ? System.Logger.Level.INFO : System.Logger.Level.WARNING,
@@ -148,15 +142,7 @@ final class GracefulShutdown {
         }
     }
 
-    /// Whether all exchanges finish within `limit`.
-    private boolean exchangesFinish(Duration limit) {
-        return becomesZero(dataPlane::inFlight, limit);
-    }
-
-    private boolean connectionsClose() {
-        dataPlane.closeIdleDownstream();
-        return becomesZero(dataPlane::downstreamConnections, DISCONNECT_TIMEOUT);
-    }
+    
 
     private boolean becomesZero(Supplier<CompletableFuture<Integer>> count, Duration limit) {
         return new BlockingWait(timers).await(() -> count.get().thenApply(number -> number == 0), limit);

@@ -1,38 +1,34 @@
 package dev.usher.gateway.app;
 
 import dev.usher.foundation.setting.FileSchema;
+import dev.usher.gateway.app.cli.BaseCommand;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.membership.config.SidecarSettings;
 import io.vertx.core.json.JsonObject;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// `usher schema [KIND]`: prints the JSON Schema of a configuration file.
 @Command(
         name = "schema",
-        description = "Prints the JSON Schema of a configuration file, for editors.",
-        mixinStandardHelpOptions = true)
-public final class SchemaCommand implements Runnable {
+        description = "Prints the JSON Schema of a configuration file, for editors.")
+public final class SchemaCommand extends BaseCommand {
 
     enum FileKind {
         GATEWAY,
         SIDECAR
     }
 
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
+    
     @Parameters(paramLabel = "KIND", arity = "0..1", description = "Whose file: gateway (the default) or sidecar.")
     private FileKind kind = FileKind.GATEWAY;
 
     @Override
-    public void run() {
+    public Integer call() {
         var schema = switch (kind) {
             case GATEWAY -> FileSchema.of("Configuration of an Usher gateway", GatewayConfiguration.KEYS);
             case SIDECAR -> FileSchema.of("Configuration of Usher sidecars", SidecarSettings.KEYS);
         };
-        spec.commandLine().getOut().println(new JsonObject(schema).encodePrettily());
+        out().println(new JsonObject(schema).encodePrettily()); return 0;
     }
 }

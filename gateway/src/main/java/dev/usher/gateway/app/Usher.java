@@ -6,6 +6,7 @@ import dev.usher.foundation.configreader.ConfigException;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.app.cli.ApiCommand;
 import dev.usher.gateway.app.cli.ApiVerbs;
+import dev.usher.gateway.app.cli.BaseCommand;
 import dev.usher.gateway.app.cli.CommandEnvironment;
 import dev.usher.gateway.app.cli.CommandErrors;
 import dev.usher.gateway.app.cli.CompletionCandidates;
@@ -13,9 +14,8 @@ import dev.usher.gateway.app.cli.Terminal;
 import dev.usher.gateway.app.cli.TypedArguments;
 import dev.usher.gateway.app.client.AdminApiException;
 import dev.usher.gateway.app.command.CertificateCommand;
-import dev.usher.gateway.app.command.CommandGroup;
-import dev.usher.gateway.app.command.ExitCodes;
 import dev.usher.gateway.app.command.HashPasswordCommand;
+import dev.usher.gateway.app.command.RehearseCommand;
 import dev.usher.gateway.app.command.ReloadCommand;
 import dev.usher.gateway.app.command.SidecarCommand;
 import dev.usher.gateway.app.command.StoreExportCommand;
@@ -41,12 +41,11 @@ import picocli.CommandLine.ParseResult;
 @Command(
         name = "usher",
         description = "Gateway and load balancer for telemetry collectors.",
-        mixinStandardHelpOptions = true,
         versionProvider = VersionCommand.class,
         commandListHeading = "%nCommands:%n",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:fine", "1:failed", "2:wrong usage", "78:bad configuration"})
-public final class Usher extends CommandGroup implements CommandEnvironment.Provider {
+public final class Usher extends BaseCommand.Group  {
 
     private final CommandEnvironment context;
 
@@ -93,16 +92,16 @@ public final class Usher extends CommandGroup implements CommandEnvironment.Prov
         var terminal = context.terminal();
         var commandLine = new CommandLine(new Usher(context));
         var local = List.of(
-                new GatewayCommand(terminal, context.ticker()),
-                new ReloadCommand(context),
+                new GatewayCommand(),
+                new ReloadCommand(),
                 new SidecarCommand(),
-                new QuickstartCommand(),
+                new QuickstartCommand(), new RehearseCommand(),
                 new ValidateCommand(),
                 new SchemaCommand(),
                 new CertificateCommand(),
                 new StoreExportCommand(),
                 new TokenCommand(),
-                new HashPasswordCommand(context),
+                new HashPasswordCommand(),
                 new VersionCommand());
         var all = Stream.<Object>concat(local.stream(), ApiVerbs.all().stream()).toList();
         all.stream()
@@ -139,7 +138,7 @@ public final class Usher extends CommandGroup implements CommandEnvironment.Prov
         switch (problem) {
             case ConfigException mistakes -> {
                 err.println(mistakes.getMessage());
-                return ExitCodes.BAD_CONFIGURATION;
+                return BAD_CONFIGURATION;
             }
             case AdminApiException refusal ->
                 err.println(CommandErrors.describe(refusal, commandLine.getCommandSpec()));

@@ -22,8 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PublicSurfaceIT {
     private static final Path RELEASES = Path.of("src/test/releases");
 
-    /// The lines of a hidden command of c3bdc7bb, which only its own launcher called.
-    private static final String INTERNAL_COMMAND = "(?m)^usher rehearse\\b.*\\n";
+    
 
     @TempDir
     static Path folder = Path.of("");
@@ -50,7 +49,7 @@ class PublicSurfaceIT {
         for (var file : releasedLists()) {
             var announced = file.resolveSibling("announced").resolve(file.getFileName());
             var comparison = new SurfaceComparison(
-                    SurfaceList.parse(ProjectFiles.read(file).replaceAll(INTERNAL_COMMAND, "")),
+                    SurfaceList.parse(ProjectFiles.read(file)),
                     current.list(listName(file)),
                     SurfaceList.parse(Files.exists(announced) ? ProjectFiles.read(announced) : ""));
             comparison.breakingChanges().forEach(change -> changes.add(RELEASES.relativize(file) + ": " + change));

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -27,14 +26,10 @@ public final class AccessTokenCommands {
     public static final class ValidityConverter implements ITypeConverter<Validity> {
         @Override
         public Validity convert(String value) {
-            return Arrays.stream(Validity.values())
-                    .filter(validity -> validity.toString().equals(TypedText.keyword(value)))
-                    .findFirst()
-                    .orElseThrow(() -> new TypeConversionException(value + " (expected: "
-                            + Arrays.stream(Validity.values())
-                                    .map(Validity::toString)
-                                    .collect(Collectors.joining(", "))
-                            + ")"));
+            var words = Arrays.stream(Validity.values()).map(Validity::toString).toList();
+int index = words.indexOf(TypedText.keyword(value));
+if (index < 0) { throw new TypeConversionException(value + " (expected: " + String.join(", ", words) + ")"); }
+return Validity.values()[index];
         }
     }
 
@@ -107,15 +102,13 @@ public final class AccessTokenCommands {
     @Command(
             name = "list",
             description = "Lists the access tokens of a cluster, the revoked ones too, without their values.")
-    public static final class ListAll extends ApiCommand {
+    public static final class ListAll extends ClusterCommand {
 
-        @Parameters(paramLabel = "CLUSTER", converter = NameConverter.class, description = "Its name.")
-        private String cluster = "";
-
+        
         @Override
         public Integer call() throws IOException {
             return print(
-                    apiClient().getList("/clusters/" + cluster + "/tokens", Integer.MAX_VALUE),
+                    apiClient().getList(path("tokens"), Integer.MAX_VALUE),
                     response -> ResourceTable.format(ResourceKind.TOKEN, AdminApiClient.items(response)));
         }
     }
@@ -146,12 +139,10 @@ public final class AccessTokenCommands {
             return id + " is revoked: " + closed + (closed == 1 ? " connection" : " connections") + " closed.\n"
                     + (unreachable.isEmpty()
                             ? ""
-                            : "Not confirmed by: " + ControlCharacterEscaper.escapeLine(joined(unreachable))
+                            : "Not confirmed by: " + ControlCharacterEscaper.escapeLine(TextTable.joined(unreachable))
                                     + ", which may accept the token until it reaches the store.\n");
         }
     }
 
-    private static String joined(JsonArray names) {
-        return names.stream().map(String::valueOf).collect(Collectors.joining(", "));
-    }
+    
 }

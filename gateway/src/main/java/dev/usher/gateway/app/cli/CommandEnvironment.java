@@ -19,10 +19,7 @@ public record CommandEnvironment(
         ZoneId zone,
         RandomGenerator random) {
 
-    /// Implemented by the top command, from which the others get the context.
-    public interface Provider {
-        CommandEnvironment context();
-    }
+    
 
     public interface Sleeper {
         void sleep(Duration duration) throws InterruptedException;

@@ -7,7 +7,6 @@ import dev.usher.gateway.app.client.AdminApiException;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -53,7 +52,7 @@ public final class CommandErrors {
         }
         command.getErr().println(escapeLine(message));
         command.getErr().println(hint + "See '" + command.getCommandSpec().qualifiedName() + " --help'.");
-        return CommandLine.ExitCode.USAGE;
+        return BaseCommand.USAGE;
     }
 
     public static String describeUnreadable(Exception problem) {

@@ -101,7 +101,7 @@ public final class CompletionCandidates {
             return Stream.of(argument.type().getEnumConstants())
                     .map(value -> value.toString().toLowerCase(Locale.ROOT));
         }
-        var context = ((CommandEnvironment.Provider) command.root().userObject()).context();
+        var context = ((BaseCommand) command.root().userObject()).context();
         return switch (argument.paramLabel()) {
             case "CONTEXT" ->
                 SavedContexts.read(context.environment()).all().stream().map(SavedContexts.Login::name);

@@ -1,31 +1,26 @@
 package dev.usher.gateway.app.cli;
 
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// `usher completion bash|zsh`: prints a script that asks `usher --complete` for candidates, so that it is never
 /// outdated and can offer the names of objects. Without candidates the shell completes file names.
 @Command(
         name = "completion",
-        description = "Prints the completion script: source <(usher completion bash)",
-        mixinStandardHelpOptions = true)
-final class CompletionCommand implements Runnable {
+        description = "Prints the completion script: source <(usher completion bash)")
+final class CompletionCommand extends BaseCommand {
 
     enum Shell {
         BASH,
         ZSH
     }
 
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
+    
     @Parameters(paramLabel = "SHELL", description = "bash or zsh.")
     private Shell shell = Shell.BASH;
 
     @Override
-    public void run() {
+    public Integer call() {
         var script = switch (shell) {
             case BASH -> """
     _usher() {
@@ -50,6 +45,6 @@ final class CompletionCommand implements Runnable {
     }
     if [[ $funcstack[1] == _usher ]]; then _usher; else compdef _usher usher; fi""";
         };
-        spec.commandLine().getOut().println(script);
+        out().println(script); return 0;
     }
 }

@@ -6,6 +6,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -20,11 +21,9 @@ final class ContextCommand {
 
     static void noteCurrent(OutputCommand command, String name) {
         command.note("The current context is " + name + ".");
-        Stream.of(AdminApiClient.URL_VARIABLE, AdminApiClient.TOKEN_VARIABLE)
-                .filter(variable -> !command.context()
-                        .environment()
-                        .getOrDefault(variable, "")
-                        .isEmpty())
+        var environment = command.context().environment();
+Stream.of(AdminApiClient.URL_VARIABLE, AdminApiClient.TOKEN_VARIABLE)
+                .filter(variable -> !environment.getOrDefault(variable, "").isEmpty())
                 .forEach(variable -> command.note("warning: " + variable + " is set, and takes precedence over it"));
     }
 
@@ -43,15 +42,9 @@ final class ContextCommand {
             }
             return print(
                     JsonObject.of("items", items),
-                    _ -> TextTable.format(
-                            List.of("CURRENT", "NAME", "URL", "USER"),
-                            items,
-                            item -> TextTable.values(
-                                    item.put("mark", item.getBoolean("current") ? "*" : ""),
-                                    "mark",
-                                    "name",
-                                    "url",
-                                    "user")));
+                    _ -> TextTable.format(List.of("CURRENT", "NAME", "URL", "USER"), items, ListAll::row)); }
+
+private static List<@Nullable Object> row(JsonObject item) { item.put("mark", item.getBoolean("current") ? "*" : ""); return TextTable.values(item, "mark", "name", "url", "user");
         }
     }
 

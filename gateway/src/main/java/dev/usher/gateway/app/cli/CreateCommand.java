@@ -84,8 +84,7 @@ final class CreateCommand {
 
     @Command(
             name = "director",
-            description = "Creates a Director and prints the commands for its machine.",
-            mixinStandardHelpOptions = true)
+            description = "Creates a Director and prints the commands for its machine.")
     static final class NewDirector extends Creation {
 
         @Option(names = "--type", paramLabel = "MODE", description = "managed (default) or self_managed.")
@@ -116,8 +115,7 @@ final class CreateCommand {
 
     @Command(
             name = "cluster",
-            description = "Creates a cluster of connected Directors. A managed one has TLS unless --plaintext.",
-            mixinStandardHelpOptions = true)
+            description = "Creates a cluster of connected Directors. A managed one has TLS unless --plaintext.")
     static final class NewCluster extends Creation {
 
         @Option(
@@ -182,13 +180,9 @@ final class CreateCommand {
                 var director = apiClient().find("/directors/" + directors.getFirst());
                 type = director == null ? "managed" : director.getString("type");
             }
-            var tls = new JsonObject()
-                    .put(
-                            "enabled",
-                            files
-                                    || (!plaintext
-                                            && type != null
-                                            && TypedText.keyword(type).equals("managed")))
+            boolean managed = type != null && TypedText.keyword(type).equals("managed");
+var members = directors.stream().map(each -> JsonObject.of("name", each));
+var tls = new JsonObject().put("enabled", files || (managed && !plaintext))
                     .put("certificate", read("--tls-certificate", certificate))
                     .put("private_key", read("--tls-key", key))
                     .put("ca", read("--tls-ca", authority));
@@ -198,11 +192,7 @@ final class CreateCommand {
             var body = new JsonObject()
                     .put("type", type)
                     .put("port", port)
-                    .put(
-                            "directors",
-                            directors.stream()
-                                    .map(each -> JsonObject.of("name", each))
-                                    .toList())
+                    .put("directors", members.toList())
                     .put("tls", tls)
                     .put("plaintext", plaintext ? "accepted" : null)
                     .put("access", access)
@@ -226,7 +216,7 @@ final class CreateCommand {
         }
     }
 
-    @Command(name = "device", description = "Creates a Device.", mixinStandardHelpOptions = true)
+    @Command(name = "device", description = "Creates a Device.")
     static final class NewDevice extends Creation {
 
         @Option(names = "--type", required = true, paramLabel = "TYPE", description = "Free text, such as firewall.")
@@ -254,8 +244,7 @@ final class CreateCommand {
 
     @Command(
             name = "token",
-            description = "Creates an access token and prints its value, once.",
-            mixinStandardHelpOptions = true)
+            description = "Creates an access token and prints its value, once.")
     static final class NewToken extends AccessTokenCommands.TokenCreation {
 
         @Parameters(paramLabel = "NAME", converter = NameConverter.class, description = "Unique in its cluster.")

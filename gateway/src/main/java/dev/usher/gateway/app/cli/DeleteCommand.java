@@ -36,7 +36,7 @@ final class DeleteCommand extends NamedObjectsCommand {
             }
             var response = reader.client().send("DELETE", kind.path(object), null, object.getLong("revision"));
             var label = kind.label(object);
-            context().terminal().out().print(format == Format.YAML ? "---\n" : "");
+            out().print(format == Format.YAML ? "---\n" : "");
             print(
                     response.put("deleted", label),
                     _ -> kind == ResourceKind.TOKEN

@@ -36,7 +36,7 @@ final class DrainCommand extends ApiCommand {
     @Option(
             names = "--timeout",
             paramLabel = "TIME",
-            converter = DurationConverter.class,
+            
             description = "Requests still in flight after this time are cut. Default: 60s.")
     private Duration timeout = Duration.ofSeconds(60);
 

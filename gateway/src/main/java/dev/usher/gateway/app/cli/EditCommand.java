@@ -5,7 +5,6 @@ import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
 import dev.usher.foundation.configreader.ConfigException;
 import dev.usher.foundation.configreader.ConfigReader;
 import dev.usher.foundation.configreader.YamlDocument;
-import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.app.client.AdminApiException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -24,8 +23,7 @@ import picocli.CommandLine.Command;
 /// again, with the reasons above it; a text that was changed and not applied stays on disk.
 @Command(
         name = "edit",
-        description = "Changes a Director, cluster or Device in $VISUAL or $EDITOR.",
-        mixinStandardHelpOptions = true)
+        description = "Changes a Director, cluster or Device in $VISUAL or $EDITOR.")
 final class EditCommand extends NamedObjectsCommand {
 
     private static final String NOTE = "#> ";
@@ -39,20 +37,15 @@ final class EditCommand extends NamedObjectsCommand {
         if (kind == ResourceKind.TOKEN) {
             throw wrongUsage("a token cannot be changed (expected: usher create token, then usher delete token)");
         }
-        var reader = reader();
-        var object = reader.named(kind, names).getFirst();
+        var object = reader().named(kind, names).getFirst();
         // Learns before anything is typed whether this user can change this object.
-        reader.client()
-                .send(
-                        "PATCH",
-                        kind.path(object) + "?dry_run=true",
-                        JsonObject.of(),
-                        Objects.requireNonNullElse(object.getLong("revision"), 1L));
+        long revision = Objects.requireNonNullElse(object.getLong("revision"), 1L);
+apiClient().send("PATCH", kind.path(object) + "?dry_run=true", JsonObject.of(), revision);
         var original =
                 JsonToYaml.convert(JsonObject.of(kind.plural(), JsonArray.of(ResourceSettings.exported(kind, object))));
         var file = Files.createTempFile("usher-" + names.getFirst() + "-", ".yaml");
         try {
-            edit(reader.client(), object, original, file);
+            edit( object, original, file);
             Files.delete(file);
             return 0;
         } finally {
@@ -62,9 +55,9 @@ final class EditCommand extends NamedObjectsCommand {
         }
     }
 
-    private void edit(AdminApiClient client, JsonObject opened, String original, Path file)
+    private void edit( JsonObject opened, String original, Path file)
             throws IOException, InterruptedException {
-        var latest = opened;
+        var environment = context().environment(); var latest = opened;
         var text = original;
         var refused = "";
         var notes = List.of("Save to apply. To clear a value, write null or []; an empty file cancels.");
@@ -75,12 +68,7 @@ final class EditCommand extends NamedObjectsCommand {
                 return;
             }
             try {
-                save(
-                        client,
-                        new YamlDocument(
-                                file.toString(), text, Path.of(""), context().environment()),
-                        opened,
-                        latest);
+                save(new YamlDocument(file.toString(), text, Path.of(""), environment), opened, latest);
                 return;
             } catch (ConfigException e) {
                 int offset = e.mistakes().size() + 1;
@@ -100,7 +88,7 @@ final class EditCommand extends NamedObjectsCommand {
                 if (e.status() != 412) {
                     throw e;
                 }
-                latest = ResourceReader.requireNotRecreated(client, kind, opened);
+                latest = ResourceReader.requireNotRecreated(apiClient(), kind, opened);
                 notes = new ArrayList<>(List.of("Not applied: somebody else changed it meanwhile."));
                 notes.addAll(
                         SettingsDifference.lines(ResourceSettings.of(kind, opened), ResourceSettings.of(kind, latest)));
@@ -110,7 +98,7 @@ final class EditCommand extends NamedObjectsCommand {
         throw new IOException("attempts: " + ROUNDS_MAX + " (expected: fewer)");
     }
 
-    private void save(AdminApiClient client, YamlDocument document, JsonObject opened, JsonObject latest)
+    private void save( YamlDocument document, JsonObject opened, JsonObject latest)
             throws IOException {
         var entries = ManifestEntry.of(List.of(document));
         var label = kind.label(opened);
@@ -130,10 +118,10 @@ final class EditCommand extends NamedObjectsCommand {
                 ? typed.settings()
                 : ResourceSettings.merge(base, typed.settings(), ResourceSettings.editable(kind, latest));
         var entry = new ManifestEntry(kind, settings, document, typed.pointer());
-        var change = new ManifestPlanner(client, List.of(entry), context().ticker(), this::note)
+        var change = new ManifestPlanner(apiClient(), List.of(entry), context().ticker(), this::note)
                 .plan(Map.of(label, latest))
                 .getFirst();
-        print(change.execute(client), _ -> change.describe() + label + " " + change.result() + "\n");
+        print(change.execute(apiClient()), _ -> change.describe() + label + " " + change.result() + "\n");
     }
 
     /// Returns the edited text without the notes.

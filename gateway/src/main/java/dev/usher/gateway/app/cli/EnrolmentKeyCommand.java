@@ -42,7 +42,7 @@ final class EnrolmentKeyCommand extends ApiCommand {
             case JSON -> response.encode();
             case YAML -> JsonToYaml.convert(JsonObject.of("director", director, "enrolment_key", key));
         };
-        context().terminal().out().println(escapeText(text.stripTrailing()));
+        out().println(escapeText(text.stripTrailing()));
         return 0;
     }
 }

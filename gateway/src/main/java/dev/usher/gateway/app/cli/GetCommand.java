@@ -108,7 +108,7 @@ final class GetCommand extends ApiCommand {
     private int watch(ResourceReader reader, String query) throws IOException, InterruptedException {
         var shown = printChanges(Map.of(), read(reader, query));
         int failures = 0;
-        while (!context().terminal().out().checkError()) {
+        while (!out().checkError()) {
             context().sleeper().sleep(POLL_INTERVAL);
             try {
                 shown = printChanges(shown, read(reader, query));
@@ -127,11 +127,11 @@ final class GetCommand extends ApiCommand {
 
     /// Prints the items whose rows are not in `before`. Returns all rows by id or name.
     private Map<String, JsonObject> printChanges(Map<String, JsonObject> before, JsonObject page) {
-        var out = context().terminal().out();
+        
         var items = kind == ResourceKind.ACTIVITY ? AdminApiClient.items(page).reversed() : AdminApiClient.items(page);
         var lines = ResourceTable.format(kind, items).lines().toList();
         if (before.isEmpty() && !items.isEmpty() && format == Format.TABLE) {
-            out.println(lines.getFirst());
+            out().println(lines.getFirst());
         }
         var rows = new LinkedHashMap<String, JsonObject>();
         for (int i = 0; i < items.size(); i++) {
@@ -140,7 +140,7 @@ final class GetCommand extends ApiCommand {
             var row = ResourceTable.row(kind, item).put("revision", item.getValue("revision"));
             rows.put(key, row);
             if (!row.equals(before.get(key))) {
-                out.println(escapeText(
+                out().println(escapeText(
                         switch (format) {
                             case TABLE -> lines.get(i + 1);
                             case JSON -> item.encode();

@@ -60,7 +60,7 @@ final class ListFilterOptions {
     @Option(
             names = "--since",
             paramLabel = "TIME",
-            converter = OutputCommand.DurationConverter.class,
+            
             description = "Only activity of the last 30m, 2h or 7d.")
     private @Nullable Duration since;
 
@@ -72,7 +72,8 @@ final class ListFilterOptions {
     ///
     /// @throws IllegalArgumentException for a filter that the kind does not have
     String query(ResourceKind kind, Ticker ticker) {
-        var given = new JsonObject()
+        var from = since == null ? "" : Instant.ofEpochMilli(ticker.epochMillis()).minus(since).toString();
+var given = new JsonObject()
                 .put("--search", search)
                 .put("--status", status)
                 .put("--state", state)
@@ -85,13 +86,7 @@ final class ListFilterOptions {
                 .put("--user", user)
                 .put("--object", object)
                 .put("--action", action)
-                .put(
-                        "--since",
-                        since == null
-                                ? ""
-                                : Instant.ofEpochMilli(ticker.epochMillis())
-                                        .minus(since)
-                                        .toString());
+                .put("--since", from);
         given.getMap().values().removeIf(""::equals);
         var query = new StringBuilder();
         for (var flag : given.fieldNames()) {

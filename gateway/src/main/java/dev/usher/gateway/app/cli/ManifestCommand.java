@@ -64,8 +64,7 @@ abstract class ManifestCommand extends ApiCommand {
             name = "diff",
             description = "Shows what apply would change.",
             footer = "%nExit code: 0 without a difference, 1 with one, higher after an error.",
-            exitCodeOnExecutionException = 3,
-            mixinStandardHelpOptions = true)
+            exitCodeOnExecutionException = 3)
     static final class Diff extends ManifestCommand {
         @Override
         public Integer call() throws IOException {
@@ -81,14 +80,13 @@ abstract class ManifestCommand extends ApiCommand {
 
     @Command(
             name = "apply",
-            description = "Creates and changes the objects of a file, after checking all of it. Deletes nothing.",
-            mixinStandardHelpOptions = true)
+            description = "Creates and changes the objects of a file, after checking all of it. Deletes nothing.")
     static final class Apply extends ManifestCommand {
 
         @Option(
                 names = "--wait",
                 paramLabel = "TIME",
-                converter = DurationConverter.class,
+                
                 description = "How long a new cluster waits for its Directors to connect. Default: 0s.")
         private Duration wait = Duration.ZERO;
 
@@ -104,7 +102,7 @@ abstract class ManifestCommand extends ApiCommand {
                     awaitDirectors(change);
                     // Printed at once: keys and tokens are shown only now, and the next change may fail.
                     var object = change.execute(client);
-                    context().terminal().out().print(format == Format.YAML ? "---\n" : "");
+                    out().print(format == Format.YAML ? "---\n" : "");
                     print(json(change).put("object", object), _ -> sentence(change, object));
                 } catch (IOException problem) {
                     boolean stale = problem instanceof AdminApiException refusal && refusal.status() == 412;

@@ -145,6 +145,6 @@ final class ResourceTable {
 
     /// An empty list means no restriction.
     private static String scope(JsonArray allowed) {
-        return allowed.isEmpty() ? "all" : allowed.stream().map(String::valueOf).collect(Collectors.joining(", "));
+        return allowed.isEmpty() ? "all" : TextTable.joined(allowed);
     }
 }

@@ -6,21 +6,18 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// `usher rollout …`: starts, controls and shows the rolling updates of a cluster.
 @Command(
         name = "rollout",
         description = "Rolling updates of a cluster, one Director at a time.",
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND",
+        
         subcommands = {
             RolloutCommand.Start.class,
             RolloutCommand.Status.class,
@@ -31,31 +28,19 @@ import picocli.CommandLine.Spec;
             RolloutCommand.Undo.class,
             RolloutCommand.Skip.class
         })
-final class RolloutCommand implements Runnable {
+final class RolloutCommand extends BaseCommand.Group {
 
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
+/// A command that prints the status of a rollout, with the option `--watch`.
+    abstract static class WatchableCommand extends ClusterCommand {
 
-    @Override
-    public void run() {
-        throw new ParameterException(spec.commandLine(), "missing: a command");
-    }
-
-    /// A command that prints the status of a rollout, with the option `--watch`.
-    abstract static class WatchableCommand extends ApiCommand {
-
-        @Parameters(index = "0", paramLabel = "CLUSTER", converter = NameConverter.class, description = "Its name.")
-        protected String cluster = "";
-
+        
         @Option(
                 names = "--watch",
                 description =
                         "Follows the rollout until it ends or pauses; exits with 1 unless that is what was asked for. Ctrl-C leaves it running.")
         protected boolean watch;
 
-        final String path() {
-            return "/clusters/" + cluster + "/rollout";
-        }
+        
 
         /// Prints the status; with `--watch` the last one, which must be in `wantedState` for exit code 0.
         final int show(JsonObject status, String wantedState) throws IOException, InterruptedException {
@@ -69,7 +54,7 @@ final class RolloutCommand implements Runnable {
             var progress = new ProgressPrinter(terminal, inPlace);
             var watcher = new RolloutWatcher(
                     apiClient(),
-                    path(),
+                    path("rollout"),
                     context(),
                     progress,
                     each -> format == Format.TABLE ? text.progress(each) : List.of());
@@ -106,21 +91,21 @@ final class RolloutCommand implements Runnable {
         @Option(
                 names = "--drain-timeout",
                 paramLabel = "TIME",
-                converter = DurationConverter.class,
+                
                 description = "How long requests in flight may take before their Director is updated.")
         private @Nullable Duration drainTimeout;
 
         @Option(
                 names = "--health-timeout",
                 paramLabel = "TIME",
-                converter = DurationConverter.class,
+                
                 description = "A Director that is not healthy by then is rolled back.")
         private @Nullable Duration healthTimeout;
 
         @Option(
                 names = "--soak",
                 paramLabel = "TIME",
-                converter = DurationConverter.class,
+                
                 description = "How long a Director must be healthy before the next one is updated.")
         private @Nullable Duration soak;
 
@@ -138,9 +123,9 @@ final class RolloutCommand implements Runnable {
                     .put("soak", text(soak));
             body.getMap().values().removeIf(Objects::isNull);
             if (dryRun) {
-                return print(apiClient().post(path() + "/start?dry_run=true", body), RolloutFormatter::dryRun);
+                return print(apiClient().post(path("rollout/start?dry_run=true"), body), RolloutFormatter::dryRun);
             }
-            return show(apiClient().post(path() + "/start", body), "completed");
+            return show(apiClient().post(path("rollout/start"), body), "completed");
         }
 
         private static @Nullable String text(@Nullable Duration duration) {
@@ -152,56 +137,45 @@ final class RolloutCommand implements Runnable {
     static final class Status extends WatchableCommand {
         @Override
         public Integer call() throws IOException, InterruptedException {
-            return show(apiClient().get(path()), "completed");
+            return show(apiClient().get(path("rollout")), "completed");
         }
     }
 
     @Command(name = "history", description = "Lists rollouts, the newest first.")
-    static final class History extends ApiCommand {
+    static final class History extends ClusterCommand {
 
         private static final int ROLLOUTS_MAX = 100;
 
-        @Parameters(paramLabel = "CLUSTER", converter = NameConverter.class, description = "Its name.")
-        private String cluster = "";
-
+        
         @Override
         public Integer call() throws IOException, InterruptedException {
-            var rollouts = apiClient().getList("/clusters/" + cluster + "/rollouts", ROLLOUTS_MAX);
+            var rollouts = apiClient().getList(path("rollouts"), ROLLOUTS_MAX);
             return print(rollouts, new RolloutFormatter(context().zone())::history);
         }
     }
 
-    @Command(name = "pause", description = "Updates no further Director until resumed.")
-    static final class Pause extends WatchableCommand {
-        @Override
-        public Integer call() throws IOException, InterruptedException {
-            return show(apiClient().post(path() + "/pause"), "paused");
-        }
-    }
+    /// Asks for the action that has the name of the command.
+abstract static class Action extends WatchableCommand {
+private static final Map<String, String> WANTED_STATES = Map.of("pause", "paused", "abort", "aborted", "undo", "undone");
+
+@Override
+public Integer call() throws IOException, InterruptedException {
+var status = apiClient().post(path("rollout/" + spec.name()));
+return show(status, WANTED_STATES.getOrDefault(spec.name(), "completed"));
+}
+}
+
+@Command(name = "pause", description = "Updates no further Director until resumed.")
+    static final class Pause extends Action {}
 
     @Command(name = "resume", description = "Continues a paused rollout.")
-    static final class Resume extends WatchableCommand {
-        @Override
-        public Integer call() throws IOException, InterruptedException {
-            return show(apiClient().post(path() + "/resume"), "completed");
-        }
-    }
+    static final class Resume extends Action {}
 
     @Command(name = "abort", description = "Ends the rollout; the current Director goes back to its previous version.")
-    static final class Abort extends WatchableCommand {
-        @Override
-        public Integer call() throws IOException, InterruptedException {
-            return show(apiClient().post(path() + "/abort"), "aborted");
-        }
-    }
+    static final class Abort extends Action {}
 
     @Command(name = "undo", description = "Takes all updated Directors back to their previous versions.")
-    static final class Undo extends WatchableCommand {
-        @Override
-        public Integer call() throws IOException, InterruptedException {
-            return show(apiClient().post(path() + "/undo"), "undone");
-        }
-    }
+    static final class Undo extends Action {}
 
     @Command(name = "skip", description = "Leaves a Director out of the rollout.")
     static final class Skip extends WatchableCommand {
@@ -211,7 +185,7 @@ final class RolloutCommand implements Runnable {
 
         @Override
         public Integer call() throws IOException, InterruptedException {
-            return show(apiClient().post(path() + "/skip", JsonObject.of("director", director)), "completed");
+            return show(apiClient().post(path("rollout/skip"), JsonObject.of("director", director)), "completed");
         }
     }
 }

@@ -154,7 +154,7 @@ record RolloutFormatter(ZoneId zone) {
         var unconfirmed = step.getJsonArray("unconfirmed_gateways", new JsonArray());
         if (!unconfirmed.isEmpty()) {
             lines.add(director + "drain not confirmed by "
-                    + unconfirmed.stream().map(String::valueOf).collect(Collectors.joining(", ")));
+                    + TextTable.joined(unconfirmed));
         }
         if (step.getValue("problem") != null || "failed".equals(state(step))) {
             var problem = director + Objects.toString(step.getValue("problem"), "failed");

@@ -1,16 +1,19 @@
 package dev.usher.gateway.app.cli;
 
+import dev.usher.foundation.configreader.DurationAndSizeFormat;
 import dev.usher.foundation.configreader.TypedPath;
 import dev.usher.foundation.configreader.TypedText;
 import dev.usher.foundation.configreader.UnclearValueException;
 import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/// Lets all commands read numbers and paths as the configuration file does.
+/// Lets all commands read numbers, durations and paths as the configuration file does.
 public final class TypedArguments {
 
     private TypedArguments() {}
@@ -19,7 +22,8 @@ public final class TypedArguments {
     public static void register(CommandLine command, Map<String, String> environment) {
         var integer = converter("a whole number", text -> TypedText.parseInteger(TypedText.strip(text)));
         command.registerConverter(Integer.class, integer).registerConverter(int.class, integer);
-        // A shell leaves the ~ of --file=~/a.yaml as it is.
+        command.registerConverter(Duration.class, converter("a duration such as 500ms, 60s or 5m", text -> DurationAndSizeFormat.parseDuration(TypedText.strip(text))));
+// A shell leaves the ~ of --file=~/a.yaml as it is.
         command.registerConverter(
                 Path.class,
                 converter(
@@ -31,7 +35,7 @@ public final class TypedArguments {
         return text -> {
             try {
                 return parser.apply(text);
-            } catch (IllegalArgumentException problem) {
+            } catch (IllegalArgumentException | ArithmeticException | DateTimeException problem) {
                 var cause = problem instanceof UnclearValueException ? ": " + problem.getMessage() : "";
                 throw new TypeConversionException(text + cause + " (expected: " + expected + ")");
             }

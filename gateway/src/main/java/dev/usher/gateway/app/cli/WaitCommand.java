@@ -53,7 +53,7 @@ final class WaitCommand extends ApiCommand {
     @Option(
             names = "--timeout",
             paramLabel = "TIME",
-            converter = DurationConverter.class,
+            
             description = "Exits with 1 after this time. Default: 2m.")
     private Duration timeout = Duration.ofMinutes(2);
 

@@ -55,14 +55,7 @@ public final class AdminApiClient implements AutoCloseable {
                 new RequestSender(baseUrl.getScheme().equals("http") ? JdkTls.context(null) : tls, Ticker.system());
     }
 
-    /// Creates a client from environment variables alone.
-    public AdminApiClient(Map<String, String> environment) {
-        var authorities = environment.getOrDefault(CA_VARIABLE, "");
-        this(
-                parseUrl(URL_VARIABLE, environment.getOrDefault(URL_VARIABLE, URL_DEFAULT)),
-                bearer(TOKEN_VARIABLE, environment.getOrDefault(TOKEN_VARIABLE, "")),
-                authorities.isBlank() ? null : trustOnly(CA_VARIABLE, authorities));
-    }
+    
 
     /// The credential for an API token.
     public static Map<String, String> bearer(String setting, String pasted) {

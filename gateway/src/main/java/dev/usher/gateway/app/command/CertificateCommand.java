@@ -2,8 +2,7 @@ package dev.usher.gateway.app.command;
 
 import dev.usher.foundation.address.HostSyntax;
 import dev.usher.foundation.configreader.TypedText;
-import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.app.cli.CommandEnvironment;
+import dev.usher.gateway.app.cli.BaseCommand;
 import dev.usher.gateway.app.cli.OutputCommand;
 import dev.usher.gateway.control.certificate.CertificateGenerator;
 import dev.usher.gateway.control.certificate.CertificateGenerator.KeyAndChain;
@@ -20,55 +19,43 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
 /// `usher certificate …`: writes a new key and its certificate into two files. It never replaces a file.
 @Command(
         name = "certificate",
         description = "Makes a private certificate authority, and certificates for gateways and clusters.",
-        mixinStandardHelpOptions = true,
         subcommands = {
             CertificateCommand.ForAuthority.class,
             CertificateCommand.ForServer.class,
             CertificateCommand.ForCluster.class
         })
-public final class CertificateCommand extends CommandGroup {
+public final class CertificateCommand extends BaseCommand.Group {
     private static final String AUTHORITY = "ca";
     private static final int DAYS_DEFAULT = 365;
     private static final int DAYS_MAX = 3650;
 
     /// A command that writes `NAME.crt` and `NAME.key`.
-    abstract static class WritingCommand implements Callable<Integer> {
-        @Spec
-        private CommandSpec spec = CommandSpec.create();
-
+    abstract static class WritingCommand extends BaseCommand {
+        
         @Option(names = "--dir", paramLabel = "FOLDER", description = "Where the files are. Default: here.")
         protected Path folder = Path.of("");
 
         @Option(names = "--days", paramLabel = "DAYS", description = "How long it is valid. Default: ${DEFAULT-VALUE}.")
         protected int days = DAYS_DEFAULT;
 
-        final Ticker ticker() {
-            return ((CommandEnvironment.Provider) spec.root().userObject())
-                    .context()
-                    .ticker();
-        }
+        
 
         final CertificateGenerator generator() {
             if (days < 1 || days > DAYS_MAX) {
-                throw new ParameterException(
-                        spec.commandLine(), "--days: " + days + " (expected: 1.." + DAYS_MAX + ")");
+                throw wrongUsage( "--days: " + days + " (expected: 1.." + DAYS_MAX + ")");
             }
             return new CertificateGenerator(
-                    Instant.ofEpochMilli(ticker().epochMillis()), Duration.ofDays(days), new SecureRandom());
+                    Instant.ofEpochMilli(context().ticker().epochMillis()), Duration.ofDays(days), new SecureRandom());
         }
 
         final int write(String name, KeyAndChain generated) throws IOException {
@@ -90,8 +77,7 @@ public final class CertificateCommand extends CommandGroup {
                         "--dir: " + folder.toAbsolutePath() + " (expected: a writable folder; " + e + ")", e);
             }
             var end = generated.certificate().getNotAfter().toInstant();
-            spec.commandLine()
-                    .getOut()
+            out()
                     .println("Wrote " + certificate + ", valid until " + end + ", and its secret key " + key);
             return 0;
         }
@@ -99,8 +85,7 @@ public final class CertificateCommand extends CommandGroup {
 
     @Command(
             name = "authority",
-            description = "Writes ca.crt, which clients trust, and ca.key, which signs the certificates of servers.",
-            mixinStandardHelpOptions = true)
+            description = "Writes ca.crt, which clients trust, and ca.key, which signs the certificates of servers.")
     static final class ForAuthority extends WritingCommand {
         ForAuthority() {
             days = DAYS_MAX;
@@ -114,8 +99,7 @@ public final class CertificateCommand extends CommandGroup {
 
     @Command(
             name = "server",
-            description = "Writes NAME.crt and NAME.key for a gateway's listeners, admin and control; ca.key signs.",
-            mixinStandardHelpOptions = true)
+            description = "Writes NAME.crt and NAME.key for a gateway's listeners, admin and control; ca.key signs.")
     static final class ForServer extends WritingCommand {
         @Parameters(paramLabel = "NAME", converter = OutputCommand.NameConverter.class, description = "Of the files.")
         private String name = "";
@@ -137,7 +121,7 @@ public final class CertificateCommand extends CommandGroup {
 
         private KeyAndChain readAuthority() throws IOException {
             var file = folder.resolve(AUTHORITY + ".crt");
-            var pem = MeshPem.read(read(file), read(folder.resolve(AUTHORITY + ".key")), null, ticker());
+            var pem = MeshPem.read(read(file), read(folder.resolve(AUTHORITY + ".key")), null, context().ticker());
             var keys = pem.keys();
             if (keys == null) {
                 var mistake = pem.mistakes().getFirst();
@@ -160,8 +144,7 @@ public final class CertificateCommand extends CommandGroup {
 
     @Command(
             name = "cluster",
-            description = "Writes NAME.crt and NAME.key for the TLS of a self-managed cluster; needs no authority.",
-            mixinStandardHelpOptions = true)
+            description = "Writes NAME.crt and NAME.key for the TLS of a self-managed cluster; needs no authority.")
     static final class ForCluster extends WritingCommand {
         @Parameters(paramLabel = "NAME", converter = OutputCommand.NameConverter.class, description = "The cluster.")
         private String name = "";
@@ -173,13 +156,8 @@ public final class CertificateCommand extends CommandGroup {
     }
 
     private static final class HostConverter implements ITypeConverter<String> {
-        @Override
-        public String convert(String value) {
-            try {
-                return TypedText.parseHost(TypedText.strip(value));
-            } catch (IllegalArgumentException _) {
-                throw new TypeConversionException(value + " (expected: " + HostSyntax.EXPECTED + ")");
-            }
-        }
-    }
+@Override
+public String convert(String value) {
+try { return TypedText.parseHost(TypedText.strip(value)); } catch (IllegalArgumentException _) {
+throw new TypeConversionException(value + " (expected: " + HostSyntax.EXPECTED + ")"); } } }
 }

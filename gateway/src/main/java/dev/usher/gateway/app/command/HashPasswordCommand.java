@@ -1,31 +1,27 @@
 package dev.usher.gateway.app.command;
 
-import dev.usher.gateway.app.cli.CommandEnvironment;
+import dev.usher.gateway.app.cli.BaseCommand;
 import dev.usher.gateway.control.authentication.Argon2;
 import java.io.IOException;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
 /// `usher password`: prints the argon2id hash of an operator's password, for the configuration file.
 @Command(
         name = "password",
-        description = "Asks for a password, or reads it from standard input, and prints its argon2id hash.",
-        mixinStandardHelpOptions = true)
-public final class HashPasswordCommand implements Callable<Integer> {
+        description = "Asks for a password, or reads it from standard input, and prints its argon2id hash.")
+public final class HashPasswordCommand extends BaseCommand {
 
     private static final int LENGTH_MIN = 12;
     private static final int LENGTH_MAX = 1024;
 
-    private final CommandEnvironment context;
+    
 
-    public HashPasswordCommand(CommandEnvironment context) {
-        this.context = context;
-    }
+    
 
     @Override
     public Integer call() throws IOException {
-        var terminal = context.terminal();
+        var terminal = context().terminal();
         var password = Objects.requireNonNullElse(terminal.readSecret("Password: "), "");
         int length = password.length();
         if (length < LENGTH_MIN || length > LENGTH_MAX) {
@@ -35,7 +31,7 @@ public final class HashPasswordCommand implements Callable<Integer> {
         if (terminal.console() != null && !password.equals(terminal.readSecret("Once more: "))) {
             throw new IOException("password: the two inputs differ (expected: the same password twice)");
         }
-        terminal.out().println(Argon2.hash(password, context.random()).reveal());
+        terminal.out().println(Argon2.hash(password, context().random()).reveal());
         return 0;
     }
 }

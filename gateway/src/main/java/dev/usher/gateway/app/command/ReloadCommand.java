@@ -1,7 +1,7 @@
 package dev.usher.gateway.app.command;
 
 import dev.usher.foundation.configreader.ConfigReader;
-import dev.usher.gateway.app.cli.CommandEnvironment;
+import dev.usher.gateway.app.cli.BaseCommand;
 import dev.usher.gateway.app.process.ProgramFingerprint;
 import dev.usher.gateway.app.takeover.CommandSocket;
 import dev.usher.gateway.app.takeover.CommandSocketClient;
@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -28,16 +27,15 @@ import picocli.CommandLine.Parameters;
         description = {
             "Has the gateway on this machine read FILE again, and tells whether it was applied.",
             "Run it as the gateway's user."
-        },
-        mixinStandardHelpOptions = true)
-public final class ReloadCommand implements Callable<Integer> {
+        })
+public final class ReloadCommand extends BaseCommand {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     /// The shell ends at once, so the gateway becomes a child of the service manager, which must see it end.
     private static final String START_IN_BACKGROUND = "\"$0\" gateway --takeover \"$1\" & echo $! >\"$2\"";
 
-    private final CommandEnvironment context;
+    
 
     @Parameters(paramLabel = "FILE", description = "The configuration that the gateway was started with.")
     private Path file = Path.of("");
@@ -49,9 +47,7 @@ public final class ReloadCommand implements Callable<Integer> {
                     + " systemctl reload does this.")
     private boolean orReplace;
 
-    public ReloadCommand(CommandEnvironment context) {
-        this.context = context;
-    }
+    
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -66,8 +62,8 @@ public final class ReloadCommand implements Callable<Integer> {
             throw new IOException("FILE: " + file + " (expected: " + status.file() + ", which the gateway reads)");
         }
         var result = gateway.reload();
-        result.warnings().forEach(context.terminal().err()::println);
-        context.terminal().err().flush();
+        result.warnings().forEach(err()::println);
+        err().flush();
         return switch (result.outcome()) {
             case APPLIED -> report("Reloaded: " + String.join(", ", result.lines()) + ".");
             case CERTIFICATES_UNUSABLE -> fail(result, "The configuration is reloaded, but not these certificates.");
@@ -85,7 +81,7 @@ public final class ReloadCommand implements Callable<Integer> {
         if (!gateway.program().equals(ProgramFingerprint.identify())) {
             differences.add("another program is installed");
         }
-        var own = CommandSocketClient.Status.digests(context.environment());
+        var own = CommandSocketClient.Status.digests(context().environment());
         var named = ConfigReader.referencedNames(file, "env").stream();
         Stream.concat(named, Stream.of("JAVA_TOOL_OPTIONS"))
                 .distinct()
@@ -98,17 +94,17 @@ public final class ReloadCommand implements Callable<Integer> {
     private int replace(CommandSocketClient gateway, List<String> reasons) throws IOException, InterruptedException {
         reasons.forEach(reason -> report("Starting a new process: " + reason));
         var successor = startSuccessor();
-        long deadline = context.ticker().nanos() + SocketHandover.START_TIMEOUT.toNanos();
+        long deadline = context().ticker().nanos() + SocketHandover.START_TIMEOUT.toNanos();
         while (successor.filter(ProcessHandle::isAlive).isPresent()) {
             if (isServing(gateway, successor.get())) {
                 return report("Process " + successor.get().pid() + " has taken over.");
             }
-            if (context.ticker().nanos() - deadline > 0) {
+            if (context().ticker().nanos() - deadline > 0) {
                 successor.get().destroyForcibly();
                 throw new IOException("The new process was not ready within " + SocketHandover.START_TIMEOUT.toSeconds()
                         + " s, and was ended. The old one goes on.");
             }
-            context.sleeper().sleep(POLL_INTERVAL);
+            context().sleeper().sleep(POLL_INTERVAL);
         }
         throw new IOException("The new process has ended; its messages above say why. The old one goes on.");
     }
@@ -139,9 +135,7 @@ public final class ReloadCommand implements Callable<Integer> {
     }
 
     private int report(String line) {
-        var out = context.terminal().out();
-        out.println(line);
-        out.flush();
+        out().println(line); out().flush();
         return 0;
     }
 
@@ -150,10 +144,7 @@ public final class ReloadCommand implements Callable<Integer> {
     }
 
     private int fail(ReloadResult result, String conclusion) {
-        var err = context.terminal().err();
-        result.lines().forEach(err::println);
-        err.println(conclusion);
-        err.flush();
-        return ExitCodes.BAD_CONFIGURATION;
+        result.lines().forEach(err()::println); err().println(conclusion); err().flush();
+        return BAD_CONFIGURATION;
     }
 }

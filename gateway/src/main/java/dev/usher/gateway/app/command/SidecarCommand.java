@@ -1,10 +1,10 @@
 package dev.usher.gateway.app.command;
 
+import dev.usher.gateway.app.cli.BaseCommand;
 import dev.usher.membership.app.DetachedSidecarStarter;
 import dev.usher.membership.app.SidecarMain;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -13,9 +13,8 @@ import picocli.CommandLine.Parameters;
 /// `usher sidecar FILE`: runs the sidecar of one Director until SIGTERM.
 @Command(
         name = "sidecar",
-        description = "Runs the sidecar of one Director: checks its health and reports it to the cluster.",
-        mixinStandardHelpOptions = true)
-public final class SidecarCommand implements Callable<Integer> {
+        description = "Runs the sidecar of one Director: checks its health and reports it to the cluster.")
+public final class SidecarCommand extends BaseCommand {
 
     @Parameters(paramLabel = "FILE", description = "The cluster's sidecar file.")
     private Path file = Path.of("");

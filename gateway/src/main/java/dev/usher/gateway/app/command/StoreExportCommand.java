@@ -2,6 +2,7 @@ package dev.usher.gateway.app.command;
 
 import dev.usher.foundation.configreader.ConfigException;
 import dev.usher.foundation.files.DurableFile;
+import dev.usher.gateway.app.cli.BaseCommand;
 import dev.usher.gateway.control.authentication.FirstUserSetup;
 import dev.usher.gateway.control.store.EncryptionKeyLoader;
 import dev.usher.gateway.control.store.SecretDecryptionException;
@@ -14,31 +15,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// `usher store …`: backs up the SQLite store of a gateway on this machine, or copies it to PostgreSQL.
 @Command(
         name = "store",
         description = "Backs up a SQLite store, or copies it to PostgreSQL.",
-        mixinStandardHelpOptions = true,
         subcommands = {StoreExportCommand.Backup.class, StoreExportCommand.Copy.class})
-public final class StoreExportCommand extends CommandGroup {
+public final class StoreExportCommand extends BaseCommand.Group {
 
     @Command(
             name = "backup",
             description = {
                 "Copies the database, its key file and the first user, also while the gateway runs.",
                 "To restore, stop the gateway and put FOLDER in the place of the database's folder."
-            },
-            mixinStandardHelpOptions = true)
-    static final class Backup implements Callable<Integer> {
-        @Spec
-        private CommandSpec spec = CommandSpec.create();
-
+            })
+    static final class Backup extends BaseCommand {
+        
         @Parameters(index = "0", paramLabel = "FILE", description = "The gateway's configuration.")
         private Path file = Path.of("");
 
@@ -68,19 +62,16 @@ public final class StoreExportCommand extends CommandGroup {
             var advice = settings.secretKey() == null
                     ? "It has the store's key: keep it secret."
                     : "Keep store.secret_key too.";
-            spec.commandLine().getOut().println("The backup is in " + folder + ". " + advice);
+            out().println("The backup is in " + folder + ". " + advice);
             return 0;
         }
     }
 
     @Command(
             name = "copy",
-            description = "Copies the SQLite store of a stopped gateway into an empty PostgreSQL database.",
-            mixinStandardHelpOptions = true)
-    static final class Copy implements Callable<Integer> {
-        @Spec
-        private CommandSpec spec = CommandSpec.create();
-
+            description = "Copies the SQLite store of a stopped gateway into an empty PostgreSQL database.")
+    static final class Copy extends BaseCommand {
+        
         @Parameters(index = "0", paramLabel = "FROM", description = "The gateway's configuration with SQLite.")
         private Path from = Path.of("");
 
@@ -102,7 +93,7 @@ public final class StoreExportCommand extends CommandGroup {
             var firstUser = FirstUserSetup.passwordHashStore(database.resolveSibling("."))
                     .read();
             SqliteExport.copy(database, server, firstUser);
-            spec.commandLine().getOut().println("The store is copied. From now on, start the gateway with " + to + ".");
+            out().println("The store is copied. From now on, start the gateway with " + to + ".");
             return 0;
         }
 

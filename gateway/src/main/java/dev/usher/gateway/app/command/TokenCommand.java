@@ -1,6 +1,7 @@
 package dev.usher.gateway.app.command;
 
 import dev.usher.gateway.app.cli.AccessTokenCommands;
+import dev.usher.gateway.app.cli.BaseCommand;
 import dev.usher.gateway.app.cli.OutputCommand;
 import dev.usher.gateway.control.token.AccessTokenRequestBody.Validity;
 import dev.usher.gateway.control.token.AccessTokenRules;
@@ -11,7 +12,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -19,34 +19,22 @@ import picocli.CommandLine.Option;
 @Command(
         name = "token",
         description = "Access tokens.",
-        mixinStandardHelpOptions = true,
         subcommands = {
             TokenCommand.Generate.class,
             AccessTokenCommands.Create.class,
             AccessTokenCommands.ListAll.class,
             AccessTokenCommands.Revoke.class
         })
-public final class TokenCommand extends CommandGroup {
+public final class TokenCommand extends BaseCommand.Group {
 
-    /// A command that makes a token, with the option `--expires`.
-    abstract static class ExpiringTokenCommand extends OutputCommand {
-
-        @Option(
-                names = "--expires",
-                paramLabel = "TIME",
-                converter = AccessTokenCommands.ValidityConverter.class,
-                description =
-                        "1_month, 3_months (default), 1_year or unlimited. Not with --api, whose token never expires.")
-        protected Validity expires = Validity.THREE_MONTHS;
-    }
+    
 
     /// `usher token new`: generates a token offline, with its entry for the configuration file.
     @Command(
             name = "new",
             description =
-                    "Generates an access or API token: prints its value, once, and its entry for the configuration file.",
-            mixinStandardHelpOptions = true)
-    static final class Generate extends ExpiringTokenCommand {
+                    "Generates an access or API token: prints its value, once, and its entry for the configuration file.")
+    static final class Generate extends OutputCommand {
         private static final String ACCESS_ENTRY = """
                 access.tokens.list of a cluster, for Agents; access.tokens.enabled must be true:
                   - {name: %2$s, digest: "%3$s", expires: %4$s}
@@ -60,6 +48,14 @@ public final class TokenCommand extends CommandGroup {
                 """;
 
         @Option(
+                names = "--expires",
+                paramLabel = "TIME",
+                converter = AccessTokenCommands.ValidityConverter.class,
+                description =
+                        "1_month, 3_months (default), 1_year or unlimited. Not with --api, whose token never expires.")
+        private Validity expires = Validity.THREE_MONTHS;
+
+@Option(
                 names = "--name",
                 required = true,
                 paramLabel = "NAME",
@@ -85,8 +81,7 @@ public final class TokenCommand extends CommandGroup {
         public Integer call() {
             var given = spec.commandLine().getParseResult();
             if (given.hasMatchedOption(email == null ? "--permission" : "--expires")) {
-                throw new CommandLine.ParameterException(
-                        spec.commandLine(),
+                throw wrongUsage(
                         email == null
                                 ? "--permission: given (expected: only with --api)"
                                 : "--expires: given (expected: not with --api, as API tokens do not expire)");
@@ -116,19 +111,8 @@ public final class TokenCommand extends CommandGroup {
             };
             var value = TokenValue.generate(context().random());
             var expiry = AccessTokenRules.expiry(context().ticker().epochMillis(), expires);
-            context()
-                    .terminal()
-                    .out()
-                    .printf(
-                            template,
-                            value.reveal(),
-                            name,
-                            value.digest(),
-                            expiry == null
-                                    ? expires
-                                    : Instant.ofEpochMilli(expiry).truncatedTo(ChronoUnit.SECONDS),
-                            Json.encode(email),
-                            permissions);
+            var end = expiry == null ? expires : Instant.ofEpochMilli(expiry).truncatedTo(ChronoUnit.SECONDS);
+out().printf(template, value.reveal(), name, value.digest(), end, Json.encode(email), permissions);
             return 0;
         }
     }

@@ -1,12 +1,12 @@
 package dev.usher.gateway.app.quickstart;
 
 import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.app.cli.BaseCommand;
 import java.io.IOException;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -15,12 +15,10 @@ import picocli.CommandLine.Option;
 /// `usher quickstart`: the supervisor process. SIGTERM or Ctrl-C stops everything, with exit code 0.
 @Command(
         name = "quickstart",
-        description = "Starts three sample Directors, their sidecars and a gateway on this machine, to try Usher out.",
-        mixinStandardHelpOptions = true)
-public final class QuickstartCommand implements Callable<Integer> {
+        description = "Starts three sample Directors, their sidecars and a gateway on this machine, to try Usher out.")
+public final class QuickstartCommand extends BaseCommand {
 
-    private static final int FAILED = 1;
-    private static final int USAGE = 2;
+    
     private static final int STEP_PAUSE_MILLIS = 50;
     private static final long READY_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(3);
 

@@ -4,9 +4,7 @@ import dev.usher.gateway.core.model.Permission;
 import dev.usher.gateway.core.model.TokenValue;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -96,18 +94,13 @@ record QuickstartConfigRenderer(
     }
 
     /// API request body that creates Director `number`.
-    JsonObject directorJson(int number) {
+    JsonObject directorJson(int number) { int syslog = ports.directorSyslog(number);
         return new JsonObject()
                 .put("name", "director-" + number)
                 .put("type", "managed")
                 .put("address", "127.0.0.1")
                 .put("port", ports.coordination(number))
-                .put(
-                        "services",
-                        new JsonObject()
-                                .put("http", ports.director(number))
-                                .put("syslog", ports.directorSyslog(number))
-                                .put("syslog_udp", ports.directorSyslog(number)));
+                .put("services", JsonObject.of("http", ports.director(number), "syslog", syslog, "syslog_udp", syslog));
     }
 
     /// API request body that creates the cluster.
@@ -122,20 +115,14 @@ record QuickstartConfigRenderer(
                 .put("drain_timeout", "10s")
                 .put("health_timeout", "20s")
                 .put("soak", "3s");
-        var sources = List.of("127.0.0.1", "::1");
+        var restriction = JsonObject.of("enabled", true, "sources", JsonArray.of("127.0.0.1", "::1"));
         return new JsonObject()
                 .put("name", CLUSTER_NAME)
                 .put("type", "managed")
                 .put("tls", new JsonObject().put("enabled", true))
                 .put("directors", new JsonArray(directors))
                 .put("update", update)
-                .put(
-                        "access",
-                        new JsonObject()
-                                .put(
-                                        "restriction",
-                                        new JsonObject().put("enabled", true).put("sources", new JsonArray(sources)))
-                                .put("tokens", new JsonObject().put("enabled", true)));
+                .put("access", JsonObject.of("restriction", restriction, "tokens", JsonObject.of("enabled", true)));
     }
 
     /// Addresses, tokens and example commands, once the quickstart is ready. The commands work as printed.
@@ -290,11 +277,6 @@ record QuickstartConfigRenderer(
                 """.formatted(name, host, port, tls ? tlsSection : "");
     }
 
-    private static String quoted(Path path) {
-        return quoted(path.toString());
-    }
-
-    private static String quoted(String text) {
-        return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    private static String quoted(Object value) { return '"' + value.toString().replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 }

@@ -5,7 +5,7 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.util.Map;
+import java.util.LinkedHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -65,40 +65,25 @@ public record QuickstartPorts(int offset) {
     }
 
     /// Describes the first port that another process uses; null if all are free.
-    @Nullable
-    public String firstPortInUse() {
-        var tcp = firstTcpPortInUse();
-        return tcp != null
-                ? tcp
-                : IntStream.rangeClosed(syslog(), directorSyslog(DIRECTOR_COUNT))
-                        .filter(port -> !isFreeForUdp(port))
-                        .mapToObj(port -> "UDP port " + port + " (syslog)")
-                        .findFirst()
-                        .orElse(null);
-    }
+    public @Nullable String firstPortInUse() {
+var uses = new LinkedHashMap<Integer, String>();
+uses.put(https(), "HTTPS for agents");
+uses.put(http(), "HTTP for agents");
+uses.put(syslog(), "syslog");
+uses.put(admin(), "management API");
+uses.put(control(), "control channel");
+uses.put(metrics(), "metrics");
+for (int number = 1; number <= DIRECTOR_COUNT; number++) {
+uses.put(director(number), "director-" + number);
+uses.put(directorSyslog(number), "syslog of director-" + number);
+uses.put(coordination(number), "sidecar of director-" + number);
+}
+var tcp = uses.keySet().stream().filter(port -> !isFree(InetAddress.getLoopbackAddress(), port)).map(port -> "port " + port + " (" + uses.get(port) + ")");
+var udp = IntStream.rangeClosed(syslog(), directorSyslog(DIRECTOR_COUNT)).filter(port -> !isFreeForUdp(port)).mapToObj(port -> "UDP port " + port + " (syslog)");
+return Stream.concat(tcp, udp).findFirst().orElse(null);
+}
 
-    private @Nullable String firstTcpPortInUse() {
-        return Stream.concat(
-                        Stream.of(
-                                Map.entry(https(), "HTTPS for agents"),
-                                Map.entry(http(), "HTTP for agents"),
-                                Map.entry(syslog(), "syslog"),
-                                Map.entry(admin(), "management API"),
-                                Map.entry(control(), "control channel"),
-                                Map.entry(metrics(), "metrics")),
-                        IntStream.rangeClosed(1, DIRECTOR_COUNT)
-                                .boxed()
-                                .flatMap(number -> Stream.of(
-                                        Map.entry(director(number), "director-" + number),
-                                        Map.entry(directorSyslog(number), "syslog of director-" + number),
-                                        Map.entry(coordination(number), "sidecar of director-" + number))))
-                .filter(port -> !isFree(InetAddress.getLoopbackAddress(), port.getKey()))
-                .map(port -> "port " + port.getKey() + " (" + port.getValue() + ")")
-                .findFirst()
-                .orElse(null);
-    }
-
-    private static boolean isFreeForUdp(int port) {
+private static boolean isFreeForUdp(int port) {
         try (var _ = new DatagramSocket(port, InetAddress.getLoopbackAddress())) {
             return true;
         } catch (IOException _) {

@@ -1,8 +1,8 @@
 package dev.usher.gateway.app.quickstart;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// How one process of a quickstart is started. *Immutable.*
@@ -14,29 +14,23 @@ public record QuickstartProcessDefinition(String name, List<String> arguments) {
     /// The processes that are started first. Sidecars follow when they can enrol.
     public static List<QuickstartProcessDefinition> gatewayAndDirectors(
             QuickstartPorts ports, QuickstartDirectory directory) {
-        return Stream.concat(
-                        Stream.of(new QuickstartProcessDefinition(
-                                "gateway",
-                                List.of("gateway", directory.gatewayConfigFile().toString()))),
-                        IntStream.rangeClosed(1, QuickstartPorts.DIRECTOR_COUNT)
-                                .mapToObj(number -> new QuickstartProcessDefinition(
-                                        "director-" + number,
-                                        List.of(
-                                                "director",
-                                                "director-" + number,
-                                                "" + ports.director(number),
-                                                directory
-                                                        .installationDirectory("director-" + number)
-                                                        .toString(),
-                                                "" + ports.directorSyslog(number)))))
-                .toList();
+        var all = new ArrayList<QuickstartProcessDefinition>();
+all.add(of("gateway", "gateway", directory.gatewayConfigFile()));
+for (int number = 1; number <= QuickstartPorts.DIRECTOR_COUNT; number++) {
+var name = "director-" + number;
+var folder = directory.installationDirectory(name);
+all.add(of(name, "director", name, ports.director(number), folder, ports.directorSyslog(number)));
+}
+return all;
     }
 
     public static QuickstartProcessDefinition sidecar(QuickstartDirectory directory, int number) {
-        return new QuickstartProcessDefinition(
-                "sidecar-" + number,
-                List.of("sidecar", directory.sidecarConfigFile(number).toString()));
-    }
+        return of("sidecar-" + number, "sidecar", directory.sidecarConfigFile(number));
+}
+
+private static QuickstartProcessDefinition of(String name, Object... arguments) {
+return new QuickstartProcessDefinition(name, Stream.of(arguments).map(String::valueOf).toList());
+}
 
     List<String> command(String launcher) {
         return Stream.concat(Stream.of(launcher), arguments.stream()).toList();

@@ -1,11 +1,9 @@
 package dev.usher.gateway.app.quickstart;
 
+import dev.usher.foundation.crypto.JdkTls;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.core.model.TokenValue;
-import io.netty.handler.ssl.JdkSslContext;
-import io.netty.handler.ssl.SslContextBuilder;
-import io.netty.handler.ssl.SslProvider;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -18,7 +16,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
-import java.util.Map;
+import java.util.List;
 import java.util.Set;
 
 /// Writes the files that the processes of a quickstart read, and creates its Directors, their cluster and
@@ -70,18 +68,10 @@ public final class QuickstartProvisioner {
         directory.write(directory.certificateFile(), certificates.chainPem());
         directory.write(directory.keyFile(), certificates.keyPem());
         directory.write(directory.gatewayConfigFile(), renderer.gatewayYaml());
-        api = new AdminApiClient(Map.of(
-                AdminApiClient.URL_VARIABLE,
-                "http://127.0.0.1:" + ports.admin(),
-                AdminApiClient.TOKEN_VARIABLE,
-                renderer.apiToken().reveal()));
-        var trust = SslContextBuilder.forClient()
-                .sslProvider(SslProvider.JDK)
-                .trustManager(certificates.authorityCertificate())
-                .build();
+        api = new AdminApiClient(URI.create("http://127.0.0.1:" + ports.admin()), AdminApiClient.bearer("API token", renderer.apiToken().reveal()), null);
         agent = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
-                .sslContext(((JdkSslContext) trust).context())
+                .sslContext(JdkTls.context(null, JdkTls.trusting(List.of(certificates.authorityCertificate()))))
                 .build();
     }
 

@@ -46,9 +46,7 @@ public final class SampleDirector implements AutoCloseable {
     private final HttpServer server;
     private int connections;
 
-    SampleDirector(String name, int port) {
-        this(name, LOOPBACK, port, CONNECTIONS_MAX);
-    }
+    
 
     /// Returns once it listens.
     SampleDirector(String name, String address, int port, int connectionsMax) {

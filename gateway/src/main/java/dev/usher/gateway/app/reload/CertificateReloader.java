@@ -2,9 +2,13 @@ package dev.usher.gateway.app.reload;
 
 import dev.usher.foundation.log.ProblemMemory;
 import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.app.process.SystemInstantSource;
+import dev.usher.gateway.core.config.listener.ListenerTlsSettings;
+import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import dev.usher.gateway.data.observability.GatewayMeters;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import dev.usher.gateway.data.tls.CertificatesFromFiles;
+import dev.usher.gateway.data.tls.ReloadableCertificates;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -17,6 +21,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import org.jspecify.annotations.Nullable;
 
 /// Reloads the certificates of all listeners, and the gateway's client certificate, within seconds after their files
 /// changed. Files that cannot be read change nothing and are logged; certificates that were read but could not be
@@ -52,7 +57,12 @@ public final class CertificateReloader implements AutoCloseable {
         this.meters = meters;
     }
 
-    /// @param name what the certificates belong to, for the log
+    /// Loads the one certificate of the management API or the control channel; null without `files`.
+public static @Nullable ReloadableCertificates load(@Nullable CertificateFileSettings files) throws CertificateLoadException {
+return files == null ? null : ReloadableCertificates.open(new ListenerTlsSettings(List.of(files), ListenerTlsSettings.MinVersion.TLS_1_2), SystemInstantSource.INSTANCE);
+}
+
+/// @param name what the certificates belong to, for the log
     public synchronized void add(String name, CertificatesFromFiles certificates, CertificateActivation activation) {
         watched.put(
                 new WatchedCertificates(name, certificates, activation, new ProblemMemory()),

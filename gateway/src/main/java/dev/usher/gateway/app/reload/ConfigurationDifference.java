@@ -24,10 +24,7 @@ record ConfigurationDifference(List<String> restartRequired, List<String> reload
     private static final Set<String> NAMED_IN_FULL =
             Set.of("proxy_protocol.accept_from", "limits.queue_size", "timeouts.queue", "balancing.rebalance");
 
-    ConfigurationDifference {
-        restartRequired = List.copyOf(restartRequired);
-        reloadable = List.copyOf(reloadable);
-    }
+    
 
     static ConfigurationDifference between(GatewayConfiguration before, GatewayConfiguration after) {
         var restartRequired = new LinkedHashSet<String>();
@@ -48,7 +45,7 @@ record ConfigurationDifference(List<String> restartRequired, List<String> reload
         // With another protocol, most keys of a listener come or go.
         changesByItem.forEach((item, changes) -> reloadable.add(
                 item + " (" + (changes.contains("protocol") ? "protocol" : String.join(", ", changes)) + ")"));
-        return new ConfigurationDifference(List.copyOf(restartRequired), reloadable);
+        return new ConfigurationDifference(List.copyOf(restartRequired), List.copyOf(reloadable));
     }
 
     private static String outermostKeyNeedingRestart(Difference difference) {

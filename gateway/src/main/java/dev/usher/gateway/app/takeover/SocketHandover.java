@@ -12,6 +12,8 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The running gateway's side of a takeover; [Predecessor] is the new process's side.
@@ -35,20 +37,12 @@ public final class SocketHandover {
     /// How long the new process may take to start.
     public static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
-    /// What a takeover means for the rest of the gateway.
-    public interface Observer {
-
-        void onBegun();
-
-        void onFailed();
-
-        /// The new process serves; this one must stop.
-        void onReplaced();
-    }
+    
 
     private final ServerSockets sockets;
     private final SystemdNotifier systemd;
-    private final Observer observer;
+    private final Consumer<Boolean> beingReplaced;
+private final CompletableFuture<Void> replaced;
 
     /// The process that is taking over, or has; 0 for none.
     private long successor;
@@ -56,10 +50,12 @@ public final class SocketHandover {
     private boolean stopping;
     private volatile @Nullable CommandConnection toSuccessor;
 
-    public SocketHandover(ServerSockets sockets, SystemdNotifier systemd, Observer observer) {
+    /// @param beingReplaced gets true when a takeover begins, and false when it has failed
+/// @param replaced is completed when the new process serves; then this one must stop
+public SocketHandover(ServerSockets sockets, SystemdNotifier systemd, Consumer<Boolean> beingReplaced, CompletableFuture<Void> replaced) {
         this.sockets = sockets;
         this.systemd = systemd;
-        this.observer = observer;
+        this.beingReplaced = beingReplaced; this.replaced = replaced;
     }
 
     void serve(CommandConnection connection, JsonObject request) throws IOException {
@@ -70,7 +66,7 @@ public final class SocketHandover {
             return;
         }
         try {
-            observer.onBegun();
+            beingReplaced.accept(true);
             sendSockets(connection, request.getString("receiver"));
             expect("ready", connection.receive(START_TIMEOUT));
             connection.send(new JsonObject());
@@ -83,7 +79,7 @@ public final class SocketHandover {
         sockets.stopAccepting();
         systemd.ready(pid);
         toSuccessor = connection;
-        observer.onReplaced();
+        replaced.complete(null);
         connection.receive();
     }
 
@@ -104,7 +100,7 @@ public final class SocketHandover {
     }
 
     private void fail(long pid, Exception problem) {
-        observer.onFailed();
+        beingReplaced.accept(false);
         synchronized (this) {
             successor = 0;
         }

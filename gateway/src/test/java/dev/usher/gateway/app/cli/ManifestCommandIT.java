@@ -11,6 +11,7 @@ import dev.usher.membership.mesh.TestMeshAuthority;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -143,7 +144,7 @@ class ManifestCommandIT extends CommandFixture {
 
     @Test
     void aChangeAfterThePlanIsNotOverwritten() throws IOException {
-        var client = new AdminApiClient(environment);
+        var client = new AdminApiClient(URI.create(environment.getOrDefault("USHER_ADMIN_URL", "")), AdminApiClient.bearer("token", environment.getOrDefault("USHER_API_TOKEN", "")), null);
         var entries = ManifestEntry.of(
                 List.of(new YamlDocument("", "directors: [{name: alone, port: 9}]", folder, Map.of())));
         var change = new ManifestPlanner(client, entries, time, _ -> {})

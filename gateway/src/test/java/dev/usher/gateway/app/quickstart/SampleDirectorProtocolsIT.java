@@ -46,7 +46,7 @@ class SampleDirectorProtocolsIT {
 
     @BeforeEach
     void start() {
-        director = new SampleDirector("director-1", 0);
+        director = new SampleDirector("director-1", "127.0.0.1", 0, 100);
     }
 
     @AfterEach

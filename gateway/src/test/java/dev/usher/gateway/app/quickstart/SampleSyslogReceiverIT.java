@@ -15,7 +15,7 @@ class SampleSyslogReceiverIT {
 
     @Test
     void countsBothFramingsAndClosesAfterTheEndOfTheData() throws Exception {
-        try (var director = new SampleDirector("director-1", 0);
+        try (var director = new SampleDirector("director-1", "127.0.0.1", 0, 100);
                 var receiver = SampleSyslogReceiver.start(director, 0);
                 var _ = new Socket(InetAddress.getLoopbackAddress(), receiver.tcpPort());
                 var socket = new Socket(InetAddress.getLoopbackAddress(), receiver.tcpPort())) {
@@ -32,7 +32,7 @@ class SampleSyslogReceiverIT {
 
     @Test
     void countsEachDatagramAsOneMessage() throws Exception {
-        try (var director = new SampleDirector("director-1", 0);
+        try (var director = new SampleDirector("director-1", "127.0.0.1", 0, 100);
                 var receiver = SampleSyslogReceiver.start(director, 0);
                 var socket = new DatagramSocket()) {
             socket.connect(InetAddress.ofLiteral("127.0.0.1"), receiver.udpPort());

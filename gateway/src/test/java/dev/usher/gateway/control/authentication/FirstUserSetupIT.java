@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.app.Usher;
-import dev.usher.gateway.app.command.ExitCodes;
+import dev.usher.gateway.app.cli.BaseCommand;
 import dev.usher.gateway.testkit.AdminApi;
 import dev.usher.gateway.testkit.JavaProcess;
 import dev.usher.gateway.testkit.LocalPorts;
@@ -88,7 +88,7 @@ class FirstUserSetupIT {
         Files.writeString(folder.resolve("b"), "no key");
 
         try (var gateway = process("gateway.log")) {
-            assertThat(gateway.exitCode(120)).isEqualTo(ExitCodes.BAD_CONFIGURATION);
+            assertThat(gateway.exitCode(120)).isEqualTo(BaseCommand.BAD_CONFIGURATION);
             assertThat(gateway.output()).doesNotContain("Password", "First user");
         }
         assertThat(folder.resolve("data/first-user.json")).doesNotExist();

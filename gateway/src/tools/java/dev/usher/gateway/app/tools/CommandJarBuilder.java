@@ -15,7 +15,6 @@ import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
-import java.util.regex.Pattern;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 
@@ -27,16 +26,12 @@ public final class CommandJarBuilder {
             "usher-membership",
             "usher-tools",
             "picocli",
-            "bcprov",
             "vertx-core",
             "jackson-core",
             "netty-buffer",
             "netty-common",
             "snakeyaml",
             "ipaddress");
-
-    /// The signature of a library does not fit another jar.
-    private static final Pattern SIGNATURE = Pattern.compile("META-INF/[^/]+\\.(SF|DSA|RSA|EC)");
 
     private CommandJarBuilder() {}
 
@@ -65,7 +60,7 @@ public final class CommandJarBuilder {
         try (var in = new JarFile(jar.toFile(), false, JarFile.OPEN_READ, Runtime.version())) {
             for (var entry : in.versionedStream().toList()) {
                 var name = entry.getName();
-                if (!entry.isDirectory() && !SIGNATURE.matcher(name).matches() && written.add(name)) {
+                if (!entry.isDirectory() && written.add(name)) {
                     var bytes = in.getInputStream(entry).readAllBytes();
                     out.putNextEntry(new ZipEntry(name));
                     out.write(name.startsWith("picocli/") && name.endsWith(".class") ? asJava8(bytes) : bytes);

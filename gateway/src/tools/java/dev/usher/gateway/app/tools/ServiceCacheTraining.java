@@ -1,7 +1,6 @@
 package dev.usher.gateway.app.tools;
 
 import dev.usher.gateway.app.Usher;
-import dev.usher.gateway.app.process.LoggingSetup;
 import dev.usher.gateway.app.quickstart.QuickstartDirectory;
 import dev.usher.gateway.app.quickstart.QuickstartPorts;
 import dev.usher.gateway.app.quickstart.QuickstartProcessDefinition;
@@ -11,23 +10,22 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 
 /// Trains Java's AOT cache, which makes later starts fast: runs a whole quickstart and a command in this
-/// one process. Java writes the cache when the process exits. `gateway/bin/usher` runs this once after a
+/// one process. Java writes the cache when the process exits. The launcher runs `usher rehearse` once after a
 /// build. Code that does not run within the time limit is only missing from the cache.
-public final class ServiceCacheTraining {
+///
+/// @param folder for its files
+public record ServiceCacheTraining(Path folder) implements Callable<Integer> {
 
     private static final int ATTEMPTS_MAX = 200;
     private static final Duration ATTEMPT_PAUSE = Duration.ofMillis(100);
 
-    private ServiceCacheTraining() {}
-
-    /// @param arguments a folder for its files
-    public static void main(String[] arguments) throws IOException, GeneralSecurityException, InterruptedException {
-        // As in Usher.main, which runs here only after the first logger is created.
-        System.setProperty("java.util.logging.manager", LoggingSetup.LoggingUntilExit.class.getName());
-        var directory = QuickstartDirectory.open(Path.of(arguments[0]));
+    @Override
+    public Integer call() throws IOException, GeneralSecurityException, InterruptedException {
+        var directory = QuickstartDirectory.open(folder);
         // So they stay below the ports that Linux gives to outgoing connections, from 32768 on.
         var ports = IntStream.iterate(10_000, offset -> offset + 100)
                 .limit(100)
@@ -42,6 +40,7 @@ public final class ServiceCacheTraining {
             Thread.sleep(ATTEMPT_PAUSE);
         }
         Usher.main(new String[] {"validate", directory.gatewayConfigFile().toString()});
+        return 0;
     }
 
     private static void runInThread(QuickstartProcessDefinition definition) {

@@ -8,7 +8,7 @@ import dev.usher.gateway.control.rollout.plan.RolloutIntent;
 import dev.usher.gateway.control.rollout.plan.RolloutRequest;
 import dev.usher.gateway.control.rollout.plan.RolloutStep;
 import dev.usher.gateway.control.rollout.plan.VersionChange;
-import dev.usher.gateway.core.config.RolloutOptions;
+import dev.usher.gateway.core.config.cluster.RolloutOptions;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.TrafficLedger;
 import java.util.List;

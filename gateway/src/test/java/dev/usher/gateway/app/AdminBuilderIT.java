@@ -17,21 +17,20 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.Socket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.Map;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("full")
-class AdminServerLifecycleIT {
+class AdminBuilderIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final int BAD_CONFIGURATION = 78;
@@ -80,19 +79,18 @@ class AdminServerLifecycleIT {
         var admin = authority.issue(folder, "admin", "127.0.0.1");
         var ca = folder.resolve("ca.pem");
         TestCertificates.write(ca, authority.caPem());
-        var environment =
-                new HashMap<>(Map.of("USHER_ADMIN_URL", "https://127.0.0.1:" + port, "USHER_API_TOKEN", "of-nobody"));
+        var url = URI.create("https://127.0.0.1:" + port); var credential = AdminApiClient.bearer("USHER_API_TOKEN", "of-nobody");
         try (var _ = gateway()) {
             Eventually.holds("the gateway answers", LIMIT, () -> isServed(admin));
 
-            assertThatThrownBy(() -> new AdminApiClient(environment).get("/clusters"))
+            assertThatThrownBy(() -> new AdminApiClient(url, credential, null).get("/clusters"))
                     .hasMessageContaining("its certificate is not trusted (set USHER_CA to");
-            environment.put("USHER_CA", ca.toString());
-            assertThatThrownBy(() -> new AdminApiClient(environment).get("/clusters"))
+            var trust = AdminApiClient.trustOnly("USHER_CA", ca.toString());
+            assertThatThrownBy(() -> new AdminApiClient(url, credential, trust).get("/clusters"))
                     .hasMessageContaining("[401 ");
         }
-        environment.put("USHER_CA", admin.key().toString());
-        assertThatThrownBy(() -> new AdminApiClient(environment))
+        
+        assertThatThrownBy(() -> AdminApiClient.trustOnly("USHER_CA", admin.key().toString()))
                 .hasMessage("USHER_CA: " + admin.key()
                         + " (expected: a PEM file with certificates of authorities that are valid now)");
     }
