@@ -28,7 +28,7 @@ final class AdminBuilder {
 
     private final StartupContext context;
     private final @Nullable ReloadableCertificates certificates;
-private final Vertx vertx;
+    private final Vertx vertx;
 
     record Components(AdminServer server, EventBroadcaster events) {}
 
@@ -36,11 +36,15 @@ private final Vertx vertx;
     AdminBuilder(StartupContext context) throws CertificateLoadException {
         this.context = context;
         var admin = context.configuration().admin();
-var addresses = Stream.concat(Stream.of(admin.address()), Stream.ofNullable(context.configuration().metricsAddress()));
-this.certificates = CertificateReloader.load(admin.tls());
-this.vertx = EventLoopFactory.forManagementApi(context.startupSockets().sockets(), addresses.toList());
-context.onStop(() -> vertx.close().await());
-if (certificates != null) { context.onStop(certificates::close); }
+        var addresses = Stream.concat(
+                Stream.of(admin.address()),
+                Stream.ofNullable(context.configuration().metricsAddress()));
+        this.certificates = CertificateReloader.load(admin.tls());
+        this.vertx = EventLoopFactory.forManagementApi(context.startupSockets().sockets(), addresses.toList());
+        context.onStop(() -> vertx.close().await());
+        if (certificates != null) {
+            context.onStop(certificates::close);
+        }
     }
 
     /// Returns once the server listens.
@@ -52,7 +56,7 @@ if (certificates != null) { context.onStop(certificates::close); }
             AdminApiAuthenticationSetup operatorAccess,
             ConfigurationReloader reloader,
             Supplier<String> scrape) {
-        
+
         var events = startEvents(data, control);
         var api = new AdminApiDependencies(
                 new GatewayInfo(
@@ -81,29 +85,30 @@ if (certificates != null) { context.onStop(certificates::close); }
                 new ControlPlaneMetrics(api, control.controlChannel()::authority, tokenUses(data, control.storeApi()));
         data.meters().controlPlaneGauges(gauges::write);
         var server = startServer(api, data.certificates());
-context.onStop(() -> server.stop().await());
+        context.onStop(() -> server.stop().await());
         // Ends the event streams before their connections close.
         context.onStop(events::close);
         return new Components(server, events);
     }
 
     private AdminServer startServer(AdminApiDependencies api, CertificateReloader reloader) {
-var address = context.configuration().admin().address();
-var files = context.configuration().admin().tls();
-var metrics = context.configuration().metricsAddress();
-var tls = files == null ? null : new AdminServerBinding.Tls(files.certificate(), files.key());
-var server = new CompletableFuture<AdminServer>();
-if (certificates != null) {
-// Before the server reads the files, so that no change is missed. The reloader starts later.
-reloader.add("admin", certificates, () -> server.resultNow().reloadCertificate());
-}
-var adminBinding = new AdminServerBinding(address.host(), address.port(), tls);
-var metricsBinding = metrics == null ? null : AdminServerBinding.plainHttp(metrics.host(), metrics.port());
-server.complete(AdminServer.start(vertx, adminBinding, metricsBinding, api).await());
-return server.resultNow();
-}
+        var address = context.configuration().admin().address();
+        var files = context.configuration().admin().tls();
+        var metrics = context.configuration().metricsAddress();
+        var tls = files == null ? null : new AdminServerBinding.Tls(files.certificate(), files.key());
+        var server = new CompletableFuture<AdminServer>();
+        if (certificates != null) {
+            // Before the server reads the files, so that no change is missed. The reloader starts later.
+            reloader.add("admin", certificates, () -> server.resultNow().reloadCertificate());
+        }
+        var adminBinding = new AdminServerBinding(address.host(), address.port(), tls);
+        var metricsBinding = metrics == null ? null : AdminServerBinding.plainHttp(metrics.host(), metrics.port());
+        server.complete(
+                AdminServer.start(vertx, adminBinding, metricsBinding, api).await());
+        return server.resultNow();
+    }
 
-private EventBroadcaster startEvents(DataPlaneBuilder.Components data, ControlPlaneBuilder.Components control) {
+    private EventBroadcaster startEvents(DataPlaneBuilder.Components data, ControlPlaneBuilder.Components control) {
         var stored = control.storeApi();
         var events = new EventBroadcaster(new EventStreamDependencies(
                 control.clusterStates(),

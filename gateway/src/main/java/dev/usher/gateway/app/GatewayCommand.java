@@ -24,8 +24,6 @@ import picocli.CommandLine.Parameters;
         })
 final class GatewayCommand extends BaseCommand {
 
-    
-
     @Parameters(paramLabel = "FILE", description = "The configuration, as in config/gateway.yaml.")
     private Path file = Path.of("");
 
@@ -34,8 +32,6 @@ final class GatewayCommand extends BaseCommand {
             description = "Replaces the gateway that runs with the same name and data_dir, if there is one: gets its"
                     + " listening sockets, and lets it finish its requests. If this start fails, that one goes on.")
     private boolean takeover;
-
-    
 
     @Override
     public Integer call() throws IOException {

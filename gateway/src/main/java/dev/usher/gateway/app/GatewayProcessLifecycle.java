@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 
 /// Joins a started [Gateway] to the machine: its command socket, systemd, the process that it replaces and the one
 /// that replaces it. *Thread-safe.*
-final class GatewayProcessLifecycle  {
+final class GatewayProcessLifecycle {
 
     /// For closing the store, the logs and the event loops.
     private static final Duration CLOSE_TIME = Duration.ofSeconds(30);
@@ -59,8 +59,6 @@ final class GatewayProcessLifecycle  {
         systemd.ready(ProcessHandle.current().pid());
         replaced.join();
     }
-
-    
 
     /// Stops the gateway, and sets the exit code: SIGTERM is no failure.
     private void shutDown() {

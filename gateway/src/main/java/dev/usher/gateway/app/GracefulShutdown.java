@@ -97,7 +97,8 @@ final class GracefulShutdown {
         dataPlane.closeIdleDownstream();
         boolean finished = becomesZero(dataPlane::inFlight, settings.drainTimeout());
         int cut = finished ? 0 : dataPlane.cutAll().join();
-        dataPlane.closeIdleDownstream(); boolean disconnected = becomesZero(dataPlane::downstreamConnections, DISCONNECT_TIMEOUT);
+        dataPlane.closeIdleDownstream();
+        boolean disconnected = becomesZero(dataPlane::downstreamConnections, DISCONNECT_TIMEOUT);
         var losses = describe(LostMessages.read(meters).since(lostBefore));
         LOG.log(
                 losses.isEmpty() ? System.Logger.Level.INFO : System.Logger.Level.WARNING,
@@ -141,8 +142,6 @@ final class GracefulShutdown {
             elapsed.join();
         }
     }
-
-    
 
     private boolean becomesZero(Supplier<CompletableFuture<Integer>> count, Duration limit) {
         return new BlockingWait(timers).await(() -> count.get().thenApply(number -> number == 0), limit);

@@ -9,9 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /// `usher schema [KIND]`: prints the JSON Schema of a configuration file.
-@Command(
-        name = "schema",
-        description = "Prints the JSON Schema of a configuration file, for editors.")
+@Command(name = "schema", description = "Prints the JSON Schema of a configuration file, for editors.")
 public final class SchemaCommand extends BaseCommand {
 
     enum FileKind {
@@ -19,7 +17,6 @@ public final class SchemaCommand extends BaseCommand {
         SIDECAR
     }
 
-    
     @Parameters(paramLabel = "KIND", arity = "0..1", description = "Whose file: gateway (the default) or sidecar.")
     private FileKind kind = FileKind.GATEWAY;
 
@@ -29,6 +26,7 @@ public final class SchemaCommand extends BaseCommand {
             case GATEWAY -> FileSchema.of("Configuration of an Usher gateway", GatewayConfiguration.KEYS);
             case SIDECAR -> FileSchema.of("Configuration of Usher sidecars", SidecarSettings.KEYS);
         };
-        out().println(new JsonObject(schema).encodePrettily()); return 0;
+        out().println(new JsonObject(schema).encodePrettily());
+        return 0;
     }
 }

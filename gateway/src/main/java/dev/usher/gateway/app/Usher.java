@@ -45,7 +45,7 @@ import picocli.CommandLine.ParseResult;
         commandListHeading = "%nCommands:%n",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:fine", "1:failed", "2:wrong usage", "78:bad configuration"})
-public final class Usher extends BaseCommand.Group  {
+public final class Usher extends BaseCommand.Group {
 
     private final CommandEnvironment context;
 
@@ -95,7 +95,8 @@ public final class Usher extends BaseCommand.Group  {
                 new GatewayCommand(),
                 new ReloadCommand(),
                 new SidecarCommand(),
-                new QuickstartCommand(), new RehearseCommand(),
+                new QuickstartCommand(),
+                new RehearseCommand(),
                 new ValidateCommand(),
                 new SchemaCommand(),
                 new CertificateCommand(),

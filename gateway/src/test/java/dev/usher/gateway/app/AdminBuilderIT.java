@@ -79,7 +79,8 @@ class AdminBuilderIT {
         var admin = authority.issue(folder, "admin", "127.0.0.1");
         var ca = folder.resolve("ca.pem");
         TestCertificates.write(ca, authority.caPem());
-        var url = URI.create("https://127.0.0.1:" + port); var credential = AdminApiClient.bearer("USHER_API_TOKEN", "of-nobody");
+        var url = URI.create("https://127.0.0.1:" + port);
+        var credential = AdminApiClient.bearer("USHER_API_TOKEN", "of-nobody");
         try (var _ = gateway()) {
             Eventually.holds("the gateway answers", LIMIT, () -> isServed(admin));
 
@@ -89,8 +90,9 @@ class AdminBuilderIT {
             assertThatThrownBy(() -> new AdminApiClient(url, credential, trust).get("/clusters"))
                     .hasMessageContaining("[401 ");
         }
-        
-        assertThatThrownBy(() -> AdminApiClient.trustOnly("USHER_CA", admin.key().toString()))
+
+        assertThatThrownBy(
+                        () -> AdminApiClient.trustOnly("USHER_CA", admin.key().toString()))
                 .hasMessage("USHER_CA: " + admin.key()
                         + " (expected: a PEM file with certificates of authorities that are valid now)");
     }

@@ -22,8 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 class PublicSurfaceIT {
     private static final Path RELEASES = Path.of("src/test/releases");
 
-    
-
     @TempDir
     static Path folder = Path.of("");
 

@@ -8,7 +8,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import picocli.CommandLine.Command;
@@ -26,10 +25,13 @@ public final class AccessTokenCommands {
     public static final class ValidityConverter implements ITypeConverter<Validity> {
         @Override
         public Validity convert(String value) {
-            var words = Arrays.stream(Validity.values()).map(Validity::toString).toList();
-int index = words.indexOf(TypedText.keyword(value));
-if (index < 0) { throw new TypeConversionException(value + " (expected: " + String.join(", ", words) + ")"); }
-return Validity.values()[index];
+            var all = List.of(Validity.values());
+            var words = all.stream().map(Validity::toString).toList();
+            int index = words.indexOf(TypedText.keyword(value));
+            if (index < 0) {
+                throw new TypeConversionException(value + " (expected: " + String.join(", ", words) + ")");
+            }
+            return all.get(index);
         }
     }
 
@@ -104,7 +106,6 @@ return Validity.values()[index];
             description = "Lists the access tokens of a cluster, the revoked ones too, without their values.")
     public static final class ListAll extends ClusterCommand {
 
-        
         @Override
         public Integer call() throws IOException {
             return print(
@@ -143,6 +144,4 @@ return Validity.values()[index];
                                     + ", which may accept the token until it reaches the store.\n");
         }
     }
-
-    
 }

@@ -12,36 +12,48 @@ import picocli.CommandLine.Spec;
 /// What all commands have: `--help`, their surroundings, and the exit codes besides 0.
 @Command(mixinStandardHelpOptions = true)
 public abstract class BaseCommand implements Callable<Integer> {
-public static final int FAILED = 1;
-public static final int USAGE = 2;
-public static final int BAD_CONFIGURATION = 78;
+    public static final int FAILED = 1;
+    public static final int USAGE = 2;
+    public static final int BAD_CONFIGURATION = 78;
 
-@Spec
-protected CommandSpec spec = CommandSpec.create();
+    @Spec
+    protected CommandSpec spec = CommandSpec.create();
 
-/// A command that does nothing without one of its subcommands.
-@Command(synopsisSubcommandLabel = "COMMAND")
-public abstract static class Group extends BaseCommand {
-@Override
-public final Integer call() { throw wrongUsage("missing: a command"); }
-}
+    /// A command that does nothing without one of its subcommands.
+    @Command(synopsisSubcommandLabel = "COMMAND")
+    public abstract static class Group extends BaseCommand {
+        @Override
+        public final Integer call() {
+            throw wrongUsage("missing: a command");
+        }
+    }
 
-/// The top command overrides this, and the others get it from there.
-protected CommandEnvironment context() { return ((BaseCommand) spec.root().userObject()).context(); }
+    /// The top command overrides this, and the others get it from there.
+    protected CommandEnvironment context() {
+        return ((BaseCommand) spec.root().userObject()).context();
+    }
 
-protected final PrintWriter out() { return context().terminal().out(); }
+    protected final PrintWriter out() {
+        return context().terminal().out();
+    }
 
-protected final PrintWriter err() { return context().terminal().err(); }
+    protected final PrintWriter err() {
+        return context().terminal().err();
+    }
 
-/// Prints a line for people on standard error, so that scripts get only the result.
-final void note(String line) { err().println(ControlCharacterEscaper.escapeLine(line)); }
+    /// Prints a line for people on standard error, so that scripts get only the result.
+    final void note(String line) {
+        err().println(ControlCharacterEscaper.escapeLine(line));
+    }
 
-/// Prints the warnings about a file, and returns what it has.
-protected final <T> T withWarnings(LoadedConfig<T> loaded) {
-loaded.warnings().forEach(warning -> err().println("warning: " + warning));
-err().flush();
-return loaded.value();
-}
+    /// Prints the warnings about a file, and returns what it has.
+    protected final <T> T withWarnings(LoadedConfig<T> loaded) {
+        loaded.warnings().forEach(warning -> err().println("warning: " + warning));
+        err().flush();
+        return loaded.value();
+    }
 
-protected final ParameterException wrongUsage(String message) { return new ParameterException(spec.commandLine(), message); }
+    protected final ParameterException wrongUsage(String message) {
+        return new ParameterException(spec.commandLine(), message);
+    }
 }

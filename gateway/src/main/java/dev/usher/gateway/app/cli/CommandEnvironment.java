@@ -19,8 +19,6 @@ public record CommandEnvironment(
         ZoneId zone,
         RandomGenerator random) {
 
-    
-
     public interface Sleeper {
         void sleep(Duration duration) throws InterruptedException;
     }

@@ -5,9 +5,7 @@ import picocli.CommandLine.Parameters;
 
 /// `usher completion bash|zsh`: prints a script that asks `usher --complete` for candidates, so that it is never
 /// outdated and can offer the names of objects. Without candidates the shell completes file names.
-@Command(
-        name = "completion",
-        description = "Prints the completion script: source <(usher completion bash)")
+@Command(name = "completion", description = "Prints the completion script: source <(usher completion bash)")
 final class CompletionCommand extends BaseCommand {
 
     enum Shell {
@@ -15,7 +13,6 @@ final class CompletionCommand extends BaseCommand {
         ZSH
     }
 
-    
     @Parameters(paramLabel = "SHELL", description = "bash or zsh.")
     private Shell shell = Shell.BASH;
 
@@ -45,6 +42,7 @@ final class CompletionCommand extends BaseCommand {
     }
     if [[ $funcstack[1] == _usher ]]; then _usher; else compdef _usher usher; fi""";
         };
-        out().println(script); return 0;
+        out().println(script);
+        return 0;
     }
 }

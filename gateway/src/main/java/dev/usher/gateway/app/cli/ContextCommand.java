@@ -22,7 +22,7 @@ final class ContextCommand {
     static void noteCurrent(OutputCommand command, String name) {
         command.note("The current context is " + name + ".");
         var environment = command.context().environment();
-Stream.of(AdminApiClient.URL_VARIABLE, AdminApiClient.TOKEN_VARIABLE)
+        Stream.of(AdminApiClient.URL_VARIABLE, AdminApiClient.TOKEN_VARIABLE)
                 .filter(variable -> !environment.getOrDefault(variable, "").isEmpty())
                 .forEach(variable -> command.note("warning: " + variable + " is set, and takes precedence over it"));
     }
@@ -42,9 +42,12 @@ Stream.of(AdminApiClient.URL_VARIABLE, AdminApiClient.TOKEN_VARIABLE)
             }
             return print(
                     JsonObject.of("items", items),
-                    _ -> TextTable.format(List.of("CURRENT", "NAME", "URL", "USER"), items, ListAll::row)); }
+                    _ -> TextTable.format(List.of("CURRENT", "NAME", "URL", "USER"), items, ListAll::row));
+        }
 
-private static List<@Nullable Object> row(JsonObject item) { item.put("mark", item.getBoolean("current") ? "*" : ""); return TextTable.values(item, "mark", "name", "url", "user");
+        private static List<@Nullable Object> row(JsonObject item) {
+            item.put("mark", item.getBoolean("current") ? "*" : "");
+            return TextTable.values(item, "mark", "name", "url", "user");
         }
     }
 

@@ -82,9 +82,7 @@ final class CreateCommand {
         }
     }
 
-    @Command(
-            name = "director",
-            description = "Creates a Director and prints the commands for its machine.")
+    @Command(name = "director", description = "Creates a Director and prints the commands for its machine.")
     static final class NewDirector extends Creation {
 
         @Option(names = "--type", paramLabel = "MODE", description = "managed (default) or self_managed.")
@@ -181,8 +179,9 @@ final class CreateCommand {
                 type = director == null ? "managed" : director.getString("type");
             }
             boolean managed = type != null && TypedText.keyword(type).equals("managed");
-var members = directors.stream().map(each -> JsonObject.of("name", each));
-var tls = new JsonObject().put("enabled", files || (managed && !plaintext))
+            var members = directors.stream().map(each -> JsonObject.of("name", each));
+            var tls = new JsonObject()
+                    .put("enabled", files || (managed && !plaintext))
                     .put("certificate", read("--tls-certificate", certificate))
                     .put("private_key", read("--tls-key", key))
                     .put("ca", read("--tls-ca", authority));
@@ -242,9 +241,7 @@ var tls = new JsonObject().put("enabled", files || (managed && !plaintext))
         }
     }
 
-    @Command(
-            name = "token",
-            description = "Creates an access token and prints its value, once.")
+    @Command(name = "token", description = "Creates an access token and prints its value, once.")
     static final class NewToken extends AccessTokenCommands.TokenCreation {
 
         @Parameters(paramLabel = "NAME", converter = NameConverter.class, description = "Unique in its cluster.")

@@ -36,7 +36,6 @@ final class DrainCommand extends ApiCommand {
     @Option(
             names = "--timeout",
             paramLabel = "TIME",
-            
             description = "Requests still in flight after this time are cut. Default: 60s.")
     private Duration timeout = Duration.ofSeconds(60);
 

@@ -21,9 +21,7 @@ import picocli.CommandLine.Command;
 
 /// `usher edit KIND NAME`: opens an object in the user's editor. After a refusal or a conflict the same text is opened
 /// again, with the reasons above it; a text that was changed and not applied stays on disk.
-@Command(
-        name = "edit",
-        description = "Changes a Director, cluster or Device in $VISUAL or $EDITOR.")
+@Command(name = "edit", description = "Changes a Director, cluster or Device in $VISUAL or $EDITOR.")
 final class EditCommand extends NamedObjectsCommand {
 
     private static final String NOTE = "#> ";
@@ -40,12 +38,12 @@ final class EditCommand extends NamedObjectsCommand {
         var object = reader().named(kind, names).getFirst();
         // Learns before anything is typed whether this user can change this object.
         long revision = Objects.requireNonNullElse(object.getLong("revision"), 1L);
-apiClient().send("PATCH", kind.path(object) + "?dry_run=true", JsonObject.of(), revision);
+        apiClient().send("PATCH", kind.path(object) + "?dry_run=true", JsonObject.of(), revision);
         var original =
                 JsonToYaml.convert(JsonObject.of(kind.plural(), JsonArray.of(ResourceSettings.exported(kind, object))));
         var file = Files.createTempFile("usher-" + names.getFirst() + "-", ".yaml");
         try {
-            edit( object, original, file);
+            edit(object, original, file);
             Files.delete(file);
             return 0;
         } finally {
@@ -55,9 +53,9 @@ apiClient().send("PATCH", kind.path(object) + "?dry_run=true", JsonObject.of(), 
         }
     }
 
-    private void edit( JsonObject opened, String original, Path file)
-            throws IOException, InterruptedException {
-        var environment = context().environment(); var latest = opened;
+    private void edit(JsonObject opened, String original, Path file) throws IOException, InterruptedException {
+        var environment = context().environment();
+        var latest = opened;
         var text = original;
         var refused = "";
         var notes = List.of("Save to apply. To clear a value, write null or []; an empty file cancels.");
@@ -98,8 +96,7 @@ apiClient().send("PATCH", kind.path(object) + "?dry_run=true", JsonObject.of(), 
         throw new IOException("attempts: " + ROUNDS_MAX + " (expected: fewer)");
     }
 
-    private void save( YamlDocument document, JsonObject opened, JsonObject latest)
-            throws IOException {
+    private void save(YamlDocument document, JsonObject opened, JsonObject latest) throws IOException {
         var entries = ManifestEntry.of(List.of(document));
         var label = kind.label(opened);
         if (entries.size() != 1 || !entries.getFirst().toString().equals(label)) {

@@ -117,13 +117,18 @@ final class ExplainCommand extends ApiCommand {
     }
 
     private static String describe(JsonObject item) {
-        var stages = TextTable.format(List.of("STAGE", "VERDICT", "WHY"), item.getJsonArray("stages"), stage -> Arrays.asList(stage.getValue("stage"), verdict(stage, "cause"), stage.getValue("detail")));
-var directors = item.getJsonArray("directors");
-var choice = TextTable.format(List.of("DIRECTOR", "VERDICT", "WEIGHT", "WHY"), directors, ExplainCommand::directorRow);
-return ControlCharacterEscaper.escapeLine(subject(item) + ": " + outcome(item)) + "\n\n" + stages.indent(2) + (directors.isEmpty() ? "" : "\n" + choice.indent(2));
-}
+        var stages = TextTable.format(
+                List.of("STAGE", "VERDICT", "WHY"),
+                item.getJsonArray("stages"),
+                stage -> Arrays.asList(stage.getValue("stage"), verdict(stage, "cause"), stage.getValue("detail")));
+        var directors = item.getJsonArray("directors");
+        var choice = TextTable.format(
+                List.of("DIRECTOR", "VERDICT", "WEIGHT", "WHY"), directors, ExplainCommand::directorRow);
+        return ControlCharacterEscaper.escapeLine(subject(item) + ": " + outcome(item)) + "\n\n" + stages.indent(2)
+                + (directors.isEmpty() ? "" : "\n" + choice.indent(2));
+    }
 
-private static List<@Nullable Object> directorRow(JsonObject director) {
+    private static List<@Nullable Object> directorRow(JsonObject director) {
         var until = director.getValue("until") == null ? "" : ", until " + director.getValue("until");
         return Arrays.asList(
                 director.getValue("name"),

@@ -11,9 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `usher export [KIND [NAME...]]`: prints a manifest, without what a gateway's configuration file declares.
-@Command(
-        name = "export",
-        description = "Prints objects as a file for apply, without secrets.")
+@Command(name = "export", description = "Prints objects as a file for apply, without secrets.")
 final class ExportCommand extends ApiCommand {
 
     @Parameters(

@@ -127,7 +127,7 @@ final class GetCommand extends ApiCommand {
 
     /// Prints the items whose rows are not in `before`. Returns all rows by id or name.
     private Map<String, JsonObject> printChanges(Map<String, JsonObject> before, JsonObject page) {
-        
+
         var items = kind == ResourceKind.ACTIVITY ? AdminApiClient.items(page).reversed() : AdminApiClient.items(page);
         var lines = ResourceTable.format(kind, items).lines().toList();
         if (before.isEmpty() && !items.isEmpty() && format == Format.TABLE) {

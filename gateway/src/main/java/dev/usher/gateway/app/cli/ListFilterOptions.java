@@ -57,11 +57,7 @@ final class ListFilterOptions {
     @Option(names = "--action", paramLabel = "ACTION", description = "Only activity such as UpdatedCluster.")
     private String action = "";
 
-    @Option(
-            names = "--since",
-            paramLabel = "TIME",
-            
-            description = "Only activity of the last 30m, 2h or 7d.")
+    @Option(names = "--since", paramLabel = "TIME", description = "Only activity of the last 30m, 2h or 7d.")
     private @Nullable Duration since;
 
     String cluster() {
@@ -72,8 +68,10 @@ final class ListFilterOptions {
     ///
     /// @throws IllegalArgumentException for a filter that the kind does not have
     String query(ResourceKind kind, Ticker ticker) {
-        var from = since == null ? "" : Instant.ofEpochMilli(ticker.epochMillis()).minus(since).toString();
-var given = new JsonObject()
+        var from = since == null
+                ? ""
+                : Instant.ofEpochMilli(ticker.epochMillis()).minus(since).toString();
+        var given = new JsonObject()
                 .put("--search", search)
                 .put("--status", status)
                 .put("--state", state)

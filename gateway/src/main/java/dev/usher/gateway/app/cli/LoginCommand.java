@@ -87,14 +87,19 @@ final class LoginCommand extends ApiCommand {
                 throw new IOException(first(contextName, target.url()) + ": not logged in");
             }
             SavedContexts.change(context().environment(), saved -> {
-var authorities = saved.named(target.name()).caFile();
-saved.put(new Login(target.name(), target.url(), authorities, target.email(), Map.of()));
-});
+                var authorities = saved.named(target.name()).caFile();
+                saved.put(new Login(target.name(), target.url(), authorities, target.email(), Map.of()));
+            });
             if (!target.email().isEmpty()) {
-try (var client = newClient(target, target.credential())) { client.delete("/sessions/current"); } catch (IOException e) {
-if (!(e instanceof AdminApiException refusal && refusal.status() == 401)) { note("warning: the session lasts until it expires: " + e.getMessage()); }
-}}
-note("Logged out of " + target.url() + ".");
+                try (var client = newClient(target, target.credential())) {
+                    client.delete("/sessions/current");
+                } catch (IOException e) {
+                    if (!(e instanceof AdminApiException refusal && refusal.status() == 401)) {
+                        note("warning: the session lasts until it expires: " + e.getMessage());
+                    }
+                }
+            }
+            note("Logged out of " + target.url() + ".");
             return 0;
         }
     }

@@ -86,7 +86,6 @@ abstract class ManifestCommand extends ApiCommand {
         @Option(
                 names = "--wait",
                 paramLabel = "TIME",
-                
                 description = "How long a new cluster waits for its Directors to connect. Default: 0s.")
         private Duration wait = Duration.ZERO;
 

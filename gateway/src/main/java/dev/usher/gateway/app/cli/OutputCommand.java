@@ -20,8 +20,6 @@ public abstract class OutputCommand extends BaseCommand {
         YAML
     }
 
-    
-
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FORMAT",

@@ -17,7 +17,6 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "rollout",
         description = "Rolling updates of a cluster, one Director at a time.",
-        
         subcommands = {
             RolloutCommand.Start.class,
             RolloutCommand.Status.class,
@@ -30,17 +29,14 @@ import picocli.CommandLine.Parameters;
         })
 final class RolloutCommand extends BaseCommand.Group {
 
-/// A command that prints the status of a rollout, with the option `--watch`.
+    /// A command that prints the status of a rollout, with the option `--watch`.
     abstract static class WatchableCommand extends ClusterCommand {
 
-        
         @Option(
                 names = "--watch",
                 description =
                         "Follows the rollout until it ends or pauses; exits with 1 unless that is what was asked for. Ctrl-C leaves it running.")
         protected boolean watch;
-
-        
 
         /// Prints the status; with `--watch` the last one, which must be in `wantedState` for exit code 0.
         final int show(JsonObject status, String wantedState) throws IOException, InterruptedException {
@@ -91,21 +87,18 @@ final class RolloutCommand extends BaseCommand.Group {
         @Option(
                 names = "--drain-timeout",
                 paramLabel = "TIME",
-                
                 description = "How long requests in flight may take before their Director is updated.")
         private @Nullable Duration drainTimeout;
 
         @Option(
                 names = "--health-timeout",
                 paramLabel = "TIME",
-                
                 description = "A Director that is not healthy by then is rolled back.")
         private @Nullable Duration healthTimeout;
 
         @Option(
                 names = "--soak",
                 paramLabel = "TIME",
-                
                 description = "How long a Director must be healthy before the next one is updated.")
         private @Nullable Duration soak;
 
@@ -146,7 +139,6 @@ final class RolloutCommand extends BaseCommand.Group {
 
         private static final int ROLLOUTS_MAX = 100;
 
-        
         @Override
         public Integer call() throws IOException, InterruptedException {
             var rollouts = apiClient().getList(path("rollouts"), ROLLOUTS_MAX);
@@ -155,17 +147,18 @@ final class RolloutCommand extends BaseCommand.Group {
     }
 
     /// Asks for the action that has the name of the command.
-abstract static class Action extends WatchableCommand {
-private static final Map<String, String> WANTED_STATES = Map.of("pause", "paused", "abort", "aborted", "undo", "undone");
+    abstract static class Action extends WatchableCommand {
+        private static final Map<String, String> WANTED_STATES =
+                Map.of("pause", "paused", "abort", "aborted", "undo", "undone");
 
-@Override
-public Integer call() throws IOException, InterruptedException {
-var status = apiClient().post(path("rollout/" + spec.name()));
-return show(status, WANTED_STATES.getOrDefault(spec.name(), "completed"));
-}
-}
+        @Override
+        public Integer call() throws IOException, InterruptedException {
+            var status = apiClient().post(path("rollout/" + spec.name()));
+            return show(status, WANTED_STATES.getOrDefault(spec.name(), "completed"));
+        }
+    }
 
-@Command(name = "pause", description = "Updates no further Director until resumed.")
+    @Command(name = "pause", description = "Updates no further Director until resumed.")
     static final class Pause extends Action {}
 
     @Command(name = "resume", description = "Continues a paused rollout.")

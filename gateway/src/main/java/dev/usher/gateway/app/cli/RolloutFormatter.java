@@ -153,8 +153,7 @@ record RolloutFormatter(ZoneId zone) {
         var director = text(step, "director") + ": ";
         var unconfirmed = step.getJsonArray("unconfirmed_gateways", new JsonArray());
         if (!unconfirmed.isEmpty()) {
-            lines.add(director + "drain not confirmed by "
-                    + TextTable.joined(unconfirmed));
+            lines.add(director + "drain not confirmed by " + TextTable.joined(unconfirmed));
         }
         if (step.getValue("problem") != null || "failed".equals(state(step))) {
             var problem = director + Objects.toString(step.getValue("problem"), "failed");

@@ -30,9 +30,11 @@ final class TextTable {
                 Stream.of(header), items.stream().map(JsonObject.class::cast).map(row)));
     }
 
-    static String joined(JsonArray list) { return list.stream().map(String::valueOf).collect(Collectors.joining(", ")); }
+    static String joined(JsonArray list) {
+        return list.stream().map(String::valueOf).collect(Collectors.joining(", "));
+    }
 
-/// The values of these keys, as cells.
+    /// The values of these keys, as cells.
     static List<@Nullable Object> values(JsonObject object, String... keys) {
         return Arrays.stream(keys).<@Nullable Object>map(object::getValue).toList();
     }

@@ -22,8 +22,12 @@ public final class TypedArguments {
     public static void register(CommandLine command, Map<String, String> environment) {
         var integer = converter("a whole number", text -> TypedText.parseInteger(TypedText.strip(text)));
         command.registerConverter(Integer.class, integer).registerConverter(int.class, integer);
-        command.registerConverter(Duration.class, converter("a duration such as 500ms, 60s or 5m", text -> DurationAndSizeFormat.parseDuration(TypedText.strip(text))));
-// A shell leaves the ~ of --file=~/a.yaml as it is.
+        command.registerConverter(
+                Duration.class,
+                converter(
+                        "a duration such as 500ms, 60s or 5m",
+                        text -> DurationAndSizeFormat.parseDuration(TypedText.strip(text))));
+        // A shell leaves the ~ of --file=~/a.yaml as it is.
         command.registerConverter(
                 Path.class,
                 converter(

@@ -50,11 +50,7 @@ final class WaitCommand extends ApiCommand {
     @Option(names = "--for", paramLabel = "STATE", description = "connected or healthy (default).")
     private Goal goal = Goal.HEALTHY;
 
-    @Option(
-            names = "--timeout",
-            paramLabel = "TIME",
-            
-            description = "Exits with 1 after this time. Default: 2m.")
+    @Option(names = "--timeout", paramLabel = "TIME", description = "Exits with 1 after this time. Default: 2m.")
     private Duration timeout = Duration.ofMinutes(2);
 
     @Override

@@ -55,8 +55,6 @@ public final class AdminApiClient implements AutoCloseable {
                 new RequestSender(baseUrl.getScheme().equals("http") ? JdkTls.context(null) : tls, Ticker.system());
     }
 
-    
-
     /// The credential for an API token.
     public static Map<String, String> bearer(String setting, String pasted) {
         var token = TypedText.strip(pasted).replaceFirst("(?i)^Bearer +", "");

@@ -27,7 +27,9 @@ final class RequestSender implements AutoCloseable {
     /// Far below the idle timeouts of servers, so that a change after an editor or a question gets a new connection.
     static final Duration IDLE_MAX = Duration.ofMillis(500);
 
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    /// Includes the TLS handshake, which takes seconds between two new processes on a busy machine.
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(20);
+
     private static final int HEADERS_MAX = 100;
     private static final int BODY_BYTES_MAX = 16 << 20;
 

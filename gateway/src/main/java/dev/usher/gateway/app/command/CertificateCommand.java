@@ -41,18 +41,16 @@ public final class CertificateCommand extends BaseCommand.Group {
 
     /// A command that writes `NAME.crt` and `NAME.key`.
     abstract static class WritingCommand extends BaseCommand {
-        
+
         @Option(names = "--dir", paramLabel = "FOLDER", description = "Where the files are. Default: here.")
         protected Path folder = Path.of("");
 
         @Option(names = "--days", paramLabel = "DAYS", description = "How long it is valid. Default: ${DEFAULT-VALUE}.")
         protected int days = DAYS_DEFAULT;
 
-        
-
         final CertificateGenerator generator() {
             if (days < 1 || days > DAYS_MAX) {
-                throw wrongUsage( "--days: " + days + " (expected: 1.." + DAYS_MAX + ")");
+                throw wrongUsage("--days: " + days + " (expected: 1.." + DAYS_MAX + ")");
             }
             return new CertificateGenerator(
                     Instant.ofEpochMilli(context().ticker().epochMillis()), Duration.ofDays(days), new SecureRandom());
@@ -77,8 +75,7 @@ public final class CertificateCommand extends BaseCommand.Group {
                         "--dir: " + folder.toAbsolutePath() + " (expected: a writable folder; " + e + ")", e);
             }
             var end = generated.certificate().getNotAfter().toInstant();
-            out()
-                    .println("Wrote " + certificate + ", valid until " + end + ", and its secret key " + key);
+            out().println("Wrote " + certificate + ", valid until " + end + ", and its secret key " + key);
             return 0;
         }
     }
@@ -121,7 +118,11 @@ public final class CertificateCommand extends BaseCommand.Group {
 
         private KeyAndChain readAuthority() throws IOException {
             var file = folder.resolve(AUTHORITY + ".crt");
-            var pem = MeshPem.read(read(file), read(folder.resolve(AUTHORITY + ".key")), null, context().ticker());
+            var pem = MeshPem.read(
+                    read(file),
+                    read(folder.resolve(AUTHORITY + ".key")),
+                    null,
+                    context().ticker());
             var keys = pem.keys();
             if (keys == null) {
                 var mistake = pem.mistakes().getFirst();
@@ -156,8 +157,13 @@ public final class CertificateCommand extends BaseCommand.Group {
     }
 
     private static final class HostConverter implements ITypeConverter<String> {
-@Override
-public String convert(String value) {
-try { return TypedText.parseHost(TypedText.strip(value)); } catch (IllegalArgumentException _) {
-throw new TypeConversionException(value + " (expected: " + HostSyntax.EXPECTED + ")"); } } }
+        @Override
+        public String convert(String value) {
+            try {
+                return TypedText.parseHost(TypedText.strip(value));
+            } catch (IllegalArgumentException _) {
+                throw new TypeConversionException(value + " (expected: " + HostSyntax.EXPECTED + ")");
+            }
+        }
+    }
 }

@@ -15,10 +15,6 @@ public final class HashPasswordCommand extends BaseCommand {
     private static final int LENGTH_MIN = 12;
     private static final int LENGTH_MAX = 1024;
 
-    
-
-    
-
     @Override
     public Integer call() throws IOException {
         var terminal = context().terminal();

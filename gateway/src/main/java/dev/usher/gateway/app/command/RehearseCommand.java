@@ -7,14 +7,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /// `usher rehearse DIR`: runs the training of the services' cache, which is in `lib/usher-tools.jar`.
-@Command(name = "rehearse", hidden = true, description = "Runs a quickstart in one process to train Java's startup cache, then exits.")
+@Command(
+        name = "rehearse",
+        hidden = true,
+        description = "Runs a quickstart in one process to train Java's startup cache, then exits.")
 public final class RehearseCommand extends BaseCommand {
-@Parameters(paramLabel = "DIR", description = "Directory for its files.")
-private Path folder = Path.of("");
+    @Parameters(paramLabel = "DIR", description = "Directory for its files.")
+    private Path folder = Path.of("");
 
-@Override
-public Integer call() throws Exception {
-var training = Class.forName("dev.usher.gateway.app.tools.ServiceCacheTraining");
-return (Integer) ((Callable<?>) training.getConstructor(Path.class).newInstance(folder)).call();
-}
+    @Override
+    public Integer call() throws Exception {
+        var training = Class.forName("dev.usher.gateway.app.tools.ServiceCacheTraining");
+        return (Integer) ((Callable<?>) training.getConstructor(Path.class).newInstance(folder)).call();
+    }
 }

@@ -35,8 +35,6 @@ public final class ReloadCommand extends BaseCommand {
     /// The shell ends at once, so the gateway becomes a child of the service manager, which must see it end.
     private static final String START_IN_BACKGROUND = "\"$0\" gateway --takeover \"$1\" & echo $! >\"$2\"";
 
-    
-
     @Parameters(paramLabel = "FILE", description = "The configuration that the gateway was started with.")
     private Path file = Path.of("");
 
@@ -46,8 +44,6 @@ public final class ReloadCommand extends BaseCommand {
                     + " usher gateway --takeover FILE in the background, with this command's output and environment."
                     + " systemctl reload does this.")
     private boolean orReplace;
-
-    
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -135,7 +131,8 @@ public final class ReloadCommand extends BaseCommand {
     }
 
     private int report(String line) {
-        out().println(line); out().flush();
+        out().println(line);
+        out().flush();
         return 0;
     }
 
@@ -144,7 +141,9 @@ public final class ReloadCommand extends BaseCommand {
     }
 
     private int fail(ReloadResult result, String conclusion) {
-        result.lines().forEach(err()::println); err().println(conclusion); err().flush();
+        result.lines().forEach(err()::println);
+        err().println(conclusion);
+        err().flush();
         return BAD_CONFIGURATION;
     }
 }

@@ -32,7 +32,7 @@ public final class StoreExportCommand extends BaseCommand.Group {
                 "To restore, stop the gateway and put FOLDER in the place of the database's folder."
             })
     static final class Backup extends BaseCommand {
-        
+
         @Parameters(index = "0", paramLabel = "FILE", description = "The gateway's configuration.")
         private Path file = Path.of("");
 
@@ -71,7 +71,7 @@ public final class StoreExportCommand extends BaseCommand.Group {
             name = "copy",
             description = "Copies the SQLite store of a stopped gateway into an empty PostgreSQL database.")
     static final class Copy extends BaseCommand {
-        
+
         @Parameters(index = "0", paramLabel = "FROM", description = "The gateway's configuration with SQLite.")
         private Path from = Path.of("");
 

@@ -27,8 +27,6 @@ import picocli.CommandLine.Option;
         })
 public final class TokenCommand extends BaseCommand.Group {
 
-    
-
     /// `usher token new`: generates a token offline, with its entry for the configuration file.
     @Command(
             name = "new",
@@ -55,7 +53,7 @@ public final class TokenCommand extends BaseCommand.Group {
                         "1_month, 3_months (default), 1_year or unlimited. Not with --api, whose token never expires.")
         private Validity expires = Validity.THREE_MONTHS;
 
-@Option(
+        @Option(
                 names = "--name",
                 required = true,
                 paramLabel = "NAME",
@@ -112,7 +110,7 @@ public final class TokenCommand extends BaseCommand.Group {
             var value = TokenValue.generate(context().random());
             var expiry = AccessTokenRules.expiry(context().ticker().epochMillis(), expires);
             var end = expiry == null ? expires : Instant.ofEpochMilli(expiry).truncatedTo(ChronoUnit.SECONDS);
-out().printf(template, value.reveal(), name, value.digest(), end, Json.encode(email), permissions);
+            out().printf(template, value.reveal(), name, value.digest(), end, Json.encode(email), permissions);
             return 0;
         }
     }

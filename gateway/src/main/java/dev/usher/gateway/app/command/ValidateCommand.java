@@ -25,60 +25,66 @@ import picocli.CommandLine.Parameters;
         description = "Checks the configuration of a gateway or a sidecar, and prints every mistake in it.")
 public final class ValidateCommand extends BaseCommand {
 
-    
     @Parameters(paramLabel = "FILE", description = "The configuration, as in config/gateway.yaml or sidecar.yaml.")
     private Path file = Path.of("");
 
     @Override
     public Integer call() {
-try {
-return validateGatewayOrSidecar();
-} catch (ConfigException mistakes) {
-return reportMistakes(mistakes.getMessage(), mistakes.mistakes().size());
-}
-}
+        try {
+            return validateGatewayOrSidecar();
+        } catch (ConfigException mistakes) {
+            return reportMistakes(mistakes.getMessage(), mistakes.mistakes().size());
+        }
+    }
 
-private int validateGatewayOrSidecar() {
-try {
-return validate(withWarnings(GatewayConfiguration.load(file)));
-} catch (ConfigException mistakes) {
-if (!isSidecarFile(mistakes)) { throw mistakes; }
-return report(PathCheck.problems(withWarnings(SidecarSettings.read(file))), "for sidecars");
-}
-}
+    private int validateGatewayOrSidecar() {
+        try {
+            return validate(withWarnings(GatewayConfiguration.load(file)));
+        } catch (ConfigException mistakes) {
+            if (!isSidecarFile(mistakes)) {
+                throw mistakes;
+            }
+            return report(PathCheck.problems(withWarnings(SidecarSettings.read(file))), "for sidecars");
+        }
+    }
 
-private int validate(GatewayConfiguration configuration) {
-var problems = certificateProblems(configuration);
-problems.addAll(PathCheck.problems(configuration));
-if (problems.isEmpty()) {
-for (var listener : configuration.listeners()) {
-for (var cluster : configuration.clustersNotInFile(listener)) {
-err().println("warning: listener " + listener.name() + " has a route to cluster " + cluster
- + ", which is not in this file: unless the store has it, requests get 503");
-}}}
-var listeners = count(configuration.listeners().size(), "listener");
-return report(problems, listeners + ", " + count(configuration.clusters().size(), "cluster"));
-}
+    private int validate(GatewayConfiguration configuration) {
+        var problems = certificateProblems(configuration);
+        problems.addAll(PathCheck.problems(configuration));
+        if (problems.isEmpty()) {
+            for (var listener : configuration.listeners()) {
+                for (var cluster : configuration.clustersNotInFile(listener)) {
+                    err().println("warning: listener " + listener.name() + " has a route to cluster " + cluster
+                            + ", which is not in this file: unless the store has it, requests get 503");
+                }
+            }
+        }
+        var listeners = count(configuration.listeners().size(), "listener");
+        return report(
+                problems, listeners + ", " + count(configuration.clusters().size(), "cluster"));
+    }
 
-/// A sidecar's file has `data_dir` at the top, and `cluster` or `gateways`.
+    /// A sidecar's file has `data_dir` at the top, and `cluster` or `gateways`.
     private static boolean isSidecarFile(ConfigException asGateway) {
         var keys = asGateway.mistakes().stream().map(ConfigMistake::path).toList();
         return keys.contains("data_dir") && (keys.contains("cluster") || keys.contains("gateways"));
     }
 
     private int report(List<String> problems, String content) {
-if (!problems.isEmpty()) { return reportMistakes(String.join("\n", problems), problems.size()); }
-out().println(file + ": valid (" + content + ")");
-return 0;
-}
+        if (!problems.isEmpty()) {
+            return reportMistakes(String.join("\n", problems), problems.size());
+        }
+        out().println(file + ": valid (" + content + ")");
+        return 0;
+    }
 
-private int reportMistakes(@Nullable String lines, int count) {
-err().println(lines);
-err().println(file + ": " + count(count, "mistake"));
-return BAD_CONFIGURATION;
-}
+    private int reportMistakes(@Nullable String lines, int count) {
+        err().println(lines);
+        err().println(file + ": " + count(count, "mistake"));
+        return BAD_CONFIGURATION;
+    }
 
-/// What is wrong with the certificates and keys of listeners, management API and control channel, and with the
+    /// What is wrong with the certificates and keys of listeners, management API and control channel, and with the
     /// gateway's client certificate.
     private static List<String> certificateProblems(GatewayConfiguration configuration) {
         var all = new ArrayList<ListenerTlsSettings>();

@@ -9,7 +9,6 @@ import picocli.CommandLine.IVersionProvider;
 @Command(name = "version", description = "Prints the version.")
 public final class VersionCommand extends BaseCommand implements IVersionProvider {
 
-    
     @Override
     public String[] getVersion() {
         return new String[] {"usher " + ProgramFingerprint.version() + " (Java " + Runtime.version() + ")"};
@@ -17,6 +16,7 @@ public final class VersionCommand extends BaseCommand implements IVersionProvide
 
     @Override
     public Integer call() {
-        out().println(getVersion()[0]); return 0;
+        out().println(getVersion()[0]);
+        return 0;
     }
 }

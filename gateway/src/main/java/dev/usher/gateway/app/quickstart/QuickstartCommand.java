@@ -18,7 +18,6 @@ import picocli.CommandLine.Option;
         description = "Starts three sample Directors, their sidecars and a gateway on this machine, to try Usher out.")
 public final class QuickstartCommand extends BaseCommand {
 
-    
     private static final int STEP_PAUSE_MILLIS = 50;
     private static final long READY_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(3);
 

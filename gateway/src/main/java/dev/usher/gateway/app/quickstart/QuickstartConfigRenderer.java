@@ -94,7 +94,8 @@ record QuickstartConfigRenderer(
     }
 
     /// API request body that creates Director `number`.
-    JsonObject directorJson(int number) { int syslog = ports.directorSyslog(number);
+    JsonObject directorJson(int number) {
+        int syslog = ports.directorSyslog(number);
         return new JsonObject()
                 .put("name", "director-" + number)
                 .put("type", "managed")
@@ -277,6 +278,7 @@ record QuickstartConfigRenderer(
                 """.formatted(name, host, port, tls ? tlsSection : "");
     }
 
-    private static String quoted(Object value) { return '"' + value.toString().replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    private static String quoted(Object value) {
+        return '"' + value.toString().replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 }

@@ -66,24 +66,28 @@ public record QuickstartPorts(int offset) {
 
     /// Describes the first port that another process uses; null if all are free.
     public @Nullable String firstPortInUse() {
-var uses = new LinkedHashMap<Integer, String>();
-uses.put(https(), "HTTPS for agents");
-uses.put(http(), "HTTP for agents");
-uses.put(syslog(), "syslog");
-uses.put(admin(), "management API");
-uses.put(control(), "control channel");
-uses.put(metrics(), "metrics");
-for (int number = 1; number <= DIRECTOR_COUNT; number++) {
-uses.put(director(number), "director-" + number);
-uses.put(directorSyslog(number), "syslog of director-" + number);
-uses.put(coordination(number), "sidecar of director-" + number);
-}
-var tcp = uses.keySet().stream().filter(port -> !isFree(InetAddress.getLoopbackAddress(), port)).map(port -> "port " + port + " (" + uses.get(port) + ")");
-var udp = IntStream.rangeClosed(syslog(), directorSyslog(DIRECTOR_COUNT)).filter(port -> !isFreeForUdp(port)).mapToObj(port -> "UDP port " + port + " (syslog)");
-return Stream.concat(tcp, udp).findFirst().orElse(null);
-}
+        var uses = new LinkedHashMap<Integer, String>();
+        uses.put(https(), "HTTPS for agents");
+        uses.put(http(), "HTTP for agents");
+        uses.put(syslog(), "syslog");
+        uses.put(admin(), "management API");
+        uses.put(control(), "control channel");
+        uses.put(metrics(), "metrics");
+        for (int number = 1; number <= DIRECTOR_COUNT; number++) {
+            uses.put(director(number), "director-" + number);
+            uses.put(directorSyslog(number), "syslog of director-" + number);
+            uses.put(coordination(number), "sidecar of director-" + number);
+        }
+        var tcp = uses.keySet().stream()
+                .filter(port -> !isFree(InetAddress.getLoopbackAddress(), port))
+                .map(port -> "port " + port + " (" + uses.get(port) + ")");
+        var udp = IntStream.rangeClosed(syslog(), directorSyslog(DIRECTOR_COUNT))
+                .filter(port -> !isFreeForUdp(port))
+                .mapToObj(port -> "UDP port " + port + " (syslog)");
+        return Stream.concat(tcp, udp).findFirst().orElse(null);
+    }
 
-private static boolean isFreeForUdp(int port) {
+    private static boolean isFreeForUdp(int port) {
         try (var _ = new DatagramSocket(port, InetAddress.getLoopbackAddress())) {
             return true;
         } catch (IOException _) {

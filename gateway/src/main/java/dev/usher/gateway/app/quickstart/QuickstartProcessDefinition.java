@@ -15,22 +15,23 @@ public record QuickstartProcessDefinition(String name, List<String> arguments) {
     public static List<QuickstartProcessDefinition> gatewayAndDirectors(
             QuickstartPorts ports, QuickstartDirectory directory) {
         var all = new ArrayList<QuickstartProcessDefinition>();
-all.add(of("gateway", "gateway", directory.gatewayConfigFile()));
-for (int number = 1; number <= QuickstartPorts.DIRECTOR_COUNT; number++) {
-var name = "director-" + number;
-var folder = directory.installationDirectory(name);
-all.add(of(name, "director", name, ports.director(number), folder, ports.directorSyslog(number)));
-}
-return all;
+        all.add(of("gateway", "gateway", directory.gatewayConfigFile()));
+        for (int number = 1; number <= QuickstartPorts.DIRECTOR_COUNT; number++) {
+            var name = "director-" + number;
+            var folder = directory.installationDirectory(name);
+            all.add(of(name, "director", name, ports.director(number), folder, ports.directorSyslog(number)));
+        }
+        return all;
     }
 
     public static QuickstartProcessDefinition sidecar(QuickstartDirectory directory, int number) {
         return of("sidecar-" + number, "sidecar", directory.sidecarConfigFile(number));
-}
+    }
 
-private static QuickstartProcessDefinition of(String name, Object... arguments) {
-return new QuickstartProcessDefinition(name, Stream.of(arguments).map(String::valueOf).toList());
-}
+    private static QuickstartProcessDefinition of(String name, Object... arguments) {
+        return new QuickstartProcessDefinition(
+                name, Stream.of(arguments).map(String::valueOf).toList());
+    }
 
     List<String> command(String launcher) {
         return Stream.concat(Stream.of(launcher), arguments.stream()).toList();

@@ -68,7 +68,10 @@ public final class QuickstartProvisioner {
         directory.write(directory.certificateFile(), certificates.chainPem());
         directory.write(directory.keyFile(), certificates.keyPem());
         directory.write(directory.gatewayConfigFile(), renderer.gatewayYaml());
-        api = new AdminApiClient(URI.create("http://127.0.0.1:" + ports.admin()), AdminApiClient.bearer("API token", renderer.apiToken().reveal()), null);
+        api = new AdminApiClient(
+                URI.create("http://127.0.0.1:" + ports.admin()),
+                AdminApiClient.bearer("API token", renderer.apiToken().reveal()),
+                null);
         agent = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .sslContext(JdkTls.context(null, JdkTls.trusting(List.of(certificates.authorityCertificate()))))

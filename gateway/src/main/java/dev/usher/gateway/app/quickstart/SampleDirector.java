@@ -39,14 +39,15 @@ public final class SampleDirector implements AutoCloseable {
     private final String name;
     private final InetAddress address;
     private final SampleCounters counters = new SampleCounters();
-    private final Vertx vertx = Vertx.vertx(new VertxOptions()
-            .setEventLoopPoolSize(1)
-            .setUseDaemonThread(true)
-            .setFileSystemOptions(new FileSystemOptions().setClassPathResolvingEnabled(false)));
+    private final Vertx vertx = Vertx.builder()
+            .with(new VertxOptions()
+                    .setEventLoopPoolSize(1)
+                    .setUseDaemonThread(true)
+                    .setFileSystemOptions(new FileSystemOptions().setClassPathResolvingEnabled(false)))
+            .withTransport(new H2cUpgradeIgnoringTransport())
+            .build();
     private final HttpServer server;
     private int connections;
-
-    
 
     /// Returns once it listens.
     SampleDirector(String name, String address, int port, int connectionsMax) {

@@ -58,11 +58,16 @@ public final class CertificateReloader implements AutoCloseable {
     }
 
     /// Loads the one certificate of the management API or the control channel; null without `files`.
-public static @Nullable ReloadableCertificates load(@Nullable CertificateFileSettings files) throws CertificateLoadException {
-return files == null ? null : ReloadableCertificates.open(new ListenerTlsSettings(List.of(files), ListenerTlsSettings.MinVersion.TLS_1_2), SystemInstantSource.INSTANCE);
-}
+    public static @Nullable ReloadableCertificates load(@Nullable CertificateFileSettings files)
+            throws CertificateLoadException {
+        return files == null
+                ? null
+                : ReloadableCertificates.open(
+                        new ListenerTlsSettings(List.of(files), ListenerTlsSettings.MinVersion.TLS_1_2),
+                        SystemInstantSource.INSTANCE);
+    }
 
-/// @param name what the certificates belong to, for the log
+    /// @param name what the certificates belong to, for the log
     public synchronized void add(String name, CertificatesFromFiles certificates, CertificateActivation activation) {
         watched.put(
                 new WatchedCertificates(name, certificates, activation, new ProblemMemory()),

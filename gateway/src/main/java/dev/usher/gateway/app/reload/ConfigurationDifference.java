@@ -24,8 +24,6 @@ record ConfigurationDifference(List<String> restartRequired, List<String> reload
     private static final Set<String> NAMED_IN_FULL =
             Set.of("proxy_protocol.accept_from", "limits.queue_size", "timeouts.queue", "balancing.rebalance");
 
-    
-
     static ConfigurationDifference between(GatewayConfiguration before, GatewayConfiguration after) {
         var restartRequired = new LinkedHashSet<String>();
         var reloadable = new ArrayList<String>();

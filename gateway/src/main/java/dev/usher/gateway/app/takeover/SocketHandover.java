@@ -37,12 +37,10 @@ public final class SocketHandover {
     /// How long the new process may take to start.
     public static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
-    
-
     private final ServerSockets sockets;
     private final SystemdNotifier systemd;
     private final Consumer<Boolean> beingReplaced;
-private final CompletableFuture<Void> replaced;
+    private final CompletableFuture<Void> replaced;
 
     /// The process that is taking over, or has; 0 for none.
     private long successor;
@@ -51,11 +49,16 @@ private final CompletableFuture<Void> replaced;
     private volatile @Nullable CommandConnection toSuccessor;
 
     /// @param beingReplaced gets true when a takeover begins, and false when it has failed
-/// @param replaced is completed when the new process serves; then this one must stop
-public SocketHandover(ServerSockets sockets, SystemdNotifier systemd, Consumer<Boolean> beingReplaced, CompletableFuture<Void> replaced) {
+    /// @param replaced is completed when the new process serves; then this one must stop
+    public SocketHandover(
+            ServerSockets sockets,
+            SystemdNotifier systemd,
+            Consumer<Boolean> beingReplaced,
+            CompletableFuture<Void> replaced) {
         this.sockets = sockets;
         this.systemd = systemd;
-        this.beingReplaced = beingReplaced; this.replaced = replaced;
+        this.beingReplaced = beingReplaced;
+        this.replaced = replaced;
     }
 
     void serve(CommandConnection connection, JsonObject request) throws IOException {

@@ -144,7 +144,10 @@ class ManifestCommandIT extends CommandFixture {
 
     @Test
     void aChangeAfterThePlanIsNotOverwritten() throws IOException {
-        var client = new AdminApiClient(URI.create(environment.getOrDefault("USHER_ADMIN_URL", "")), AdminApiClient.bearer("token", environment.getOrDefault("USHER_API_TOKEN", "")), null);
+        var client = new AdminApiClient(
+                URI.create(environment.getOrDefault("USHER_ADMIN_URL", "")),
+                AdminApiClient.bearer("token", environment.getOrDefault("USHER_API_TOKEN", "")),
+                null);
         var entries = ManifestEntry.of(
                 List.of(new YamlDocument("", "directors: [{name: alone, port: 9}]", folder, Map.of())));
         var change = new ManifestPlanner(client, entries, time, _ -> {})

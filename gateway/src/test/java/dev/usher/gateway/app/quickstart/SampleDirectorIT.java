@@ -82,18 +82,22 @@ class SampleDirectorIT {
     }
 
     @Test
-void ignoresAnUpgradeToHttp2() throws IOException {
-try (var socket = connect()) {
-send(socket, "POST / HTTP/1.1\r\nHost: a\r\nConnection: Upgrade, HTTP2-Settings\r\nUpgrade: h2c\r\n"
- + "HTTP2-Settings: AAMAAABk\r\nExpect: 100-continue\r\nContent-Length: 3\r\n\r\n");
-assertThat(socket.getInputStream().readNBytes(25)).asString(StandardCharsets.US_ASCII).isEqualTo("HTTP/1.1 100 Continue\r\n\r\n");
+    void ignoresAnUpgradeToHttp2() throws IOException {
+        try (var socket = connect()) {
+            send(
+                    socket,
+                    "POST / HTTP/1.1\r\nHost: a\r\nConnection: Upgrade, HTTP2-Settings\r\nUpgrade: h2c\r\n"
+                            + "HTTP2-Settings: AAMAAABk\r\nExpect: 100-continue\r\nContent-Length: 3\r\n\r\n");
+            assertThat(socket.getInputStream().readNBytes(25))
+                    .asString(StandardCharsets.US_ASCII)
+                    .isEqualTo("HTTP/1.1 100 Continue\r\n\r\n");
 
-send(socket, "abcGET /health HTTP/1.1\r\nConnection: close\r\n\r\n");
-assertThat(readToEnd(socket)).startsWith("HTTP/1.1 200 OK").contains("\"bytes\":3}");
-}
-}
+            send(socket, "abcGET /health HTTP/1.1\r\nConnection: close\r\n\r\n");
+            assertThat(readToEnd(socket)).startsWith("HTTP/1.1 200 OK").contains("\"bytes\":3}");
+        }
+    }
 
-@Test
+    @Test
     void answersHeadWithoutABody() throws IOException {
         var response = sendRequests("HEAD / HTTP/1.1\r\n\r\nGET / HTTP/1.1\r\nConnection: close\r\n\r\n");
 
