@@ -34,11 +34,11 @@ public abstract class BaseCommand implements Callable<Integer> {
     }
 
     protected final PrintWriter out() {
-        return context().terminal().out();
+        return spec.commandLine().getOut();
     }
 
     protected final PrintWriter err() {
-        return context().terminal().err();
+        return spec.commandLine().getErr();
     }
 
     /// Prints a line for people on standard error, so that scripts get only the result.
