@@ -57,11 +57,7 @@ final class ListFilterOptions {
     @Option(names = "--action", paramLabel = "ACTION", description = "Only activity such as UpdatedCluster.")
     private String action = "";
 
-    @Option(
-            names = "--since",
-            paramLabel = "TIME",
-            converter = OutputCommand.DurationConverter.class,
-            description = "Only activity of the last 30m, 2h or 7d.")
+    @Option(names = "--since", paramLabel = "TIME", description = "Only activity of the last 30m, 2h or 7d.")
     private @Nullable Duration since;
 
     String cluster() {
@@ -72,6 +68,9 @@ final class ListFilterOptions {
     ///
     /// @throws IllegalArgumentException for a filter that the kind does not have
     String query(ResourceKind kind, Ticker ticker) {
+        var from = since == null
+                ? ""
+                : Instant.ofEpochMilli(ticker.epochMillis()).minus(since).toString();
         var given = new JsonObject()
                 .put("--search", search)
                 .put("--status", status)
@@ -85,13 +84,7 @@ final class ListFilterOptions {
                 .put("--user", user)
                 .put("--object", object)
                 .put("--action", action)
-                .put(
-                        "--since",
-                        since == null
-                                ? ""
-                                : Instant.ofEpochMilli(ticker.epochMillis())
-                                        .minus(since)
-                                        .toString());
+                .put("--since", from);
         given.getMap().values().removeIf(""::equals);
         var query = new StringBuilder();
         for (var flag : given.fieldNames()) {
