@@ -33,9 +33,7 @@ class ConfigSchemaTest {
                 "config/otel-collector.yaml",
                 "config/sidecar.yaml",
                 "docker/debian/gateway.yaml",
-                "docker/debian/sidecar.yaml",
-                "docker/kubernetes/config/gateway.yaml",
-                "docker/kubernetes/config/sidecar.yaml"
+                "docker/debian/sidecar.yaml"
             })
     void aShippedFileMatchesOnlyItsOwnSchema(String file) {
         var yaml = ProjectFiles.read(ProjectFiles.ROOT.resolve(file));

@@ -6,6 +6,7 @@ import dev.usher.foundation.setting.SettingsWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -78,7 +79,7 @@ final class ConfigDefaultFinder {
     }
 
     private Stream<String> candidates(ConfigKey key, String exampleValue) {
-        var declared = Stream.ofNullable(declarations.get(key.path()))
+        var declared = Optional.ofNullable(declarations.get(key.path())).stream()
                 .flatMap(declaration -> Stream.of(SettingsWriter.defaultOf(declaration), declaration.defaultNote()))
                 .filter(Objects::nonNull)
                 .map(value -> value.toString().replaceFirst("^`(.*)`$", "$1"))
