@@ -27,7 +27,7 @@ gateway:
   zone: eu-west-1a
   # How many refusals `usher explain` remembers, and as many other exchanges for each event loop. 0..100000. Default: 1000.
   explain_history: 1000
-  # How many threads relay traffic. 1..256. Default: one for each processor.
+  # How many threads relay traffic. 1..256. Default: one for each processor, as memory allows.
   # event_loops: 4
   # When the gateway is overloaded, and answers a part of what its heaviest sources send with 503 and Retry-After.
   load_shedding:

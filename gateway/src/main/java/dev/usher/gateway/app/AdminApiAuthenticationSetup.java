@@ -1,6 +1,7 @@
 package dev.usher.gateway.app;
 
 import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.app.process.MemoryBudget;
 import dev.usher.gateway.control.authentication.ApiTokenAuthenticator;
 import dev.usher.gateway.control.authentication.AuthenticationDependencies;
 import dev.usher.gateway.control.authentication.DatabaseLoginSessions;
@@ -62,7 +63,7 @@ final class AdminApiAuthenticationSetup implements AutoCloseable {
         try {
             this.logins = new LoginAuthenticator(new OperatorAccounts(loadUsers(settings)), sessions);
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw new UncheckedIOException(e.getMessage(), e);
         }
         this.apiTokens = new ApiTokenAuthenticator(settings.apiTokens());
         this.trustedProxies = IpAllowList.of(settings.trustedProxies());
@@ -92,6 +93,8 @@ final class AdminApiAuthenticationSetup implements AutoCloseable {
     ///
     /// @throws IOException naming the first user's file when it cannot be read or written
     List<UserSettings> loadUsers(AdminSettings settings) throws IOException {
+var memory = MemoryBudget.ofThisProcess();
+for (var user : settings.users()) { memory.checkLogin(user.email(), user.hash().cost()); }
         try {
             return firstUser == null
                     ? settings.users()

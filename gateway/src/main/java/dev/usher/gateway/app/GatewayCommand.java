@@ -1,8 +1,10 @@
 package dev.usher.gateway.app;
 
+import dev.usher.foundation.log.FatalErrors;
 import dev.usher.foundation.systemd.SystemdNotifier;
 import dev.usher.gateway.app.cli.BaseCommand;
 import dev.usher.gateway.app.process.LoggingSetup;
+import dev.usher.gateway.app.process.MemoryBudget;
 import dev.usher.gateway.app.process.ProgramFingerprint;
 import dev.usher.gateway.app.process.SighupHandler;
 import dev.usher.gateway.app.process.StartupSockets;
@@ -40,12 +42,15 @@ final class GatewayCommand extends BaseCommand {
         var watcher = new ConfigurationFileWatcher(file);
         var configuration = withWarnings(GatewayConfiguration.load(file));
         LoggingSetup.install(configuration.log().format());
-        var systemd = SystemdNotifier.fromEnvironment();
+        MemoryBudget.ofThisProcess().checkEventLoops(file, configuration.gateway().eventLoops());
+var systemd = SystemdNotifier.fromEnvironment();
         var startupSockets = StartupSockets.obtain(configuration, takeover, systemd);
         var options = new Gateway.StartOptions(watcher, configuration, startupSockets, this::printFirstUser);
         try {
             var gateway = new Gateway(options, context().ticker());
-            sighup.onSignal(gateway::reload);
+            // Before a predecessor lets go of its sockets.
+FatalErrors.started();
+sighup.onSignal(gateway::reload);
             new GatewayProcessLifecycle(gateway, options, program, systemd).run();
             return 0;
         } catch (CertificateLoadException problem) {

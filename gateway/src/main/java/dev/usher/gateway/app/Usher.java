@@ -3,6 +3,7 @@ package dev.usher.gateway.app;
 import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeText;
 
 import dev.usher.foundation.configreader.ConfigException;
+import dev.usher.foundation.log.FatalErrors;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.app.cli.ApiCommand;
 import dev.usher.gateway.app.cli.ApiVerbs;
@@ -22,8 +23,8 @@ import dev.usher.gateway.app.command.StoreExportCommand;
 import dev.usher.gateway.app.command.TokenCommand;
 import dev.usher.gateway.app.command.ValidateCommand;
 import dev.usher.gateway.app.command.VersionCommand;
-import dev.usher.gateway.app.process.BufferMemoryLimit;
 import dev.usher.gateway.app.process.LoggingSetup;
+import dev.usher.gateway.app.process.MemoryBudget;
 import dev.usher.gateway.app.quickstart.ExitWhenQuickstartEnds;
 import dev.usher.gateway.app.quickstart.QuickstartCommand;
 import java.io.IOException;
@@ -58,8 +59,10 @@ public final class Usher extends BaseCommand.Group {
         // creates one.
         System.setProperty("java.util.logging.manager", LoggingSetup.LoggingUntilExit.class.getName());
         ExitWhenQuickstartEnds.exitWhenReleased();
-        if (arguments.length > 0 && arguments[0].equals("gateway")) {
-            BufferMemoryLimit.install();
+        var verb = arguments.length > 0 ? arguments[0] : "";
+if (verb.equals("gateway") || verb.equals("sidecar")) { FatalErrors.install(); }
+if (verb.equals("gateway")) {
+            MemoryBudget.ofThisProcess().limitNetty();
         }
         System.exit(execute(systemContext(), arguments));
     }
@@ -149,7 +152,7 @@ public final class Usher extends BaseCommand.Group {
             case RuntimeException _
             when commandLine.getCommand() instanceof ApiCommand ->
                 err.println(CommandErrors.describeUnreadable(problem));
-            default -> problem.printStackTrace(err);
+            default -> { FatalErrors.end(problem); problem.printStackTrace(err); }
         }
         return commandLine.getCommandSpec().exitCodeOnExecutionException();
     }

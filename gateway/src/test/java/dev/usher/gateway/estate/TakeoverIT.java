@@ -183,7 +183,7 @@ class TakeoverIT {
         try (var gateway = new ReplaceableGateway(folder)) {
             assertFails(gateway.start("reload"), 1, "no gateway listens");
             var first = gateway.takeOver();
-            var withLauncher = List.of("env", "JDK_JAVA_OPTIONS=-Dusher.launcher=" + writeLauncher());
+            var withLauncher = List.of("env", "_JAVA_OPTIONS=-Dusher.launcher=" + writeLauncher());
 
             gateway.edit("sources: [127.0.0.1]", "sources: [127.0.0.1, 192.0.2.1]");
             var applied = gateway.start(withLauncher, "reload", "--or-replace");

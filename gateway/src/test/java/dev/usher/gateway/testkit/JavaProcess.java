@@ -52,7 +52,7 @@ public final class JavaProcess implements AutoCloseable {
     }
 
     /// Starts a JVM by its whole command line.
-    static JavaProcess startCommand(Path log, List<String> command) {
+    public static JavaProcess startCommand(Path log, List<String> command) {
         return start(log, Map.of(), command);
     }
 

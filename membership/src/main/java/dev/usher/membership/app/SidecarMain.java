@@ -1,6 +1,7 @@
 package dev.usher.membership.app;
 
 import dev.usher.foundation.configreader.ConfigException;
+import dev.usher.foundation.log.FatalErrors;
 import dev.usher.foundation.systemd.SystemdNotifier;
 import dev.usher.membership.channel.GrpcControlChannelClient;
 import dev.usher.membership.config.SidecarSettings;
@@ -45,7 +46,8 @@ public final class SidecarMain {
             System.err.println("usage: sidecar FILE [--director NAME]");
             System.exit(EXIT_USAGE);
         }
-        System.exit(run(Path.of(args[0]), directorGiven ? args[2] : null, System.err));
+        FatalErrors.install();
+System.exit(run(Path.of(args[0]), directorGiven ? args[2] : null, System.err));
     }
 
     /// Runs until SIGTERM or SIGINT, which end the process with exit code 0. Returns an exit code only when
@@ -87,6 +89,7 @@ public final class SidecarMain {
             var sidecar = new SidecarRuntime(settings, director, GrpcControlChannelClient::open, folder);
             Runtime.getRuntime().addShutdownHook(new Thread(() -> shutDown(sidecar, settings), "shutdown"));
             sidecar.start();
+FatalErrors.started();
             SystemdNotifier.fromEnvironment().ready(ProcessHandle.current().pid());
             new CompletableFuture<>().join(); // Only a signal ends the process.
             return EXIT_FAILURE;

@@ -97,8 +97,8 @@ final class SidecarRuntime {
         if (updater != null) {
             updater.start();
         }
-        loop.post(() -> {
-            controlChannel = openControlChannel();
+        loop.runAndWait(() -> {
+controlChannel = openControlChannel();
             applyInitialConfiguration();
             loop.timers()
                     .every(TICK_INTERVAL, SidecarTaskExecutor.loggingExceptions(() -> handle(new SidecarEvent.Tick())));

@@ -1,14 +1,16 @@
 package dev.usher.membership.app;
 
+import dev.usher.foundation.log.FatalErrors;
 import dev.usher.foundation.time.Timers;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 
-/// Single thread on which a sidecar handles all its events. A task that throws is logged and does not stop
-/// the next ones. *Thread-safe: delegates to an executor.*
+/// Single thread on which a sidecar handles all its events. An exception of a task is logged, and an `Error`
+/// ends the process. *Thread-safe: delegates to an executor.*
 final class SidecarTaskExecutor implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(SidecarTaskExecutor.class.getName());
@@ -30,7 +32,10 @@ final class SidecarTaskExecutor implements AutoCloseable {
         }
     }
 
-    /// Runs a blocking task on a thread of its own.
+    /// Runs `task` on the event loop, and fails if it does.
+void runAndWait(Runnable task) { CompletableFuture.runAsync(task, executor).join(); }
+
+/// Runs a blocking task on a thread of its own.
     void runOnNewThread(String name, Runnable task) {
         Thread.ofPlatform().daemon().name(name).start(loggingExceptions(task));
     }
@@ -41,7 +46,7 @@ final class SidecarTaskExecutor implements AutoCloseable {
                 task.run();
             } catch (RuntimeException e) {
                 LOG.log(Level.ERROR, "a task of the sidecar failed; the sidecar continues", e);
-            }
+            } catch (Error e) { FatalErrors.end(e); throw e; }
         };
     }
 

@@ -79,7 +79,7 @@ public final class ReloadCommand extends BaseCommand {
         }
         var own = CommandSocketClient.Status.digests(context().environment());
         var named = ConfigReader.referencedNames(file, "env").stream();
-        Stream.concat(named, Stream.of("JAVA_TOOL_OPTIONS"))
+        Stream.concat(named, Stream.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"))
                 .distinct()
                 .filter(name ->
                         !Objects.equals(own.get(name), gateway.environment().get(name)))

@@ -3,6 +3,7 @@ package dev.usher.gateway.app.process;
 import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
 import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLines;
 
+import dev.usher.foundation.log.FatalErrors;
 import dev.usher.gateway.core.config.process.LogSettings;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
@@ -39,8 +40,8 @@ public final class LoggingSetup {
         var handler = new ConsoleHandler();
         handler.setLevel(Level.ALL);
         handler.setFormatter(formatter(format));
-        // Anybody can cause this line, and Vert.x logs it before it hands the connection over.
-        handler.setFilter(event -> !String.valueOf(event.getMessage()).startsWith("HTTP/2 client preface string"));
+        
+        handler.setFilter(LoggingSetup::screen);
         ROOT.addHandler(handler);
         ROOT.setLevel(Level.WARNING);
         OURS.setLevel(Level.INFO);
@@ -48,7 +49,15 @@ public final class LoggingSetup {
         SPAN_EXPORTER.setLevel(Level.OFF);
     }
 
-    /// Formats an event as one line, even if it contains untrusted text with line breaks.
+    private static boolean screen(LogRecord event) {
+// Event loops and timers only log what their tasks throw, so the start would go on without the task's work.
+// Buffers can run out by traffic alone.
+if (event.getThrown() instanceof Error error && !(error instanceof OutOfMemoryError)) { FatalErrors.endIfStarting(error); }
+// Anybody can cause this line, and Vert.x logs it before it hands the connection over.
+return !String.valueOf(event.getMessage()).startsWith("HTTP/2 client preface string");
+}
+
+/// Formats an event as one line, even if it contains untrusted text with line breaks.
     public static Formatter formatter(LogSettings.Format format) {
         return new Formatter() {
             @Override

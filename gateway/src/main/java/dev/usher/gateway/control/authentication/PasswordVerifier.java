@@ -4,6 +4,7 @@ import dev.usher.gateway.core.model.PasswordHash;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
@@ -16,7 +17,11 @@ final class PasswordVerifier implements AutoCloseable {
 
     private static final long IDLE_SECONDS = 10;
 
-    private final Argon2Memory memory = new Argon2Memory();
+    /// Verifications that would together take more than half of the heap take turns.
+private final int budgetKib = Math.clamp(Runtime.getRuntime().maxMemory() / 2 / 1024, 1, Integer.MAX_VALUE);
+
+private final Semaphore freeKib = new Semaphore(budgetKib, true);
+private final Argon2Memory memory = new Argon2Memory();
     private final ThreadPoolExecutor executor = new ThreadPoolExecutor(
             THREADS,
             THREADS,
@@ -31,8 +36,13 @@ final class PasswordVerifier implements AutoCloseable {
 
     /// @throws RejectedExecutionException if too many passwords are waiting
     CompletableFuture<Boolean> verify(String password, PasswordHash hash) {
-        return CompletableFuture.supplyAsync(() -> Argon2.matches(password, hash, memory), executor);
-    }
+        return CompletableFuture.supplyAsync(() -> matches(password, hash), executor); }
+
+private boolean matches(String password, PasswordHash hash) {
+int kib = Math.min(hash.cost().memoryKib(), budgetKib);
+freeKib.acquireUninterruptibly(kib);
+try { return Argon2.matches(password, hash, memory); } finally { freeKib.release(kib); }
+}
 
     /// Verifications that are still waiting never complete.
     @Override

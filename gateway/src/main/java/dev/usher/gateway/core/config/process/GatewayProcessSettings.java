@@ -57,7 +57,7 @@ public record GatewayProcessSettings(
                     .doc("How many refusals `usher explain` remembers, and as many other exchanges for each event"
                             + " loop."),
             integer("event_loops", 1, 256)
-                    .defaultNote("one for each processor")
+                    .defaultNote("one for each processor, as memory allows")
                     .doc("How many threads relay traffic. A UDP listener keeps its number of sockets in a takeover,"
                             + " so it uses additional event loops only after a restart."));
 

@@ -37,8 +37,8 @@ public final class DatagramRelayContext {
     final DatagramCallbacks callbacks;
     final MessageCounters messages;
     final DatagramCounters counters;
-    final DatagramReader reader = new DatagramReader();
-    final DatagramWriter writer = new DatagramWriter();
+    final DatagramReader reader;
+    final DatagramWriter writer;
     final IcmpErrorFilter icmpErrors = new IcmpErrorFilter();
     /// The forwarders that got datagrams in the current round of reading.
     final List<DatagramForwarder> unflushed = new ArrayList<>();
@@ -69,6 +69,9 @@ public final class DatagramRelayContext {
         this.socket = socket;
         this.port = socket.localAddress().getPort();
         this.eventLoop = eventLoop;
+var buffers = DatagramBuffers.of(eventLoop);
+this.reader = buffers.reader();
+this.writer = buffers.writer();
         this.ticker = ticker;
         this.callbacks = callbacks;
         this.messages = messages;

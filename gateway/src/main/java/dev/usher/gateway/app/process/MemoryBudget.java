@@ -1,0 +1,82 @@
+package dev.usher.gateway.app.process;
+
+import com.sun.management.HotSpotDiagnosticMXBean;
+import com.sun.management.OperatingSystemMXBean;
+import com.sun.management.VMOption;
+import dev.usher.foundation.configreader.ConfigException;
+import dev.usher.gateway.core.model.PasswordHash;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/// Divides the memory of a gateway among buffers, event loops and logins.
+///
+/// @param heapBytes the largest heap
+/// @param directBytes the JVM's limit for direct memory
+/// @param totalBytes of the container or machine
+public record MemoryBudget(long heapBytes, long directBytes, long totalBytes) {
+    private static final String NETTY_LIMIT = "io.netty.maxDirectMemory";
+    /// Classes, compiled code, stacks and native libraries.
+    private static final long JVM_BYTES = 128 << 20;
+    
+private static final long IDLE_HEAP_BYTES = 24 << 20;
+/// Room for an event loop's datagram queues, history and pooled buffers.
+    private static final long LOOP_BYTES = 32 << 20;
+    /// An event loop's datagram buffers, 1.2 MiB, must fit into the eighth of this that Netty does not get.
+    private static final long LOOP_BYTES_MIN = 12 << 20;
+
+    public static MemoryBudget ofThisProcess() {
+        var flags = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+        long heap = Runtime.getRuntime().maxMemory();
+        long direct = Long.parseLong(flags.getVMOption("MaxDirectMemorySize").getValue());
+        if (direct > 0) {
+            // The operator has divided the memory.
+            return new MemoryBudget(heap, direct, Long.MAX_VALUE);
+        }
+        var stated = flags.getVMOption("MaxRAM");
+        long total = stated.getOrigin() == VMOption.Origin.DEFAULT
+                ? ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getTotalMemorySize()
+                : Long.parseLong(stated.getValue());
+        return new MemoryBudget(heap, heap, total);
+    }
+
+    /// Must be called before any class of Netty is used. What the operator has set stays.
+    public void limitNetty() {
+        System.getProperties().putIfAbsent(NETTY_LIMIT, Long.toString(bufferBytes()));
+        // Netty sizes its pools by this number.
+        System.getProperties().putIfAbsent("io.netty.availableProcessors",
+                Integer.toString(eventLoops(Runtime.getRuntime().availableProcessors())));
+    }
+
+    /// Netty's limit, which must be reached before the container's and the JVM's.
+    ///
+    /// Netty refuses an allocation at once. The JVM first collects garbage and sleeps for half a second, on the event
+    /// loop, and again for each connection that is read: a few thousand of them stop the gateway for minutes.
+    long bufferBytes() {
+        return Math.min(directBytes / 8 * 7, Math.max(totalBytes / 8, totalBytes - heapBytes - JVM_BYTES));
+    }
+
+    int eventLoops(int processors) {
+        return Math.clamp(Math.ceilDiv(Math.min(heapBytes, bufferBytes() / 7 * 8), LOOP_BYTES), 1, processors);
+    }
+
+    /// @throws IOException if a login with this cost would exhaust the heap, which anybody could then bring about
+public void checkLogin(String email, PasswordHash.Cost cost) throws IOException {
+long needed = cost.memoryKib() * 1024L + IDLE_HEAP_BYTES;
+if (needed > heapBytes) {
+throw new IOException("admin.users: the password_hash of " + email + " needs a heap of " + (needed >> 20) + " MiB, and there are " + (heapBytes >> 20) + " MiB (expected: more memory, or a larger -Xmx)");
+}
+}
+
+/// @throws ConfigException if `configured` event loops do not fit
+    public void checkEventLoops(Path file, @Nullable Integer configured) {
+        long bytes = Math.min(heapBytes, directBytes);
+        long most = Math.max(1, bytes / LOOP_BYTES_MIN);
+        if (configured != null && configured > most) {
+            throw new ConfigException(file.toString(), "gateway.event_loops",
+                    configured + " (expected: at most " + most + ", or more memory: each needs " + (LOOP_BYTES_MIN >> 20)
+                    + " MiB of the " + (bytes >> 20) + " MiB that -Xmx and -XX:MaxDirectMemorySize allow)");
+        }
+    }
+}

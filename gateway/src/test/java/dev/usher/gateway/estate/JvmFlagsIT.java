@@ -1,0 +1,62 @@
+package dev.usher.gateway.estate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.foundation.time.Eventually;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// What Java makes of the launcher's flags and the operator's.
+@Tag("full")
+class JvmFlagsIT {
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @CsvSource({
+        "reload, JAVA_TOOL_OPTIONS=-Xms2g -Xmx2g -XX:+UseG1GC, Serial, 1024",
+        "get, JDK_JAVA_OPTIONS=-Xmn512m -XX:SoftMaxHeapSize=1g -XX:+UseZGC, Serial, 128",
+        "sidecar, JAVA_TOOL_OPTIONS=-Xms96m -Xmx96m -XX:+UseParallelGC, Parallel, 96",
+        "sidecar, JAVA_TOOL_OPTIONS=-XX:ActiveProcessorCount=128 -XX:MaxRAM=256g, Serial, 48",
+        "gateway, JDK_JAVA_OPTIONS=-Xms16m -Xmx1g -XX:+UseG1GC, G1, 1024",
+        "gateway, JAVA_TOOL_OPTIONS=-XX:ActiveProcessorCount=128 -XX:MaxRAM=512m, Serial, 128",
+        "gateway, JAVA_TOOL_OPTIONS=-XX:ActiveProcessorCount=128 -XX:MaxRAM=256g, G1, 28672",
+        "gateway, JAVA_TOOL_OPTIONS=-XX:ActiveProcessorCount=1 -XX:MaxRAM=256g, Serial, 28672"
+    })
+    void choosesCollectorAndHeap(String verb, String variable, String collector, long heapMib) throws IOException {
+        try (var process = new LauncherCopy(folder).start(variable + " -XX:+PrintFlagsFinal", verb, "--help")) {
+            Eventually.holds("Java has printed its flags", ReplaceableGateway.LIMIT,
+                    () -> !process.alive() || process.output().contains("ZeroTLAB"));
+
+            assertThat(process.output().replaceAll(" +", " "))
+                    .contains(" Use" + collector + "GC = true", " MaxHeapSize = " + (heapMib << 20))
+                    .doesNotContain("[warning][gc");
+        }
+    }
+
+    @Test
+    @Tag("soak")
+    void aSuccessorGetsChangedFlags() throws IOException {
+        var launcher = new LauncherCopy(folder);
+        try (var gateway = new ReplaceableGateway(folder)) {
+            gateway.takeOver();
+            var flags = "JDK_JAVA_OPTIONS=-Xms2g -Xmx2g -XX:+UseG1GC";
+            try (var reload = launcher.start(flags, "reload", "--or-replace", gateway.file.toString())) {
+                assertThat(reload.exitCode(120)).as(reload::output).isZero();
+                assertThat(gateway.post(gateway.http)).isEqualTo(200);
+                assertThat(gateway.api.metric("jvm_memory_max_bytes{area=\"heap\",id=\"G1 Old Gen\"}"))
+                        .isEqualTo((double) (2L << 30));
+            } finally {
+                ProcessHandle.of(gateway.servingPid()).filter(process -> process.pid() > 0).ifPresent(process -> {
+                    process.destroyForcibly();
+                    process.onExit().join();
+                });
+            }
+        }
+    }
+}
