@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -114,7 +115,10 @@ public final class ConfigSection {
     /// @param expected describes valid values in the mistake, as in `host:port`
     /// @param parser throws IllegalArgumentException if the text is invalid
     public <T> ValueOrReportedMistake<T> value(String key, String expected, Function<String, T> parser) {
-        return required(key, expected, optional(key, expected, parser));
+        if (!hasValue(key)) {
+            addMistake(key, "missing (expected: " + expected + ")");
+        }
+        return new ValueOrReportedMistake<>(optional(key, expected, parser));
     }
 
     /// Null if the value is absent or invalid.
@@ -141,19 +145,15 @@ public final class ConfigSection {
 
     /// A secret, written as `${file:path}`, `${env:NAME}` or the secret itself.
     public @Nullable SecretText optionalSecret(String key) {
-        return verbatim(key, SECRET_EXPECTED, secrets::resolve);
+        return secret(key, secrets::resolve);
     }
 
     /// Like [#optionalSecret], but a byte order mark and the line end of a variable are part of it.
     public @Nullable SecretText optionalPassword(String key) {
-        return verbatim(key, SECRET_EXPECTED, secrets::resolvePassword);
+        return secret(key, secrets::resolvePassword);
     }
 
     /// Text with secrets in it, such as a URL or `Bearer ${env:TOKEN}`.
-    public ValueOrReportedMistake<SecretText> textWithSecrets(String key) {
-        return required(key, SECRET_EXPECTED, optionalTextWithSecrets(key));
-    }
-
     public @Nullable SecretText optionalTextWithSecrets(String key) {
         secretKeys.add(key);
         Function<String, SecretText> parser = text -> new SecretText(ScalarParser.requireNotBlank(text));
@@ -162,7 +162,7 @@ public final class ConfigSection {
 
     /// Certificates or a private key in PEM, written like a secret.
     public @Nullable SecretText optionalPem(String key) {
-        return verbatim(key, SECRET_EXPECTED, secrets::resolvePem);
+        return secret(key, secrets::resolvePem);
     }
 
     /// A secret that is needed only once; null also if its file or variable does not exist any more.
@@ -322,7 +322,7 @@ public final class ConfigSection {
         return null;
     }
 
-    private <T> List<T> items(String key, String expected, ItemReader<T> reader) {
+    private <T> List<T> items(String key, String expected, BiFunction<Node, ConfigPosition, @Nullable T> reader) {
         var node = valueNode(key);
         if (node == null) {
             return List.of();
@@ -335,7 +335,7 @@ public final class ConfigSection {
         for (var index = 0; index < sequence.getValue().size() && !mistakes.isFull(); index++) {
             var itemNode = sequence.getValue().get(index);
             var item =
-                    reader.read(itemNode, ConfigPosition.of(valuePosition(key).path() + "[" + index + "]", itemNode));
+                    reader.apply(itemNode, ConfigPosition.of(valuePosition(key).path() + "[" + index + "]", itemNode));
             if (item != null) {
                 items.add(item);
             }
@@ -343,24 +343,11 @@ public final class ConfigSection {
         return List.copyOf(items);
     }
 
-    private interface ItemReader<T> {
-        @Nullable
-        T read(Node node, ConfigPosition at);
-    }
-
-    /// Wraps what was read from an optional key, and adds a mistake if the key is absent.
-    private <T> ValueOrReportedMistake<T> required(String key, String expected, @Nullable T value) {
-        if (!hasValue(key)) {
-            addMistake(key, "missing (expected: " + expected + ")");
-        }
-        return new ValueOrReportedMistake<>(value);
-    }
-
     /// Like [#optional], but `parser` gets the text as it was written.
-    private <T> @Nullable T verbatim(String key, String expected, Function<String, T> parser) {
+    private @Nullable SecretText secret(String key, Function<String, SecretText> parser) {
         secretKeys.add(key);
         var node = valueNode(key);
-        return node == null ? null : parse(valuePosition(key), node, expected, UnaryOperator.identity(), parser);
+        return node == null ? null : parse(valuePosition(key), node, SECRET_EXPECTED, UnaryOperator.identity(), parser);
     }
 
     /// Parses one scalar, or adds a mistake and returns null.

@@ -44,7 +44,7 @@ public final class Key<T> {
     private Function<Object, @Nullable Object> toShape = value -> value;
     private @Nullable T fallback;
     private String defaultNote = "";
-    private String component = "";
+    private String component;
     private String description = "";
     private String itemName = "";
 
@@ -52,6 +52,7 @@ public final class Key<T> {
         this.name = name;
         this.shape = shape;
         this.reader = reader;
+        this.component = name.replace("_", "");
     }
 
     /// What the key means to an operator, in Markdown.
@@ -245,7 +246,7 @@ public final class Key<T> {
     }
 
     boolean isHeldBy(String recordComponent) {
-        return recordComponent.equalsIgnoreCase(component.isEmpty() ? name.replace("_", "") : component);
+        return recordComponent.equalsIgnoreCase(component);
     }
 
     Object identity() {

@@ -166,7 +166,8 @@ public final class Keys {
         return new Key<>(name, new Shape.ListOf(item), ifGiven).orElse(List.of());
     }
 
-    /// A map whose keys the operator chooses; empty by default. Entries with mistakes are left out.
+    /// A map whose keys the operator chooses; empty if absent. Entries with mistakes are left out.
+    /// Unless the key has a default, a value that is no map keeps the record from being built.
     ///
     /// @param problem the mistake if `parser` refuses a key
     /// @param entry reads each value; its name is not used
@@ -174,7 +175,7 @@ public final class Keys {
         Key.Reader<Map<K, V>> reader = (values, key) -> values.source()
                 .section(key, source -> entries(values.child(source), parser, problem, entry))
                 .orNull();
-        return new Key<>(name, new Shape.MapOf(entry.shape()), reader).orElse(Map.of());
+        return new Key<>(name, new Shape.MapOf(entry.shape()), reader).with(Key.Trait.ESSENTIAL);
     }
 
     /// The shape of a text, for keys with a reader of their own.

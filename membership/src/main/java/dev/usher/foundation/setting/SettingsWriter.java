@@ -4,22 +4,18 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Writes a record with the keys of its section, as maps, lists, texts, numbers and booleans. *Immutable.*
 ///
-/// @param defaults whether keys that have their default are written
+/// Secret keys are never written.
+///
 /// @param nulls whether keys without a value are written, as null
-/// @param secrets whether secret keys are written
-public record SettingsWriter(boolean defaults, boolean nulls, boolean secrets) {
+public record SettingsWriter(boolean nulls) {
 
     /// All values in force, without secrets.
-    public static final SettingsWriter IN_FORCE = new SettingsWriter(true, false, false);
-
-    /// What differs from the defaults, with secrets. An older version can read it unless a newer key is in use.
-    public static final SettingsWriter STORED = new SettingsWriter(false, false, true);
+    public static final SettingsWriter IN_FORCE = new SettingsWriter(false);
 
     public <R> Map<String, @Nullable Object> write(Section<R> section, R value) {
         return writeKeys(section, value);
@@ -59,13 +55,7 @@ public record SettingsWriter(boolean defaults, boolean nulls, boolean secrets) {
         section.entries(owner).forEach((name, entry) -> {
             var key = entry.key();
             var written = write(key.shape(), key.shaped(entry.value()));
-            boolean isDefault = key.shape() instanceof Shape.Nested
-                    ? key.is(Key.Trait.ESSENTIAL)
-                            && !key.is(Key.Trait.REQUIRED)
-                            && Map.of().equals(written)
-                    : Objects.equals(entry.value(), key.defaultValue());
-            boolean wanted = written == null ? nulls : defaults || !isDefault;
-            if (wanted && (secrets || !key.is(Key.Trait.SECRET))) {
+            if ((written != null || nulls) && !key.is(Key.Trait.SECRET)) {
                 all.put(name, written);
             }
         });

@@ -82,14 +82,6 @@ class SectionTest {
     }
 
     @Test
-    void theStoredFormHasSecretsAndNoDefaults() {
-        var pool = pool("{'port': 80, 'password': 'p', 'timeouts': {'idle': '1h30m'}}");
-
-        assertThat(SettingsWriter.STORED.write(POOL, pool)).hasToString("{timeouts={idle=90m}, password=p}");
-        assertThat(SettingsWriter.STORED.write(POOL, pool("{}"))).isEmpty();
-    }
-
-    @Test
     void overABaseAnAbsentKeyStaysNullResetsAndASectionIsReplaced() {
         var base = pool("{'port': 81, 'password': 'p', 'timeouts': {'idle': '1h'}}");
 

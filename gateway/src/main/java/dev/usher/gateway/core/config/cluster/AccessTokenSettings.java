@@ -7,6 +7,7 @@ import dev.usher.foundation.setting.Keys;
 import dev.usher.foundation.setting.Section;
 import dev.usher.foundation.setting.Values;
 import dev.usher.gateway.core.config.shared.ConfigUniquenessChecker;
+import dev.usher.gateway.core.config.shared.IpRangeListReader;
 import dev.usher.gateway.core.config.shared.SettingSyntax;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.TokenDigest;
@@ -36,7 +37,7 @@ public record AccessTokenSettings(
     public static final Key<TokenName> NAME = Keys.value("name", NameSyntax.EXPECTED, TokenName::new)
             .doc("The name of the token in logs and metrics. It must be unique in the cluster.");
 
-    public static final Key<List<IpRange>> SOURCES = ClusterKeys.sources()
+    public static final Key<List<IpRange>> SOURCES = IpRangeListReader.key("sources")
             .doc("Where it may be used from: IP addresses, ranges, CIDR blocks; empty for everywhere.");
 
     public static final Key<List<ListenerName>> LISTENERS = Keys.values(

@@ -3,6 +3,7 @@ package dev.usher.gateway.core.config.cluster;
 import dev.usher.foundation.setting.Keys;
 import dev.usher.foundation.setting.Section;
 import dev.usher.foundation.setting.Values;
+import dev.usher.gateway.core.config.shared.IpRangeListReader;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.net.IpRange;
@@ -22,7 +23,7 @@ public record ClusterAccessSettings(Restriction restriction, Tokens tokens) {
                         Keys.bool("enabled", false)
                                 .doc("Whether the allow-list is in force. If it is, and `sources` is empty, all"
                                         + " clients are refused."),
-                        ClusterKeys.sources().removable().doc("Allowed IP addresses, ranges, CIDR blocks."))
+                        IpRangeListReader.key("sources").removable().doc("Allowed IP addresses, ranges, CIDR blocks."))
                 .check(Restriction::warn);
 
         public Restriction {

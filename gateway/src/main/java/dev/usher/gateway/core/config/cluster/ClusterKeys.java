@@ -3,10 +3,7 @@ package dev.usher.gateway.core.config.cluster;
 import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.setting.Key;
 import dev.usher.foundation.setting.Keys;
-import dev.usher.gateway.core.config.shared.IpRangeListReader;
 import dev.usher.gateway.core.model.ServiceName;
-import dev.usher.gateway.core.net.IpRange;
-import java.util.List;
 import java.util.Map;
 
 /// Makes the kinds of keys that several sections of a cluster have.
@@ -22,10 +19,6 @@ final class ClusterKeys {
     static <V> Key<Map<ServiceName, V>> services(Key<V> entry) {
         return Keys.map(
                 "services", ServiceName::new, "not a service name (expected: " + NameSyntax.EXPECTED + ")", entry);
-    }
-
-    static Key<List<IpRange>> sources() {
-        return IpRangeListReader.key("sources");
     }
 
     /// A text that its record holds as empty if there is none.

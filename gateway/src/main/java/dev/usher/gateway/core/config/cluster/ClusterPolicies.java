@@ -30,6 +30,7 @@ public record ClusterPolicies(
                             + " then includes the TLS handshake."),
             policy("retry", RetrySettings.KEYS).doc("How many requests may be retried at another Director."),
             ClusterKeys.services(Keys.section("", ServiceSettings.KEYS))
+                    .orElse(Map.of())
                     .removable()
                     .tagged(Since.level(2))
                     .doc("How gateways speak to the services of the Directors; for services that are not listed,"

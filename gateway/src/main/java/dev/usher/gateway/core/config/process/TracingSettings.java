@@ -34,7 +34,11 @@ public record TracingSettings(
                     .orElse(0.01)
                     .doc("The share of new traces that are recorded. A request with traceparent keeps its own"
                             + " decision."),
-            map("headers", name -> name, "", secret("", TracingSettings::readHeader))
+            map(
+                            "headers",
+                            name -> name,
+                            "",
+                            secret("", TracingSettings::readHeader).required())
                     .secret()
                     .doc("HTTP headers that are sent with each export."),
             secret("ca", ConfigSection::optionalPem)
@@ -74,7 +78,7 @@ public record TracingSettings(
     }
 
     private static @Nullable SecretText readHeader(ConfigSection section, String name) {
-        var value = section.textWithSecrets(name).orNull();
+        var value = section.optionalTextWithSecrets(name);
         if (!HEADER_NAME.matcher(name).matches()) {
             section.addMistake(name, "not a header name (expected: letters, digits, '-' or '_')");
         } else if (value != null && !HEADER_VALUE.matcher(value.reveal()).matches()) {

@@ -124,6 +124,17 @@ class ServiceSettingsTest {
     }
 
     @Test
+    void servicesOfADirectorThatAreNoMapAreOneMistake() {
+        var text = TEXT.replace("SERVICES", "{}").replace("{http: 9002}", "7");
+
+        var thrown = catchThrowableOfType(
+                ConfigException.class, () -> GatewayConfiguration.parse("gateway.yaml", text, folder, _ -> null));
+
+        assertThat(thrown)
+                .hasMessage("1. gateway.yaml:9:62: clusters[0].directors[1].services: 7 (expected: keys and values)");
+    }
+
+    @Test
     void theStoreKeepsAllSettings() {
         var services = new HashMap<ServiceName, ServiceSettings>();
         services.put(HTTP, ServiceSettings.DEFAULT);

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// private key.
 final class ClusterConfigurationJsonWriter {
 
-    private static final SettingsWriter WITH_NULLS = new SettingsWriter(true, true, false);
+    private static final SettingsWriter WITH_NULLS = new SettingsWriter(true);
 
     /// Without the keys that stand beside the cluster's status, and the policies, whose sections have no nulls.
     private static final Section<ClusterSettings> KEYS =
