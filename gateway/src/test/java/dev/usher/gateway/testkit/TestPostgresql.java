@@ -27,13 +27,14 @@ public final class TestPostgresql implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Path INSTALLATIONS = Path.of("/usr/lib/postgresql");
-    private static final String PASSWORD = "pa55-of-the-test";
+    public static final String PASSWORD = "pa55-of-the-test";
 
     private final Path folder;
     private final Path binaries;
     private final int port = new LocalPorts().findFree();
     private @Nullable Process process;
-    private int databases;
+    private @Nullable Process pooler;
+private int databases;
 
     private TestPostgresql(Path folder, Path binaries) {
         this.folder = folder;
@@ -100,7 +101,7 @@ public final class TestPostgresql implements AutoCloseable {
             if (running == null || !running.isAlive()) {
                 process = startProcess();
             }
-            return acceptsConnections();
+            return acceptsConnections(port);
         });
     }
 
@@ -129,8 +130,7 @@ public final class TestPostgresql implements AutoCloseable {
         }
     }
 
-    private boolean acceptsConnections() {
-        try (var _ = connect("postgres")) {
+    private static boolean acceptsConnections(int port) { try (var _ = connect(port, "postgres")) {
             return true;
         } catch (SQLException _) {
             return false;
@@ -145,7 +145,37 @@ public final class TestPostgresql implements AutoCloseable {
         }
     }
 
-    /// Creates an empty database.
+    /// The folder of the server's Unix socket.
+public Path socketFolder() { return folder; }
+
+/// Writes a file into the data folder, such as `pg_hba.conf`, which only the server can read.
+public Path writeFile(String name, String text) throws IOException {
+ var file = Files.writeString(Path.of(data(), name), text);
+ Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+ return Files.setOwner(file, Files.getOwner(folder));
+}
+
+/// Starts PgBouncer in transaction mode, which gives each transaction another connection. Returns its port.
+public int startPgBouncer() throws IOException {
+ int poolerPort = new LocalPorts().findFree();
+ var users = writeFile("users", "\"usher\" \"" + PASSWORD + "\"\n");
+ var settings = writeFile("pgbouncer.ini", """
+                [databases]
+                * = host=127.0.0.1 port=%d
+                [pgbouncer]
+                listen_addr = 127.0.0.1
+                listen_port = %d
+                unix_socket_dir =
+                auth_file = %s
+                pool_mode = transaction
+                server_round_robin = 1
+                """.formatted(port, poolerPort, users));
+ pooler = new ProcessBuilder(command("/usr/sbin/pgbouncer", settings.toString())).redirectError(folder.resolve("pgbouncer.log").toFile()).start();
+ Eventually.holds("PgBouncer answers", TIMEOUT, () -> acceptsConnections(poolerPort));
+ return poolerPort;
+}
+
+/// Creates an empty database.
     public DatabaseLocation.Postgresql createDatabase() throws SQLException {
         var name = "usher" + databases++;
         try (var connection = connect("postgres");
@@ -194,12 +224,14 @@ public final class TestPostgresql implements AutoCloseable {
         return connect(location.database());
     }
 
-    private Connection connect(String database) throws SQLException {
+    private Connection connect(String database) throws SQLException { return connect(port, database); }
+
+public static Connection connect(int port, String database) throws SQLException {
         return DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + port + "/" + database, "usher", PASSWORD);
     }
 
     @Override
-    public void close() throws IOException {
+    public void close() throws IOException { if (pooler != null) { pooler.destroyForcibly().onExit().join(); }
         kill();
         Eventually.holds("the folder is deleted", TIMEOUT, this::deleteFolder);
     }

@@ -4,8 +4,10 @@ import static dev.usher.gateway.control.store.sql.SampleRows.created;
 import static dev.usher.gateway.control.store.sql.SampleRows.director;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.store.ReadTransaction;
+import dev.usher.gateway.control.store.StoreCopyCache;
 import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import java.nio.file.Files;
@@ -50,13 +52,22 @@ class StoreOnFullDiskIT {
             assertThat(problem.reason()).isEqualTo(StoreUnavailableException.Reason.STORE_FULL);
             assertThat(problem).hasMessageContaining("sqlite:").hasMessageContaining("full");
             assertThat(names(store)).containsExactlyInAnyOrderElementsOf(written);
-            Files.delete(ballast);
+            assertThat(isUp(store)).isFalse();
+
+Files.delete(ballast);
             write(store, "afterwards");
             written.add("afterwards");
             assertThat(names(store)).containsExactlyInAnyOrderElementsOf(written);
             assertThat(store.changeCounters().directors()).isEqualTo(written.size());
-        }
-    }
+Eventually.holds("the outage ends", StoreTestCase.LIMIT, () -> isUp(store));
+
+Files.write(ballast, new byte[(int) folder.toFile().getUsableSpace()]);
+Eventually.holds("an idle store notices", StoreTestCase.LIMIT, () -> !isUp(store));
+Files.delete(ballast);
+Eventually.holds("an idle store recovers", StoreTestCase.LIMIT, () -> isUp(store));
+} }
+
+private static boolean isUp(SqlStore store) { return new StoreCopyCache(store, Ticker.system()).storeStatus().reachable(); }
 
     /// Needs a new process, as this one may have loaded the library already.
     @Test
