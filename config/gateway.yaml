@@ -114,8 +114,8 @@ control:
 # and the enrolments and epoch of sidecars. `store:` with nothing below it is the SQLite file data/usher.db. Without the key
 # there is no database, and the gateway serves only the clusters of this file. Default: none.
 store:
-  # sqlite:path for one gateway, postgresql://user@host:port/database for several, with sslmode, sslrootcert, sslcert,
-  # sslkey or currentSchema as parameters; or ${file:...} with all of it. Default: sqlite:data/usher.db.
+  # sqlite:path for one gateway, postgresql://user@host:port/database for several, with the parameters of
+  # docs/operate/postgresql.md; or ${file:...} with all of it. Default: sqlite:data/usher.db.
   url: postgresql://usher@db.example.com:5432/usher?sslmode=verify-full
   # For PostgreSQL, unless the url contains it. Default: none.
   password: ${file:secrets/store-password}

@@ -382,7 +382,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: "2 of the gateways cannot reach the store, and serve what they last read."
+              summary: "2 of the gateways cannot reach or write the store, and serve what they last read."
               runbook_url: docs/operate/runbooks.md#usherstoreunreachable
 
   - name: an older gateway is started beside a newer one

@@ -282,7 +282,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: >-
-            {{ $value }} of the gateways cannot reach the store, and serve what they last read.
+            {{ $value }} of the gateways cannot reach or write the store, and serve what they last read.
           runbook_url: docs/operate/runbooks.md#usherstoreunreachable
 
       - alert: UsherStoreRowsNotUnderstood

@@ -83,7 +83,7 @@ errors:
   stale: The object was changed since the ETag in `If-Match` was read. Read it again, and repeat the change.
   store_busy: The store is overloaded or does not answer in time.
   store_full: The disk of the store is full.
-  store_unreachable: The gateway cannot reach the store.
+  store_unreachable: The gateway cannot reach the store, or the store is read-only.
   token_missing: The request has neither an API token nor a login session.
   token_not_found: The cluster has no access token with the id in the path.
   token_unknown: The API token is not in the gateway's configuration.

@@ -88,7 +88,7 @@ metrics:
   usher_sidecar_certificate_not_after_seconds: The time at which the certificate expires that a sidecar last showed to this gateway or got from it, in seconds since the epoch.
   usher_spans_total: The number of sampled spans of requests, by whether they were exported, could not be exported, or were dropped from a full queue.
   usher_store_copy_age_seconds: The time since the gateway last confirmed that the data it uses is that of the store. It grows while the store is unreachable.
-  usher_store_reachable: This gauge is 1 if the store answers, and otherwise 0.
+  usher_store_reachable: This gauge is 1 if the store answers and takes writes, and otherwise 0.
   usher_stream_imbalance_ratio: The long-lived streams of the most loaded Director in rotation, divided by its fair share; 1 means that they are spread evenly.
   usher_tls_certificate_not_after_seconds: The time at which a certificate expires, in seconds since the epoch.
   usher_tls_handshakes_total: The number of TLS handshakes with clients that have ended, by their result.

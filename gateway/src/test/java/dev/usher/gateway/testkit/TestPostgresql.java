@@ -34,7 +34,7 @@ public final class TestPostgresql implements AutoCloseable {
     private final int port = new LocalPorts().findFree();
     private @Nullable Process process;
     private @Nullable Process pooler;
-private int databases;
+    private int databases;
 
     private TestPostgresql(Path folder, Path binaries) {
         this.folder = folder;
@@ -130,7 +130,8 @@ private int databases;
         }
     }
 
-    private static boolean acceptsConnections(int port) { try (var _ = connect(port, "postgres")) {
+    private static boolean acceptsConnections(int port) {
+        try (var _ = connect(port, "postgres")) {
             return true;
         } catch (SQLException _) {
             return false;
@@ -146,20 +147,22 @@ private int databases;
     }
 
     /// The folder of the server's Unix socket.
-public Path socketFolder() { return folder; }
+    public Path socketFolder() {
+        return folder;
+    }
 
-/// Writes a file into the data folder, such as `pg_hba.conf`, which only the server can read.
-public Path writeFile(String name, String text) throws IOException {
- var file = Files.writeString(Path.of(data(), name), text);
- Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
- return Files.setOwner(file, Files.getOwner(folder));
-}
+    /// Writes a file into the data folder, such as `pg_hba.conf`, which only the server can read.
+    public Path writeFile(String name, String text) throws IOException {
+        var file = Files.writeString(Path.of(data(), name), text);
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        return Files.setOwner(file, Files.getOwner(folder));
+    }
 
-/// Starts PgBouncer in transaction mode, which gives each transaction another connection. Returns its port.
-public int startPgBouncer() throws IOException {
- int poolerPort = new LocalPorts().findFree();
- var users = writeFile("users", "\"usher\" \"" + PASSWORD + "\"\n");
- var settings = writeFile("pgbouncer.ini", """
+    /// Starts PgBouncer in transaction mode, which gives each transaction another connection. Returns its port.
+    public int startPgBouncer() throws IOException {
+        int poolerPort = new LocalPorts().findFree();
+        var users = writeFile("users", "\"usher\" \"" + PASSWORD + "\"\n");
+        var settings = writeFile("pgbouncer.ini", """
                 [databases]
                 * = host=127.0.0.1 port=%d
                 [pgbouncer]
@@ -170,12 +173,14 @@ public int startPgBouncer() throws IOException {
                 pool_mode = transaction
                 server_round_robin = 1
                 """.formatted(port, poolerPort, users));
- pooler = new ProcessBuilder(command("/usr/sbin/pgbouncer", settings.toString())).redirectError(folder.resolve("pgbouncer.log").toFile()).start();
- Eventually.holds("PgBouncer answers", TIMEOUT, () -> acceptsConnections(poolerPort));
- return poolerPort;
-}
+        pooler = new ProcessBuilder(command("/usr/sbin/pgbouncer", settings.toString()))
+                .redirectError(folder.resolve("pgbouncer.log").toFile())
+                .start();
+        Eventually.holds("PgBouncer answers", TIMEOUT, () -> acceptsConnections(poolerPort));
+        return poolerPort;
+    }
 
-/// Creates an empty database.
+    /// Creates an empty database.
     public DatabaseLocation.Postgresql createDatabase() throws SQLException {
         var name = "usher" + databases++;
         try (var connection = connect("postgres");
@@ -224,14 +229,19 @@ public int startPgBouncer() throws IOException {
         return connect(location.database());
     }
 
-    private Connection connect(String database) throws SQLException { return connect(port, database); }
+    private Connection connect(String database) throws SQLException {
+        return connect(port, database);
+    }
 
-public static Connection connect(int port, String database) throws SQLException {
+    public static Connection connect(int port, String database) throws SQLException {
         return DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + port + "/" + database, "usher", PASSWORD);
     }
 
     @Override
-    public void close() throws IOException { if (pooler != null) { pooler.destroyForcibly().onExit().join(); }
+    public void close() throws IOException {
+        if (pooler != null) {
+            pooler.destroyForcibly().onExit().join();
+        }
         kill();
         Eventually.holds("the folder is deleted", TIMEOUT, this::deleteFolder);
     }

@@ -69,7 +69,7 @@ public final class ControlPlaneMetrics {
     }
 
     private void writeStore(StoreCopyCache copies, GaugeWriter out) {
-        out.gauge("usher_store_reachable", "1 if the store answers, else 0.")
+        out.gauge("usher_store_reachable", "1 if the store answers and takes writes, else 0.")
                 .add(copies.storeStatus().reachable() ? 1 : 0);
         out.gauge("usher_store_rows_not_understood", "Stored rows with values that this version cannot read.")
                 .add(copies.rowProblems().size());

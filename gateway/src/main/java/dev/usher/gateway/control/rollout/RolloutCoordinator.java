@@ -93,10 +93,10 @@ final class RolloutCoordinator {
     @Nullable
     RolloutView check(ClusterSettings cluster, Map<DirectorName, DirectorStatus> statuses) {
         var known = stored;
-        boolean storeReachable = dependencies.store().availability().reachable();
-        if (!storeReachable) {
+        var availability = dependencies.store().availability();
+        missedChanges |= !availability.reachable();
+        if (!availability.writable()) {
             storeAwayNanos = ticker.nanos();
-            missedChanges = true;
         }
         var observed = dependencies
                 .observer()
@@ -120,7 +120,7 @@ final class RolloutCoordinator {
         mustWrite =
                 ticker.nanos() - storeAwayNanos >= AFTER_OUTAGE_NANOS && hasWork(known.state(), cluster, observed, now);
         var view = RolloutView.of(cluster, known, observed, now);
-        return storeReachable ? view : view.withoutStore();
+        return availability.writable() ? view : view.withoutStore();
     }
 
     /// Tries the decision on what was read last; the one that counts is made again in the transaction.

@@ -46,7 +46,19 @@ public interface Store extends AutoCloseable {
     /// @param sinceNanos since when it has been reachable or unreachable, by the monotonic clock
     /// @param lastSuccessNanos when the last successful poll ended, by the monotonic clock
     /// @param problem why it is unreachable; empty if it is reachable
-    record Availability(boolean reachable, long sinceNanos, long lastSuccessNanos, String problem) {}
+    /// @param writable whether it is reachable and neither read-only nor full; operators see an outage otherwise
+    /// @param changedNanos when `reachable` or `writable` last changed
+    record Availability(
+            boolean reachable,
+            long sinceNanos,
+            long lastSuccessNanos,
+            String problem,
+            boolean writable,
+            long changedNanos) {
+        public Availability(boolean reachable, long sinceNanos, long lastSuccessNanos, String problem) {
+            this(reachable, sinceNanos, lastSuccessNanos, problem, reachable, sinceNanos);
+        }
+    }
 
     /// When this process last noticed that the store had returned to an earlier state; null if it never has.
     default @Nullable Long restoredEpochMillis() {

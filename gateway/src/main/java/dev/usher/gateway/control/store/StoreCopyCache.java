@@ -17,6 +17,7 @@ public final class StoreCopyCache {
 
     /// Availability of the store and age of the copy, for `status`.
     ///
+    /// @param reachable whether the store answers and takes writes
     /// @param sinceEpochMillis since when the store has been reachable or unreachable
     /// @param copyAgeMillis time since the copy was last confirmed; null without a copy
     /// @param restoredEpochMillis see [Store#restoredEpochMillis]
@@ -149,8 +150,8 @@ public final class StoreCopyCache {
         var availability = store.availability();
         var copy = current();
         return new StoreStatus(
-                availability.reachable(),
-                epochMillis(availability.sinceNanos()),
+                availability.writable(),
+                epochMillis(availability.changedNanos()),
                 copy == null ? null : Math.max(0, ticker.epochMillis() - copy.confirmedEpochMillis()),
                 store.restoredEpochMillis());
     }

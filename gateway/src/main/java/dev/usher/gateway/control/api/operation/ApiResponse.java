@@ -106,7 +106,8 @@ public sealed interface ApiResponse {
         /// The location of the store and the error of the database are only logged.
         public static Problem storeUnavailable(StoreUnavailableException.Reason reason) {
             var detail = switch (reason) {
-                case STORE_UNREACHABLE -> "The store is unreachable; the gateway's log has the details.";
+                case STORE_UNREACHABLE ->
+                    "The store is unreachable or takes no writes; the gateway's log has the details.";
                 case STORE_FULL -> "The store's disk is full.";
                 case STORE_BUSY -> "The store is overloaded or does not answer.";
             };

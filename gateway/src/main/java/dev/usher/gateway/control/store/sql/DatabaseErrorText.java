@@ -14,6 +14,9 @@ final class DatabaseErrorText {
                 .orElse(problem.getClass().getSimpleName());
         var first = message.lines().findFirst().orElse(message).strip();
         var line = first.endsWith(".") ? first.substring(0, first.length() - 1) : first;
+        if (line.equals("The connection attempt failed") && problem.getCause() != null) {
+            line += ": " + of(problem.getCause());
+        }
         return line.length() <= CHARACTERS_MAX ? line : line.substring(0, CHARACTERS_MAX);
     }
 }

@@ -1,9 +1,14 @@
 package dev.usher.gateway.control.store.sql;
 
+import dev.usher.foundation.address.HostAndPort;
 import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /// A PostgreSQL database that several gateways can share.
@@ -12,28 +17,41 @@ import org.postgresql.ds.PGSimpleDataSource;
 /// takes its snapshot of the rows. So writers do not conflict over the counters, entries of the activity
 /// log become visible in the order of their ids, and a transaction is repeated only after a conflict with a
 /// writer other than Usher. Isolation is serialisable nevertheless. The database disconnects a writer that
-/// holds the lock and stays idle. *Thread-safe:* a monitor guards the identity check.
+/// holds the lock and stays idle.
+///
+/// Nothing is kept in a session, so that a pooler may give each transaction another one. *Thread-safe:* a monitor
+/// guards the identity check and the choice of the server.
 final class PostgresqlDatabase implements SqlDatabase {
 
     private static final int CONNECT_SECONDS = 5;
     private static final int SOCKET_SECONDS = 15;
     private static final int CHECK_SECONDS = 2;
-    private static final String SESSION_TIMEOUTS = "set statement_timeout = '10s'; set lock_timeout = '8s';"
-            + " set idle_in_transaction_session_timeout = '12s'";
+    private static final String IS_WRITABLE = "current_setting('transaction_read_only') = 'off'";
+    private static final String TIMEOUTS = "set local statement_timeout = '10s'; set local lock_timeout = '8s';"
+            + " set local idle_in_transaction_session_timeout = '12s'";
+
+    /// A standby refuses this level. So it is never read, where its lag could bring revoked tokens back.
+    private static final String BEGIN = "set transaction isolation level serializable; " + TIMEOUTS;
 
     private final DatabaseLocation.Postgresql location;
     private final StoreIdentityCheck identity;
+    private final AtomicInteger generation = new AtomicInteger();
+    private volatile DatabaseLocation.Server server;
 
     /// @param identity checks that this is the store used before
     PostgresqlDatabase(DatabaseLocation.Postgresql location, StoreIdentityCheck identity) {
         this.location = location;
         this.identity = identity;
+        this.server = location.servers().getFirst();
     }
 
     @Override
     public String name() {
-        return "postgresql://" + location.user() + "@" + location.host() + ":" + location.port() + "/"
-                + location.database();
+        return "postgresql://" + location.user() + "@"
+                + location.servers().stream()
+                        .map(each -> HostAndPort.format(each.host(), each.port()))
+                        .collect(Collectors.joining(","))
+                + "/" + location.database();
     }
 
     /// The poll has one more connection.
@@ -44,24 +62,76 @@ final class PostgresqlDatabase implements SqlDatabase {
 
     @Override
     public synchronized void prepare() throws SQLException {
-        SqlSchemaMigrator.migrate(source(), "postgresql", identity.expectedId());
+        if (location.servers().size() > 1) {
+            var primary = findPrimary();
+            if (!primary.equals(server)) {
+                server = primary;
+                renewConnections();
+            }
+        }
+        var source = source(server);
+        try {
+            SqlSchemaMigrator.migrate(source, "postgresql", identity.expectedId());
+        } catch (SQLException problem) {
+            throw PostgresqlRights.explain(problem, source);
+        }
     }
 
-    private PGSimpleDataSource source() throws SQLException {
+    /// The server that takes writes, or else a read-only primary, which the driver's own search takes for a standby.
+    private DatabaseLocation.Server findPrimary() throws SQLException {
+        var candidates = new LinkedHashSet<>(location.servers());
+        candidates.addFirst(server);
+        DatabaseLocation.Server readOnly = null;
+        var problems = new ArrayList<String>();
+        for (var candidate : candidates) {
+            try (var connection = source(candidate).getConnection()) {
+                if (holds(connection, "pg_is_in_recovery()")) {
+                    problems.add(candidate.host() + ": a standby");
+                } else if (holds(connection, IS_WRITABLE)) {
+                    return candidate;
+                } else if (readOnly == null) {
+                    readOnly = candidate;
+                }
+            } catch (SQLException problem) {
+                problems.add(candidate.host() + ": " + DatabaseErrorText.of(problem));
+            }
+        }
+        if (readOnly == null) {
+            throw new SQLException("no primary: " + String.join("; ", problems));
+        }
+        return readOnly;
+    }
+
+    private static boolean holds(Connection connection, String condition) throws SQLException {
+        try (var statement = connection.createStatement();
+                var row = statement.executeQuery("select " + condition)) {
+            return row.next() && row.getBoolean(1);
+        }
+    }
+
+    private PGSimpleDataSource source(DatabaseLocation.Server target) throws SQLException {
         var source = new PGSimpleDataSource();
+        source.setApplicationName("usher");
+        source.setConnectTimeout(CONNECT_SECONDS);
         for (var property : location.parameters().entrySet()) {
             source.setProperty(property.getKey(), property.getValue());
         }
-        source.setServerNames(new String[] {location.host()});
-        source.setPortNumbers(new int[] {location.port()});
+        if (target.isUnixSocket()) {
+            source.setSocketFactory(UnixSocketFactory.class.getName());
+            source.setSocketFactoryArg(target.host() + "/.s.PGSQL." + target.port());
+            source.setSslMode("disable");
+        } else {
+            source.setServerNames(new String[] {target.host()});
+            source.setSslfactory(PostgresqlTlsFactory.class.getName());
+        }
+        source.setPortNumbers(new int[] {target.port()});
         source.setDatabaseName(location.database());
         source.setUser(location.user());
         if (location.password() != null) {
             source.setPassword(location.password().reveal());
         }
-        source.setApplicationName("usher");
-        source.setConnectTimeout(CONNECT_SECONDS);
-        source.setLoginTimeout(CONNECT_SECONDS);
+        source.setPrepareThreshold(0);
+        source.setLoginTimeout(source.getConnectTimeout());
         source.setSocketTimeout(SOCKET_SECONDS);
         source.setTcpKeepAlive(true);
         return source;
@@ -69,14 +139,16 @@ final class PostgresqlDatabase implements SqlDatabase {
 
     @Override
     public Connection connect(ConnectionUse use) throws SQLException {
-        var connection = source().getConnection();
+        var connection = source(server).getConnection();
         try (var statement = connection.createStatement()) {
-            statement.execute(SESSION_TIMEOUTS);
-            checkIdentity(connection);
-            FirstReleaseSchemaVersion.update(connection);
-            connection.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
-            connection.setReadOnly(use == ConnectionUse.READING);
             connection.setAutoCommit(false);
+            statement.execute(TIMEOUTS);
+            checkIdentity(connection);
+            if (holds(connection, IS_WRITABLE)) {
+                FirstReleaseSchemaVersion.update(connection);
+            }
+            connection.commit();
+            connection.setReadOnly(use == ConnectionUse.READING);
             return connection;
         } catch (SQLException problem) {
             connection.close();
@@ -90,11 +162,24 @@ final class PostgresqlDatabase implements SqlDatabase {
 
     @Override
     public void begin(Connection connection, ConnectionUse use) throws SQLException {
-        if (use == ConnectionUse.WRITING) {
-            try (var statement = connection.createStatement()) {
-                statement.execute("lock table counter in exclusive mode");
-            }
+        try (var statement = connection.createStatement()) {
+            statement.execute(use == ConnectionUse.WRITING ? BEGIN + "; lock table counter in exclusive mode" : BEGIN);
         }
+    }
+
+    @Override
+    public boolean hasWritten(Connection connection) throws SQLException {
+        return holds(connection, "txid_current_if_assigned() is not null");
+    }
+
+    @Override
+    public int connectionGeneration() {
+        return generation.get();
+    }
+
+    @Override
+    public void renewConnections() {
+        generation.incrementAndGet();
     }
 
     @Override
@@ -127,8 +212,11 @@ final class PostgresqlDatabase implements SqlDatabase {
         var state = problem.getSQLState();
         return switch (state) {
             case null -> ErrorKind.UNREACHABLE;
-            // 0A000: a migration changed a table that a prepared statement uses.
-            case "40001", "40P01", "0A000" -> ErrorKind.RETRYABLE;
+            case "40001", "40P01" -> ErrorKind.RETRYABLE;
+            // The server is a standby.
+            case "0A000" -> ErrorKind.UNREACHABLE;
+            // 42501: the user lacks a right.
+            case "25006", "42501" -> ErrorKind.READ_ONLY;
             case "53100" -> ErrorKind.DISK_FULL;
             case "53200", "55P03", "57014", "25P03" -> ErrorKind.BUSY;
             default ->

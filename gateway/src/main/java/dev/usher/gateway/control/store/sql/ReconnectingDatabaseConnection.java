@@ -20,6 +20,7 @@ final class ReconnectingDatabaseConnection {
     private final Ticker ticker;
     private @Nullable Connection connection;
     private long lastUsedNanos;
+    private int generation;
 
     ReconnectingDatabaseConnection(SqlDatabase database, SqlDatabase.ConnectionUse use, Ticker ticker) {
         this.database = database;
@@ -51,12 +52,15 @@ final class ReconnectingDatabaseConnection {
 
     private Connection open() throws SQLException, IOException {
         var open = connection;
-        if (open != null && ticker.nanos() - lastUsedNanos > CHECK_AFTER_IDLE_NANOS && !database.isUsable(open)) {
+        if (open != null
+                && (generation != database.connectionGeneration()
+                        || (ticker.nanos() - lastUsedNanos > CHECK_AFTER_IDLE_NANOS && !database.isUsable(open)))) {
             disconnect();
             open = null;
         }
         if (open == null) {
             database.prepare();
+            generation = database.connectionGeneration();
             open = database.connect(use);
             connection = open;
             lastUsedNanos = ticker.nanos();

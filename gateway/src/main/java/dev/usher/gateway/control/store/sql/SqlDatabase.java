@@ -22,6 +22,7 @@ interface SqlDatabase extends AutoCloseable {
         CONFLICT,
         UNREACHABLE,
         DISK_FULL,
+        READ_ONLY,
         BUSY,
         /// The SQL statement is wrong.
         BUG
@@ -40,6 +41,24 @@ interface SqlDatabase extends AutoCloseable {
 
     /// Begins a transaction. One for writing takes the lock that excludes all other writers.
     void begin(Connection connection, ConnectionUse use) throws SQLException;
+
+    /// Whether the commit of the open transaction shows that the database takes writes.
+    default boolean hasWritten(Connection connection) throws SQLException {
+        return true;
+    }
+
+    /// Why the disk takes no writes; empty if it does, or if it is not this machine's.
+    default String diskProblem() {
+        return "";
+    }
+
+    /// A connection that was opened under another number may lead to another server, and has to be replaced.
+    default int connectionGeneration() {
+        return 0;
+    }
+
+    /// Changes the [#connectionGeneration], if the database has servers.
+    default void renewConnections() {}
 
     void commit(Connection connection) throws SQLException;
 

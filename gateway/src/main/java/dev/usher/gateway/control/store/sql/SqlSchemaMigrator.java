@@ -8,6 +8,7 @@ import java.util.logging.Logger;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.CoreErrorCode;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
 
@@ -94,6 +95,12 @@ final class SqlSchemaMigrator {
                 if (cause instanceof SQLException sql) {
                     throw sql;
                 }
+            }
+            if (CoreErrorCode.NON_EMPTY_SCHEMA_WITHOUT_SCHEMA_HISTORY_TABLE.equals(problem.getErrorCode())) {
+                throw new SQLException(
+                        "tables of another program (expected: a database for Usher alone or, in PostgreSQL, an"
+                                + " empty schema as currentSchema in store.url)",
+                        problem);
             }
             throw new SQLException(DatabaseErrorText.of(problem), problem);
         }

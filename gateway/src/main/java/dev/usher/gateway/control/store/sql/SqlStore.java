@@ -59,6 +59,7 @@ public final class SqlStore implements Store {
     private final DatabaseThreadPool writers;
     private final ReconnectingDatabaseConnection pollConnection;
     private final StoreChangeNotifier notifier;
+    private final WriteOutage writeOutage;
     private final ScheduledExecutorService pollThread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("store-poll").factory());
     private final ScheduledExecutorService listenerThread = Executors.newSingleThreadScheduledExecutor(
@@ -79,6 +80,7 @@ public final class SqlStore implements Store {
         this.database = database;
         this.ticker = ticker;
         this.observer = observer;
+        this.writeOutage = new WriteOutage(database, ticker);
         this.readers = threadPool("read", ConnectionUse.READING);
         this.writers = threadPool("write", ConnectionUse.WRITING);
         this.pollConnection = new ReconnectingDatabaseConnection(database, ConnectionUse.READING, ticker);
@@ -127,8 +129,9 @@ public final class SqlStore implements Store {
 
     @Override
     public <T> CompletableFuture<T> read(Function<ReadTransaction, T> query) {
-        return readers.submit(pooled -> withRetries(() ->
-                pooled.transaction(connection -> run(connection, (sql, _) -> runQuery(sql, query)).value)));
+        return readers.submit(pooled -> withRetries(
+                pooled,
+                () -> pooled.transaction(connection -> run(connection, (sql, _) -> runQuery(sql, query)).value)));
     }
 
     private <T> T runQuery(SqlStatementRunner sql, Function<ReadTransaction, T> query) {
@@ -155,8 +158,16 @@ public final class SqlStore implements Store {
     }
 
     private <T> CompletableFuture<T> write(BiFunction<SqlStatementRunner, ChangeCounterUpdater, T> work) {
-        return writers.submit(pooled -> withRetries(() -> {
-            var outcome = pooled.transaction(connection -> run(connection, work));
+        return writers.submit(pooled -> withRetries(pooled, () -> {
+            var endsOutage = new AtomicBoolean();
+            var outcome = pooled.transaction(connection -> {
+                var result = run(connection, work);
+                endsOutage.set(writeOutage.isActive() && database.hasWritten(connection));
+                return result;
+            });
+            if (endsOutage.get()) {
+                writeOutage.onWritten();
+            }
             if (outcome.changed) {
                 notifier.onOwnChange(outcome.changeCounters);
             }
@@ -191,7 +202,7 @@ public final class SqlStore implements Store {
         T run() throws SQLException, IOException;
     }
 
-    private <T> T withRetries(Attempt<T> attempt) {
+    private <T> T withRetries(ReconnectingDatabaseConnection pooled, Attempt<T> attempt) {
         var current = availability;
         if (!current.reachable()) {
             throw new StoreUnavailableException(Reason.STORE_UNREACHABLE, current.problem());
@@ -200,9 +211,9 @@ public final class SqlStore implements Store {
             try {
                 return attempt.run();
             } catch (SqlStatementRunner.StatementFailure failure) {
-                waitOrThrow(failure.sqlException(), attempts);
+                waitOrThrow(pooled, failure.sqlException(), attempts);
             } catch (SQLException problem) {
-                waitOrThrow(problem, attempts);
+                waitOrThrow(pooled, problem, attempts);
             } catch (IOException problem) {
                 throw unavailable(Reason.STORE_UNREACHABLE, problem);
             }
@@ -210,7 +221,7 @@ public final class SqlStore implements Store {
     }
 
     /// Waits before the next attempt if the transaction may be retried; otherwise throws.
-    private void waitOrThrow(SQLException problem, int attempts) {
+    private void waitOrThrow(ReconnectingDatabaseConnection pooled, SQLException problem, int attempts) {
         switch (database.classify(problem)) {
             case RETRYABLE -> {
                 if (attempts >= ATTEMPTS_MAX) {
@@ -220,7 +231,16 @@ public final class SqlStore implements Store {
                         ThreadLocalRandom.current().nextLong(TimeUnit.MILLISECONDS.toNanos(5L << attempts)));
             }
             case BUSY -> throw unavailable(Reason.STORE_BUSY, problem);
-            case DISK_FULL -> throw unavailable(Reason.STORE_FULL, problem);
+            case DISK_FULL -> {
+                writeOutage.onRefused(problem);
+                throw unavailable(Reason.STORE_FULL, problem);
+            }
+            case READ_ONLY -> {
+                writeOutage.onRefused(problem);
+                // A session can stay read-only when the database no longer is, or another server has taken over.
+                pooled.disconnect();
+                throw unavailable(Reason.STORE_UNREACHABLE, problem);
+            }
             case UNREACHABLE -> {
                 pollNow();
                 throw unavailable(Reason.STORE_UNREACHABLE, problem);
@@ -267,6 +287,7 @@ public final class SqlStore implements Store {
                 return pollFailed(new SQLException("a different store" + StoreIdentityCheck.EXPECTED_STORE));
             }
             backoff.reset();
+            writeOutage.onPolled();
             updateAvailability(true, ticker.nanos(), "");
             if (notifier.onPolled(counters, ownChanges)) {
                 restoredEpochMillis = ticker.epochMillis();
@@ -348,7 +369,13 @@ public final class SqlStore implements Store {
     @Override
     public Availability availability() {
         var last = availability;
-        return closed ? new Availability(false, last.sinceNanos(), last.lastSuccessNanos(), "closed") : last;
+        return new Availability(
+                last.reachable() && !closed,
+                last.sinceNanos(),
+                last.lastSuccessNanos(),
+                closed ? "closed" : last.problem(),
+                last.reachable() && !closed && !writeOutage.isActive(),
+                writeOutage.changedNanos() - last.sinceNanos() > 0 ? writeOutage.changedNanos() : last.sinceNanos());
     }
 
     @Override

@@ -28,6 +28,9 @@ final class SqliteDatabase implements SqlDatabase {
 
     private static final int BUSY_MILLIS = 5_000;
 
+    /// With less, a change may not fit into the write-ahead log.
+    private static final long FREE_KIB_MIN = 256;
+
     /// The bits of an extended result code that contain the primary one.
     private static final int PRIMARY_CODE_MASK = 0xFF;
 
@@ -148,6 +151,16 @@ final class SqliteDatabase implements SqlDatabase {
     }
 
     @Override
+    public String diskProblem() {
+        var disk = file.toFile();
+        long freeKib = disk.getUsableSpace() / 1024;
+        // A file system that does not tell its size reports 0 for both.
+        return freeKib < FREE_KIB_MIN && disk.getTotalSpace() > 0
+                ? "the disk is full, with " + freeKib + " KiB free (expected: at least " + FREE_KIB_MIN + " KiB)"
+                : "";
+    }
+
+    @Override
     public void commit(Connection connection) throws SQLException {
         execute(connection, "commit");
     }
@@ -189,6 +202,7 @@ final class SqliteDatabase implements SqlDatabase {
         return switch (SQLiteErrorCode.getErrorCode(sqlite.getResultCode().code & PRIMARY_CODE_MASK)) {
             case SQLITE_BUSY, SQLITE_LOCKED -> ErrorKind.BUSY;
             case SQLITE_FULL -> ErrorKind.DISK_FULL;
+            case SQLITE_READONLY -> ErrorKind.READ_ONLY;
             case SQLITE_CONSTRAINT -> ErrorKind.CONFLICT;
             case SQLITE_ERROR, SQLITE_MISMATCH, SQLITE_MISUSE, SQLITE_RANGE -> ErrorKind.BUG;
             default -> ErrorKind.UNREACHABLE;

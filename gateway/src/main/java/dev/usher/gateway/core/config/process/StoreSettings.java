@@ -6,23 +6,16 @@ import static dev.usher.foundation.setting.Keys.secret;
 
 import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.foundation.configreader.SecretText;
-import dev.usher.foundation.configreader.TypedText;
 import dev.usher.foundation.configreader.UnclearValueException;
 import dev.usher.foundation.setting.Key;
 import dev.usher.foundation.setting.Section;
 import dev.usher.foundation.setting.Values;
-import java.net.URI;
-import java.net.URISyntaxException;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Database location, encryption key, and maximum age of the store copy.
@@ -41,19 +34,45 @@ public record StoreSettings(
         /// A file that one gateway uses.
         record Sqlite(Path file) implements DatabaseLocation {}
 
-        /// A PostgreSQL server, which several gateways may share.
+        /// @param host a name, an address, or the absolute path of the folder with a Unix socket
+        record Server(String host, int port) {
+            public boolean isUnixSocket() {
+                return host.startsWith("/");
+            }
+        }
+
+        /// A PostgreSQL database, which several gateways may share.
         ///
-        /// @param parameters of the JDBC connection, as in `sslmode`
+        /// @param servers at least one; the first names the store in its copy
+        /// @param parameters by the JDBC driver's names, as in `sslmode`
         record Postgresql(
-                String host,
-                int port,
+                List<Server> servers,
                 String database,
                 String user,
                 @Nullable SecretText password,
                 Map<String, String> parameters)
                 implements DatabaseLocation {
             public Postgresql {
+                servers = List.copyOf(servers);
                 parameters = Map.copyOf(parameters);
+            }
+
+            public Postgresql(
+                    String host,
+                    int port,
+                    String database,
+                    String user,
+                    @Nullable SecretText password,
+                    Map<String, String> parameters) {
+                this(List.of(new Server(host, port)), database, user, password, parameters);
+            }
+
+            public String host() {
+                return servers.getFirst().host();
+            }
+
+            public int port() {
+                return servers.getFirst().port();
             }
         }
     }
@@ -61,18 +80,12 @@ public record StoreSettings(
     private static final String SQLITE_PREFIX = "sqlite:";
     private static final String DEFAULT_URL = SQLITE_PREFIX + "data/usher.db";
     private static final String URL_EXPECTED = "sqlite:path or postgresql://user@host:port/database";
-    private static final int DEFAULT_PORT = 5432;
-    private static final int PORT_MAX = 65_535;
-    private static final Set<String> ALLOWED_PARAMETERS =
-            Set.of("sslmode", "sslrootcert", "sslcert", "sslkey", "currentSchema");
-    private static final List<String> SSL_MODES =
-            List.of("disable", "allow", "prefer", "require", "verify-ca", "verify-full");
 
     private static final Key<SecretText> URL = secret("url", ConfigSection::optionalTextWithSecrets)
             .defaultNote("`" + DEFAULT_URL + "`")
             .doc("The database. Write `sqlite:path` for one gateway, or"
-                    + " `postgresql://user@host:port/database` for several, with the optional parameters"
-                    + " `sslmode`, `sslrootcert`, `sslcert`, `sslkey` and `currentSchema`.");
+                    + " `postgresql://user@host:port/database` for several, as PostgreSQL's own"
+                    + " clients or JDBC take it, with parameters such as `sslmode`.");
     private static final Key<SecretText> PASSWORD = secret("password", ConfigSection::optionalPassword)
             .doc("The password for PostgreSQL, unless `url` contains it.");
 
@@ -123,16 +136,15 @@ public record StoreSettings(
         try {
             return url.toLowerCase(Locale.ROOT).startsWith(SQLITE_PREFIX)
                     ? parseSqlite(section, url.substring(SQLITE_PREFIX.length()).strip())
-                    : parsePostgresql(section, new URI(url), password);
+                    : PostgresqlUrl.parse(url, password, section::resolvePath);
+        } catch (PostgresqlUrl.RefusedPart refused) {
+            section.addMistake("url", String.valueOf(refused.getMessage()));
+            return null;
         } catch (UnclearValueException unclear) {
             section.addMistake("url", unclear.getMessage() + " (expected: " + URL_EXPECTED + ")");
             return null;
-        } catch (IllegalArgumentException | URISyntaxException _) {
-            section.addMistake(
-                    "url",
-                    "(not shown) (expected: " + URL_EXPECTED + ", with at most "
-                            + String.join(
-                                    ", ", ALLOWED_PARAMETERS.stream().sorted().toList()) + " as parameters)");
+        } catch (IllegalArgumentException _) {
+            section.addMistake("url", "(not shown) (expected: " + URL_EXPECTED + ")");
             return null;
         }
     }
@@ -151,60 +163,5 @@ public record StoreSettings(
     /// Whether the file or its folder exists. The root folder always does, so it does not count.
     private static boolean isPrepared(Path file) {
         return Files.exists(file) || (file.getNameCount() > 1 && Files.isDirectory(file.resolveSibling("")));
-    }
-
-    private static DatabaseLocation parsePostgresql(ConfigSection section, URI url, @Nullable SecretText password) {
-        var scheme = url.getScheme();
-        if (!("postgresql".equalsIgnoreCase(scheme) || "postgres".equalsIgnoreCase(scheme))
-                || url.getHost() == null
-                || url.getRawUserInfo() == null
-                || url.getPath() == null
-                || url.getPath().length() < 2) {
-            throw new IllegalArgumentException("not a PostgreSQL URL");
-        }
-        var port = url.getPort() < 0 ? DEFAULT_PORT : url.getPort();
-        if (port < 1 || port > PORT_MAX) {
-            throw new IllegalArgumentException("not a port");
-        }
-        var user = url.getRawUserInfo().split(":", 2);
-        var host = url.getHost();
-        return new DatabaseLocation.Postgresql(
-                host.startsWith("[") ? host.substring(1, host.length() - 1) : TypedText.parseHost(host),
-                port,
-                url.getPath().substring(1),
-                decode(user[0]),
-                user.length < 2 || password != null ? password : new SecretText(decode(user[1])),
-                parseParameters(section, url.getRawQuery()));
-    }
-
-    private static Map<String, String> parseParameters(ConfigSection section, @Nullable String query) {
-        var parameters = new TreeMap<String, String>();
-        if (query != null) {
-            for (var pair : query.split("&", -1)) {
-                var parts = pair.split("=", 2);
-                if (parts.length < 2 || !ALLOWED_PARAMETERS.contains(parts[0])) {
-                    throw new IllegalArgumentException("not an allowed parameter");
-                }
-                parameters.put(parts[0], parseParameter(section, parts[0], decode(parts[1])));
-            }
-        }
-        return parameters;
-    }
-
-    private static String parseParameter(ConfigSection section, String name, String value) {
-        if (!name.equals("sslmode")) {
-            return name.startsWith("ssl") && value.startsWith("~")
-                    ? section.resolvePath(value).toString()
-                    : value;
-        }
-        var mode = TypedText.keyword(value).replace('_', '-');
-        if (!SSL_MODES.contains(mode)) {
-            throw new UnclearValueException("sslmode is none of " + String.join(", ", SSL_MODES));
-        }
-        return mode;
-    }
-
-    private static String decode(String text) {
-        return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
     }
 }

@@ -47,252 +47,351 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("full")
 class PostgresqlConnectionIT {
 
-private static final String LOGIN = "postgresql://usher:" + TestPostgresql.PASSWORD + "@";
-private static final TestCertificates AUTHORITY = new TestCertificates();
+    private static final String LOGIN = "postgresql://usher:" + TestPostgresql.PASSWORD + "@";
+    private static final TestCertificates AUTHORITY = new TestCertificates();
 
-@TempDir
-private static Path folder = Path.of("");
+    @TempDir
+    private static Path folder = Path.of("");
 
-private static @Nullable TestPostgresql server;
-private static DatabaseLocation.@Nullable Postgresql shared;
+    private static @Nullable TestPostgresql server;
+    private static DatabaseLocation.@Nullable Postgresql shared;
 
-@BeforeAll
-static void startServer() throws Exception {
- server = TestPostgresql.start();
- shared = server().createDatabase();
- var issued = AUTHORITY.issue(folder, "server", "localhost");
- Files.writeString(folder.resolve("ca.crt"), AUTHORITY.caPem());
- server().writeFile("server.crt", Files.readString(issued.certificate()));
- server().writeFile("server.key", Files.readString(issued.key()));
- server().writeFile("ca.crt", AUTHORITY.caPem());
- server().writeFile("pg_hba.conf", """
+    @BeforeAll
+    static void startServer() throws Exception {
+        server = TestPostgresql.start();
+        shared = server().createDatabase();
+        var issued = AUTHORITY.issue(folder, "server", "localhost");
+        Files.writeString(folder.resolve("ca.crt"), AUTHORITY.caPem());
+        server().writeFile("server.crt", Files.readString(issued.certificate()));
+        server().writeFile("server.key", Files.readString(issued.key()));
+        server().writeFile("ca.crt", AUTHORITY.caPem());
+        server().writeFile("pg_hba.conf", """
                 local all all md5
                 hostssl all certified 127.0.0.1/32 trust clientcert=verify-ca
                 hostssl all bound 127.0.0.1/32 scram-sha-256
                 host all usher,limited 127.0.0.1/32 md5
                 """);
- execute(shared(), "create user certified superuser", "create user limited password 'pw'", "set password_encryption = 'scram-sha-256'", "create user bound superuser password 'pw'",
-  "alter system set ssl = on", "alter system set ssl_ca_file = 'ca.crt'", "alter system set fsync = off", "select pg_reload_conf()");
- Eventually.holds("TLS is on", LIMIT, () -> problem(url(shared()) + "?sslmode=require").isEmpty());
-}
+        execute(
+                shared(),
+                "create user certified superuser",
+                "create user limited password 'pw'",
+                "set password_encryption = 'scram-sha-256'",
+                "create user bound superuser password 'pw'",
+                "alter system set ssl = on",
+                "alter system set ssl_ca_file = 'ca.crt'",
+                "alter system set fsync = off",
+                "select pg_reload_conf()");
+        Eventually.holds(
+                "TLS is on",
+                LIMIT,
+                () -> problem(url(shared()) + "?sslmode=require").isEmpty());
+    }
 
-@AfterAll
-static void stopServer() throws IOException { server().close(); }
+    @AfterAll
+    static void stopServer() throws IOException {
+        server().close();
+    }
 
-@Test
-void pgBouncerCarriesMigrationsChangesAndNotifications() throws Exception {
- var name = server().createDatabase().database();
- int port = server().startPgBouncer();
- var url = LOGIN + "127.0.0.1:" + port + "/" + name;
- var opening = CompletableFuture.supplyAsync(() -> open(url));
- try (var one = open(url); var other = get(opening)) {
-  Eventually.holds("both have connected", LIMIT, () -> isUp(one) && isUp(other));
-  var notified = new AtomicLong();
-  other.addChangeListener((_, now) -> notified.set(now.directors()));
-  for (int i = 1; i <= 60; i++) {
-   write(one, "d" + i);
-   assertThat(get(other.read(ReadTransaction::directors))).hasSize(i);
-  }
-  Eventually.holds("the other is notified", LIMIT, () -> notified.get() == 60);
- }
- var database = new PostgresqlDatabase(location(url), new StoreIdentityCheck(0));
- for (var use : SqlDatabase.ConnectionUse.values()) {
-  var pooled = new ReconnectingDatabaseConnection(database, use, Ticker.system());
-  assertThat(pooled.<String>transaction(PostgresqlConnectionIT::settings)).isEqualTo("serializable 10s 8s 12s");
-  pooled.disconnect();
- }
- try (var otherClient = TestPostgresql.connect(port, name)) {
-  for (int i = 0; i < 20; i++) { assertThat(settings(otherClient)).isEqualTo("read committed 0 0 0"); }
- }
-}
+    @Test
+    void pgBouncerCarriesMigrationsChangesAndNotifications() throws Exception {
+        var name = server().createDatabase().database();
+        int port = server().startPgBouncer();
+        var url = LOGIN + "127.0.0.1:" + port + "/" + name;
+        var opening = CompletableFuture.supplyAsync(() -> open(url));
+        try (var one = open(url);
+                var other = get(opening)) {
+            Eventually.holds("both have connected", LIMIT, () -> isUp(one) && isUp(other));
+            var notified = new AtomicLong();
+            other.addChangeListener((_, now) -> notified.set(now.directors()));
+            for (int i = 1; i <= 60; i++) {
+                write(one, "d" + i);
+                assertThat(get(other.read(ReadTransaction::directors))).hasSize(i);
+            }
+            Eventually.holds("the other is notified", LIMIT, () -> notified.get() == 60);
+        }
+        var database = new PostgresqlDatabase(location(url), new StoreIdentityCheck(0));
+        for (var use : SqlDatabase.ConnectionUse.values()) {
+            var pooled = new ReconnectingDatabaseConnection(database, use, Ticker.system());
+            assertThat(pooled.<String>transaction(PostgresqlConnectionIT::settings))
+                    .isEqualTo("serializable 10s 8s 12s");
+            pooled.disconnect();
+        }
+        try (var otherClient = TestPostgresql.connect(port, name)) {
+            for (int i = 0; i < 20; i++) {
+                assertThat(settings(otherClient)).isEqualTo("read committed 0 0 0");
+            }
+        }
+    }
 
-private static String settings(Connection connection) throws SQLException {
- try (var statement = connection.createStatement(); var row = statement.executeQuery("""
+    private static String settings(Connection connection) throws SQLException {
+        try (var statement = connection.createStatement();
+                var row = statement.executeQuery("""
                         select concat_ws(' ', current_setting('transaction_isolation'),
                           current_setting('statement_timeout'), current_setting('lock_timeout'),
                           current_setting('idle_in_transaction_session_timeout'))""")) {
-  row.next();
-  return row.getString(1);
- }
-}
+            row.next();
+            return row.getString(1);
+        }
+    }
 
-@Test
-void aReadOnlyDatabaseIsAnOutageInWhichStoresOpenAndRead() throws Exception {
- var database = server().createDatabase();
- var url = url(database) + "?sslmode=disable";
- assertThat(problem(url)).isEmpty();
- // A gateway of the first release makes each new connection want to write.
- execute(database, "insert into gateway (name, seen) values ('old', 0)", readOnly(database, true));
- try (var store = open(url)) {
-  assertThat(get(store.read(ReadTransaction::directors))).isEmpty();
-  assertThatThrownBy(() -> write(store, "a")).isInstanceOf(StoreUnavailableException.class).hasMessageContaining("read-only");
-  get(store.writeInternalState(_ -> "nothing is written"));
-  execute(database, "begin read write; update counter set value = 7 where kind = 'tokens'; commit");
-  Eventually.holds("a revocation is seen", LIMIT, () -> store.changeCounters().tokens() == 7);
-  assertThat(isUp(store)).isFalse();
+    @Test
+    void aReadOnlyDatabaseIsAnOutageInWhichStoresOpenAndRead() throws Exception {
+        var database = server().createDatabase();
+        var url = url(database) + "?sslmode=disable";
+        assertThat(problem(url)).isEmpty();
+        // A gateway of the first release makes each new connection want to write.
+        execute(database, "insert into gateway (name, seen) values ('old', 0)", readOnly(database, true));
+        try (var store = open(url)) {
+            assertThat(get(store.read(ReadTransaction::directors))).isEmpty();
+            assertThatThrownBy(() -> write(store, "a"))
+                    .isInstanceOf(StoreUnavailableException.class)
+                    .hasMessageContaining("read-only");
+            get(store.writeInternalState(_ -> "nothing is written"));
+            execute(database, "begin read write; update counter set value = 7 where kind = 'tokens'; commit");
+            Eventually.holds(
+                    "a revocation is seen", LIMIT, () -> store.changeCounters().tokens() == 7);
+            assertThat(isUp(store)).isFalse();
 
-  execute(shared(), readOnly(database, false));
-  Eventually.holds("a change succeeds", LIMIT, () -> catchThrowable(() -> write(store, "a")) == null);
-  assertThat(isUp(store)).isTrue();
- }
-}
+            execute(shared(), readOnly(database, false));
+            Eventually.holds("a change succeeds", LIMIT, () -> catchThrowable(() -> write(store, "a")) == null);
+            assertThat(isUp(store)).isTrue();
+        }
+    }
 
-@Test
-@Tag("soak")
-void readersAndWritersMoveToTheServerThatTakesWrites() throws Exception {
- try (var first = TestPostgresql.start(); var second = TestPostgresql.start()) {
-  var old = first.createDatabase();
-  var next = second.createDatabase();
-  try (var store = open(LOGIN + "127.0.0.1:" + old.port() + ",127.0.0.1:" + next.port() + "/" + old.database())) {
-   second.restore(next, first.backup(old));
-   for (int i = 0; i < 5; i++) { get(store.read(ReadTransaction::directors)); }
-   execute(old, readOnly(old, true));
-   Eventually.holds("a change succeeds", LIMIT, () -> catchThrowable(() -> write(store, "a")) == null);
+    @Test
+    @Tag("soak")
+    void readersAndWritersMoveToTheServerThatTakesWrites() throws Exception {
+        try (var first = TestPostgresql.start();
+                var second = TestPostgresql.start()) {
+            var old = first.createDatabase();
+            var next = second.createDatabase();
+            try (var store =
+                    open(LOGIN + "127.0.0.1:" + old.port() + ",127.0.0.1:" + next.port() + "/" + old.database())) {
+                second.restore(next, first.backup(old));
+                for (int i = 0; i < 5; i++) {
+                    get(store.read(ReadTransaction::directors));
+                }
+                execute(old, readOnly(old, true));
+                Eventually.holds("a change succeeds", LIMIT, () -> catchThrowable(() -> write(store, "a")) == null);
 
-   assertThat(get(store.read(ReadTransaction::directors))).hasSize(1);
-   execute(next, "update counter set value = 7 where kind = 'tokens'");
-   Eventually.holds("the poll has moved", LIMIT, () -> store.changeCounters().tokens() == 7);
-   assertThat(store.restoredEpochMillis()).isNull();
-  }
-  first.kill();
-  first.writeFile("standby.signal", "");
-  first.startServer();
-  execute(next, readOnly(next, true));
-  assertThat(problem(url(old))).contains("standby");
-  try (var store = open(LOGIN + "127.0.0.1:" + old.port() + ",127.0.0.1:" + next.port() + "/" + old.database())) {
-   assertThat(store.changeCounters().tokens()).isEqualTo(7);
-  }
- }
-}
+                assertThat(get(store.read(ReadTransaction::directors))).hasSize(1);
+                execute(next, "update counter set value = 7 where kind = 'tokens'");
+                Eventually.holds(
+                        "the poll has moved",
+                        LIMIT,
+                        () -> store.changeCounters().tokens() == 7);
+                assertThat(store.restoredEpochMillis()).isNull();
+            }
+            first.kill();
+            first.writeFile("standby.signal", "");
+            first.startServer();
+            execute(next, readOnly(next, true));
+            assertThat(problem(url(old))).contains("standby");
+            try (var store =
+                    open(LOGIN + "127.0.0.1:" + old.port() + ",127.0.0.1:" + next.port() + "/" + old.database())) {
+                assertThat(store.changeCounters().tokens()).isEqualTo(7);
+            }
+        }
+    }
 
-private static String readOnly(DatabaseLocation.Postgresql database, boolean on) {
- return "alter database " + database.database() + " set default_transaction_read_only = " + on;
-}
+    private static String readOnly(DatabaseLocation.Postgresql database, boolean on) {
+        return "alter database " + database.database() + " set default_transaction_read_only = " + on;
+    }
 
-@ParameterizedTest
-@ValueSource(strings = {
- "postgres://bound:pw@127.0.0.1:FREE,127.0.0.1:PORT/DB?target_session_attrs=read-write&connect_timeout=9",
- "postgres://bound:pw@localhost:PORT/DB?sslmode=require&channel_binding=require",
- "postgres://bound:pw@/DB?host=SOCKETS&port=PORT&sslmode=require",
- "jdbc:postgresql://localhost:PORT/DB?user=bound&password=pw&sslmode=verify-full&sslrootcert=ca.crt"})
-void connectsWith(String url) {
- assertThat(problem(url.replace("FREE", "" + new LocalPorts().findFree()).replace("PORT", "" + shared().port()).replace("DB", shared().database()).replace("SOCKETS", server().socketFolder().toString()))).isEmpty();
-}
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "postgres://bound:pw@127.0.0.1:FREE,127.0.0.1:PORT/DB?target_session_attrs=read-write&connect_timeout=9",
+                "postgres://bound:pw@localhost:PORT/DB?sslmode=require&channel_binding=require",
+                "postgres://bound:pw@/DB?host=SOCKETS&port=PORT&sslmode=require",
+                "jdbc:postgresql://localhost:PORT/DB?user=bound&password=pw&sslmode=verify-full&sslrootcert=ca.crt"
+            })
+    void connectsWith(String url) {
+        assertThat(problem(url.replace("FREE", "" + new LocalPorts().findFree())
+                        .replace("PORT", "" + shared().port())
+                        .replace("DB", shared().database())
+                        .replace("SOCKETS", server().socketFolder().toString())))
+                .isEmpty();
+    }
 
-@Test
-void aUnixSocketCarriesLargeValuesAndTimesOut() throws Exception {
- var location = location(LOGIN + ":" + shared().port() + "/" + shared().database() + "?host=" + server().socketFolder());
- try (var connection = new PostgresqlDatabase(location, new StoreIdentityCheck(0)).connect(SqlDatabase.ConnectionUse.READING); var statement = connection.createStatement()) {
-  var large = "x".repeat(1 << 20);
-  try (var row = statement.executeQuery("select '" + large + "'")) {
-   assertThat(row.next() && row.getString(1).equals(large)).isTrue();
-  }
-  connection.setNetworkTimeout(Runnable::run, 50);
-  assertThatThrownBy(() -> statement.execute("select pg_sleep(60)")).hasCauseInstanceOf(SocketTimeoutException.class);
- }
-}
+    @Test
+    void aUnixSocketCarriesLargeValuesAndTimesOut() throws Exception {
+        var location = location(
+                LOGIN + ":" + shared().port() + "/" + shared().database() + "?host=" + server().socketFolder());
+        try (var connection = new PostgresqlDatabase(location, new StoreIdentityCheck(0))
+                        .connect(SqlDatabase.ConnectionUse.READING);
+                var statement = connection.createStatement()) {
+            var large = "x".repeat(1 << 20);
+            try (var row = statement.executeQuery("select '" + large + "'")) {
+                assertThat(row.next() && row.getString(1).equals(large)).isTrue();
+            }
+            connection.setNetworkTimeout(Runnable::run, 50);
+            assertThatThrownBy(() -> statement.execute("select pg_sleep(60)"))
+                    .hasCauseInstanceOf(SocketTimeoutException.class);
+        }
+    }
 
-@Test
-void aServerThatCannotBeVerifiedIsRefused() {
- var url = url(shared());
- assertThat(problem(url + "?sslmode=verify-full&sslrootcert=ca.crt")).contains("could not be verified");
- assertThat(problem(url + "?sslrootcert=system")).contains("PKIX");
- assertThat(problem(url + "?sslmode=verify-ca")).contains("sslrootcert", "root.crt");
- assertThat(problem(url + "?sslmode=require&channel_binding=require")).containsIgnoringCase("channel binding");
-}
+    @Test
+    void aServerThatCannotBeVerifiedIsRefused() {
+        var url = url(shared());
+        assertThat(problem(url + "?sslmode=verify-full&sslrootcert=ca.crt")).contains("could not be verified");
+        assertThat(problem(url + "?sslrootcert=system")).contains("PKIX");
+        assertThat(problem(url + "?sslmode=verify-ca")).contains("sslrootcert", "root.crt");
+        assertThat(problem(url + "?sslmode=require&channel_binding=require")).containsIgnoringCase("channel binding");
+    }
 
-/// Needs new processes, as the system's authorities and the home folder are those of a whole process.
-@ParameterizedTest
-@ValueSource(strings = {"javax.net.ssl.trustStore=%s/trust.jks", "user.home=%s"})
-void withoutSslrootcertTheSystemOrTheHomeFolderHasTheAuthority(String property, @TempDir Path home) throws Exception {
- Files.writeString(Files.createDirectory(home.resolve(".postgresql")).resolve("root.crt"), AUTHORITY.caPem());
- var trusted = KeyStore.getInstance("JKS");
- trusted.load(null, null);
- trusted.setCertificateEntry("ca", AUTHORITY.certificate());
- try (var out = Files.newOutputStream(home.resolve("trust.jks"))) { trusted.store(out, new char[0]); }
- var log = home.resolve("log");
- var process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1", "-D" + property.formatted(home), "-cp", System.getProperty("java.class.path"), VerifyingProcess.class.getName(), "" + shared().port(), shared().database()).redirectError(log.toFile()).start();
+    /// Needs new processes, as the system's authorities and the home folder are those of a whole process.
+    @ParameterizedTest
+    @Tag("soak")
+    @ValueSource(strings = {"javax.net.ssl.trustStore=%s/trust.jks", "user.home=%s"})
+    void withoutSslrootcertTheSystemOrTheHomeFolderHasTheAuthority(String property, @TempDir Path home)
+            throws Exception {
+        Files.writeString(Files.createDirectory(home.resolve(".postgresql")).resolve("root.crt"), AUTHORITY.caPem());
+        var trusted = KeyStore.getInstance("JKS");
+        trusted.load(null, null);
+        trusted.setCertificateEntry("ca", AUTHORITY.certificate());
+        try (var out = Files.newOutputStream(home.resolve("trust.jks"))) {
+            trusted.store(out, new char[0]);
+        }
+        var log = home.resolve("log");
+        var process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-D" + property.formatted(home),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        VerifyingProcess.class.getName(),
+                        "" + shared().port(),
+                        shared().database())
+                .redirectError(log.toFile())
+                .start();
 
- assertThat(process.waitFor(LIMIT)).isTrue();
- assertThat(process.exitValue()).as(Files.readString(log)).isZero();
-}
+        assertThat(process.waitFor(LIMIT)).isTrue();
+        assertThat(process.exitValue()).as(Files.readString(log)).isZero();
+    }
 
-static final class VerifyingProcess {
- private VerifyingProcess() {}
+    static final class VerifyingProcess {
+        private VerifyingProcess() {}
 
- public static void main(String[] arguments) throws SQLException {
-  var location = new DatabaseLocation.Postgresql("localhost", Integer.parseInt(arguments[0]), arguments[1], "usher", new SecretText(TestPostgresql.PASSWORD), Map.of("sslmode", "verify-full", "connectTimeout", "50"));
-  new PostgresqlDatabase(location, new StoreIdentityCheck(0)).connect(SqlDatabase.ConnectionUse.READING).close();
- }
-}
+        public static void main(String[] arguments) throws SQLException {
+            var location = new DatabaseLocation.Postgresql(
+                    "localhost",
+                    Integer.parseInt(arguments[0]),
+                    arguments[1],
+                    "usher",
+                    new SecretText(TestPostgresql.PASSWORD),
+                    Map.of("sslmode", "verify-full", "connectTimeout", "50"));
+            new PostgresqlDatabase(location, new StoreIdentityCheck(0))
+                    .connect(SqlDatabase.ConnectionUse.READING)
+                    .close();
+        }
+    }
 
-@ParameterizedTest
-@ValueSource(strings = {"RSA", "EC"})
-void clientKeysWorkInEveryFormWithTheModeOfASecret(String algorithm) throws Exception {
- var issued = AUTHORITY.issue(folder, algorithm, algorithm, TestCertificates.NOT_AFTER, "certified");
- var older = folder.resolve("older.key");
- assertThat(new ProcessBuilder("openssl", "pkey", "-traditional", "-in", issued.key().toString(), "-out", older.toString()).start().waitFor()).isZero();
- assertThat(older).content().contains("BEGIN " + algorithm + " PRIVATE KEY");
- var der = Files.write(folder.resolve("key.pk8"), Pem.privateKey(Files.readString(issued.key())).getEncoded());
- var url = "postgres://certified@localhost:" + shared().port() + "/" + shared().database() + "?sslmode=require&sslcert=" + issued.certificate() + "&sslkey=";
+    @ParameterizedTest
+    @ValueSource(strings = {"RSA", "EC"})
+    void clientKeysWorkInEveryFormWithTheModeOfASecret(String algorithm) throws Exception {
+        var issued = AUTHORITY.issue(folder, algorithm, algorithm, TestCertificates.NOT_AFTER, "certified");
+        var older = folder.resolve("older.key");
+        assertThat(new ProcessBuilder(
+                                "openssl",
+                                "pkey",
+                                "-traditional",
+                                "-in",
+                                issued.key().toString(),
+                                "-out",
+                                older.toString())
+                        .start()
+                        .waitFor())
+                .isZero();
+        assertThat(older).content().contains("BEGIN " + algorithm + " PRIVATE KEY");
+        var der = Files.write(
+                folder.resolve("key.pk8"),
+                Pem.privateKey(Files.readString(issued.key())).getEncoded());
+        var url = "postgres://certified@localhost:" + shared().port() + "/" + shared().database()
+                + "?sslmode=require&sslcert=" + issued.certificate() + "&sslkey=";
 
- for (var key : List.of(issued.key(), older, der)) {
-  Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-r--r--"));
-  assertThat(problem(url + key)).isEmpty();
- }
- assertThat(problem(url + "absent.key")).contains("sslkey: " + folder.resolve("absent.key"));
- assertThat(problem(url + "ca.crt")).contains("sslkey: ", "no key in it");
-}
+        for (var key : List.of(issued.key(), older, der)) {
+            Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-r--r--"));
+            assertThat(problem(url + key)).isEmpty();
+        }
+        assertThat(problem(url + "absent.key")).contains("sslkey: " + folder.resolve("absent.key"));
+        assertThat(problem(url + "ca.crt")).contains("sslkey: ", "no key in it");
+    }
 
-@ParameterizedTest
-@ValueSource(strings = {"public", "own"})
-void missingRightsAreNamedWithTheGrantThatMendsThem(String schema) throws Exception {
- var database = server().createDatabase();
- execute(database, "create schema own", "revoke create on schema public from public");
- var url = limitedUrl(database) + (schema.equals("own") ? "&currentSchema=own" : "");
- var grant = "GRANT USAGE, CREATE ON SCHEMA " + schema + " TO limited";
+    @ParameterizedTest
+    @Tag("soak")
+    @ValueSource(strings = {"public", "own"})
+    void missingRightsAreNamedWithTheGrantThatMendsThem(String schema) throws Exception {
+        var database = server().createDatabase();
+        execute(database, "create schema own", "revoke create on schema public from public");
+        var url = limitedUrl(database) + (schema.equals("own") ? "&currentSchema=own" : "");
+        var grant = "GRANT USAGE, CREATE ON SCHEMA " + schema + " TO limited";
 
- assertThat(problem(url)).contains(grant);
- execute(database, grant);
- assertThat(problem(url)).isEmpty();
-}
+        assertThat(problem(url)).contains(grant);
+        execute(database, grant);
+        assertThat(problem(url)).isEmpty();
+    }
 
-@Test
-void tablesOfAnotherUserOrProgramAreNamed() throws Exception {
- var grant = "GRANT ALL ON ALL TABLES IN SCHEMA public TO limited";
- assertThat(problem(limitedUrl(shared()))).contains(grant);
- execute(shared(), grant, "create schema used", "create table used.other (id int)");
+    @Test
+    void tablesOfAnotherUserOrProgramAreNamed() throws Exception {
+        var grant = "GRANT ALL ON ALL TABLES IN SCHEMA public TO limited";
+        assertThat(problem(limitedUrl(shared()))).contains(grant);
+        execute(shared(), grant, "create schema used", "create table used.other (id int)");
 
- assertThat(problem(limitedUrl(shared()))).isEmpty();
- assertThat(problem(url(shared()) + "?currentSchema=used")).contains("another program", "currentSchema").doesNotContain("baseline");
-}
+        assertThat(problem(limitedUrl(shared()))).isEmpty();
+        assertThat(problem(url(shared()) + "?currentSchema=used"))
+                .contains("another program", "currentSchema")
+                .doesNotContain("baseline");
+    }
 
-private static String limitedUrl(DatabaseLocation.Postgresql database) {
- return "postgres://limited:pw@127.0.0.1:" + database.port() + "/" + database.database() + "?sslmode=disable";
-}
+    private static String limitedUrl(DatabaseLocation.Postgresql database) {
+        return "postgres://limited:pw@127.0.0.1:" + database.port() + "/" + database.database() + "?sslmode=disable";
+    }
 
-private static boolean isUp(Store store) { return new StoreCopyCache(store, Ticker.system()).storeStatus().reachable(); }
+    private static boolean isUp(Store store) {
+        return new StoreCopyCache(store, Ticker.system()).storeStatus().reachable();
+    }
 
-private static void write(Store store, String name) {
- get(store.change(changes -> { changes.put(SampleRows.director(name)); changes.logActivity(SampleRows.created(name)); return 0; }));
-}
+    private static void write(Store store, String name) {
+        get(store.change(changes -> {
+            changes.put(SampleRows.director(name));
+            changes.logActivity(SampleRows.created(name));
+            return 0;
+        }));
+    }
 
-private static void execute(DatabaseLocation.Postgresql database, String... texts) throws SQLException {
- try (var connection = TestPostgresql.connect(database.port(), database.database()); var statement = connection.createStatement()) {
-  for (var text : texts) { statement.execute(text); }
- }
-}
+    private static void execute(DatabaseLocation.Postgresql database, String... texts) throws SQLException {
+        try (var connection = TestPostgresql.connect(database.port(), database.database());
+                var statement = connection.createStatement()) {
+            for (var text : texts) {
+                statement.execute(text);
+            }
+        }
+    }
 
-private static String problem(String url) { try (var store = open(url)) { return store.availability().problem(); } }
+    private static String problem(String url) {
+        try (var store = open(url)) {
+            return store.availability().problem();
+        }
+    }
 
-private static Store open(String url) { return SqlStore.open(location(url), Ticker.system()); }
+    private static Store open(String url) {
+        return SqlStore.open(location(url), Ticker.system());
+    }
 
-private static DatabaseLocation.Postgresql location(String url) {
- var text = "{url: '" + url + "', secret_key: " + "5e".repeat(32) + "}";
- return (DatabaseLocation.Postgresql) ConfigReader.parseYaml("gateway.yaml", text, folder, _ -> null, StoreSettings.KEYS::read).value().databaseLocation();
-}
+    private static DatabaseLocation.Postgresql location(String url) {
+        var text = "{url: '" + url + "', secret_key: " + "5e".repeat(32) + "}";
+        return (DatabaseLocation.Postgresql)
+                ConfigReader.parseYaml("gateway.yaml", text, folder, _ -> null, StoreSettings.KEYS::read)
+                        .value()
+                        .databaseLocation();
+    }
 
-private static TestPostgresql server() { return Objects.requireNonNull(server); }
+    private static TestPostgresql server() {
+        return Objects.requireNonNull(server);
+    }
 
-private static DatabaseLocation.Postgresql shared() { return Objects.requireNonNull(shared); }
+    private static DatabaseLocation.Postgresql shared() {
+        return Objects.requireNonNull(shared);
+    }
 }

@@ -54,20 +54,23 @@ class StoreOnFullDiskIT {
             assertThat(names(store)).containsExactlyInAnyOrderElementsOf(written);
             assertThat(isUp(store)).isFalse();
 
-Files.delete(ballast);
+            Files.delete(ballast);
             write(store, "afterwards");
             written.add("afterwards");
             assertThat(names(store)).containsExactlyInAnyOrderElementsOf(written);
             assertThat(store.changeCounters().directors()).isEqualTo(written.size());
-Eventually.holds("the outage ends", StoreTestCase.LIMIT, () -> isUp(store));
+            Eventually.holds("the outage ends", StoreTestCase.LIMIT, () -> isUp(store));
 
-Files.write(ballast, new byte[(int) folder.toFile().getUsableSpace()]);
-Eventually.holds("an idle store notices", StoreTestCase.LIMIT, () -> !isUp(store));
-Files.delete(ballast);
-Eventually.holds("an idle store recovers", StoreTestCase.LIMIT, () -> isUp(store));
-} }
+            Files.write(ballast, new byte[(int) folder.toFile().getUsableSpace()]);
+            Eventually.holds("an idle store notices", StoreTestCase.LIMIT, () -> !isUp(store));
+            Files.delete(ballast);
+            Eventually.holds("an idle store recovers", StoreTestCase.LIMIT, () -> isUp(store));
+        }
+    }
 
-private static boolean isUp(SqlStore store) { return new StoreCopyCache(store, Ticker.system()).storeStatus().reachable(); }
+    private static boolean isUp(SqlStore store) {
+        return new StoreCopyCache(store, Ticker.system()).storeStatus().reachable();
+    }
 
     /// Needs a new process, as this one may have loaded the library already.
     @Test

@@ -15,7 +15,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StoreSettingsTest {
 
@@ -63,19 +63,42 @@ class StoreSettingsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "mysql://ada:hunter2@db/estate",
-                "postgresql://db/hunter2",
-                "postgresql://ada:hunter2@db",
-                "postgresql://ada:hunter2@db:99999/estate",
-                "postgresql://ada:hunter2@db/estate?socketFactory=evil",
-                "hunter2 hunter2",
-            })
-    void anInvalidUrlIsReportedWithoutShowingIt(String url) {
+    @CsvSource(delimiter = '|', textBlock = """
+            mysql://ada:hunter2@db/estate | the scheme is unknown (expected: sqlite:path or postgresql://
+            hunter2 hunter2 | the scheme is unknown
+            postgresql://db/hunter2 | the user is missing
+            postgresql://ada:hunter2@db | the database is missing
+            postgresql://ada:hunter2@/estate | the host is missing
+            postgresql://ada:hunter2@d!b/estate | the host is not valid
+            postgresql://ada:hunter2@db:99999/estate | the port is not valid (expected: 1..65535)
+            postgresql://ada:hunter2/estate | the port is not valid
+            postgresql://ada:x@hunter2/x@db/estate | the user or the password has a /
+            postgresql://ada:%hunter2@db/estate | the password has a %
+            postgresql://ada:1/?hunter2=@db/estate | parameter number 1 is unknown
+            postgresql://ada@db/estate?password=x&hunter2 | parameter number 2 has no value
+            postgresql://ada:hunter2@db/estate?socketFactory=evil | parameter socketFactory is unknown
+            postgresql://ada@db/estate?connect_timeout=hunter2 | connect_timeout is not valid
+            postgresql://ada@db/estate?target_session_attrs=standby | target_session_attrs is none of
+            postgresql://ada@db/estate?port=1,2 | 2 ports
+            postgresql://ada@db/estate?sslrootcert=system&sslmode=require | sslmode is too weak
+            """)
+    void anInvalidUrlIsReportedWithoutShowingIt(String url, String message) {
         assertThat(mistakes("{url: '" + url + "', secret_key: " + KEY + "}"))
-                .contains("store.url: (not shown) (expected: sqlite:path or postgresql://user@host:port/database")
+                .contains("store.url: " + message)
                 .doesNotContain("hunter2");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            postgres://u@usher_db:1,[::1]:2,c/d | postgres:///?host=usher_db,::1,c&port=1,2,5432&user=u&dbname=d
+            postgres://u@%2Frun%2Fpostgresql/d | postgres://u@/d?host=/run/postgresql
+            postgres://u@srv:p#?@+@h/d | postgres://u%40srv:p%23%3F%40%2B@h/d
+            jdbc:postgresql://h/d?user=u&password=a+b&ssl=true | postgres://u:a%20b@h/d?sslmode=verify-full
+            postgres://u@h/d?pgbouncer=true&connect_timeout=0& | postgres://u@h/d
+            """)
+    void formsOfAUrlMeanTheSame(String one, String other) {
+        assertThat(read("{url: '" + one + "', secret_key: " + KEY + "}"))
+                .isEqualTo(read("{url: '" + other + "', secret_key: " + KEY + "}"));
     }
 
     @Test

@@ -1,0 +1,128 @@
+package dev.usher.gateway.control.store.sql;
+
+import dev.usher.foundation.pem.Pem;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Properties;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+import org.postgresql.ssl.NonValidatingFactory;
+import org.postgresql.ssl.WrappedFactory;
+
+/// TLS for PostgreSQL's driver, which creates this class by its name and checks the server's name itself.
+///
+/// The driver's own factory knows neither the system's authorities nor most forms of keys, and refuses the file modes
+/// of a Kubernetes Secret. Each connection reads the files again. *Confined to the thread that connects.*
+public final class PostgresqlTlsFactory extends WrappedFactory {
+
+    /// The first byte of a key in DER.
+    private static final byte SEQUENCE = 0x30;
+
+    private final Properties parameters;
+
+    public PostgresqlTlsFactory(Properties parameters) {
+        this.parameters = parameters;
+    }
+
+    /// Reads the files only here, as the driver hides the message of a constructor that fails.
+    @Override
+    public Socket createSocket(Socket socket, String host, int port, boolean autoClose) throws IOException {
+        try {
+            var context = SSLContext.getInstance("TLS");
+            context.init(keyManagers(), trustManagers(), null);
+            return context.getSocketFactory().createSocket(socket, host, port, autoClose);
+        } catch (GeneralSecurityException problem) {
+            throw new IOException(problem.getMessage(), problem);
+        }
+    }
+
+    private TrustManager[] trustManagers() throws IOException, GeneralSecurityException {
+        var mode = parameters.getProperty("sslmode", "");
+        if (!mode.startsWith("verify-")) {
+            return new TrustManager[] {new NonValidatingFactory.NonValidatingTM()};
+        }
+        var file = file("sslrootcert", "root.crt");
+        KeyStore authorities = null;
+        if (!file.isEmpty() && !file.equals("system")) {
+            authorities = emptyKeyStore();
+            for (var certificate : certificates("sslrootcert", file)) {
+                authorities.setCertificateEntry("authority" + authorities.size(), certificate);
+            }
+        } else if (!mode.equals("verify-full")) {
+            throw new IOException(
+                    "sslrootcert: missing (expected: a file, ~/.postgresql/root.crt, or sslmode=verify-full)");
+        }
+        var managers = TrustManagerFactory.getInstance("PKIX");
+        managers.init(authorities);
+        return managers.getTrustManagers();
+    }
+
+    private KeyManager[] keyManagers() throws IOException, GeneralSecurityException {
+        var certificateFile = file("sslcert", "postgresql.crt");
+        var keyFile = file("sslkey", "postgresql.pk8");
+        if (certificateFile.isEmpty() || keyFile.isEmpty()) {
+            return new KeyManager[0];
+        }
+        var keys = emptyKeyStore();
+        keys.setKeyEntry(
+                "client",
+                key(keyFile),
+                new char[0],
+                certificates("sslcert", certificateFile).toArray(X509Certificate[]::new));
+        var managers = KeyManagerFactory.getInstance("SunX509");
+        managers.init(keys, new char[0]);
+        return managers.getKeyManagers();
+    }
+
+    /// The parameter's file, or else the driver's default if that exists; empty for none.
+    private String file(String parameter, String defaultName) {
+        var inHome = Path.of(System.getProperty("user.home"), ".postgresql", defaultName);
+        return parameters.getProperty(parameter, Files.exists(inHome) ? inHome.toString() : "");
+    }
+
+    private static PrivateKey key(String file) throws IOException {
+        var bytes = read("sslkey", file);
+        try {
+            return bytes.length > 0 && bytes[0] == SEQUENCE
+                    ? Pem.privateKey(bytes)
+                    : Pem.privateKey(new String(bytes, StandardCharsets.US_ASCII));
+        } catch (GeneralSecurityException problem) {
+            throw new IOException("sslkey: " + file + ": " + problem.getMessage(), problem);
+        }
+    }
+
+    private static List<X509Certificate> certificates(String parameter, String file) throws IOException {
+        var bytes = read(parameter, file);
+        try {
+            var blocks = Pem.decodeAll(Pem.CERTIFICATE, new String(bytes, StandardCharsets.US_ASCII));
+            return Pem.certificates(blocks.isEmpty() ? List.of(bytes) : blocks);
+        } catch (GeneralSecurityException | IllegalArgumentException problem) {
+            throw new IOException(parameter + ": " + file + " (expected: certificates in PEM or DER)", problem);
+        }
+    }
+
+    private static byte[] read(String parameter, String file) throws IOException {
+        try {
+            return Files.readAllBytes(Path.of(file));
+        } catch (IOException problem) {
+            throw new IOException(parameter + ": " + file + " (expected: a readable file)", problem);
+        }
+    }
+
+    private static KeyStore emptyKeyStore() throws IOException, GeneralSecurityException {
+        var store = KeyStore.getInstance("JKS");
+        store.load(null, null);
+        return store;
+    }
+}

@@ -1,0 +1,76 @@
+package dev.usher.gateway.control.store.sql;
+
+import dev.usher.foundation.time.Ticker;
+import java.sql.SQLException;
+import java.util.concurrent.TimeUnit;
+
+/// Knows whether a database that answers takes no writes, being read-only or full. *Thread-safe:* one monitor.
+final class WriteOutage {
+
+    private static final System.Logger LOG = System.getLogger(WriteOutage.class.getName());
+
+    /// A gateway on SQLite may not write again for days. On PostgreSQL, its heartbeats renew a refusal.
+    private static final long REFUSAL_COUNTS_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private final SqlDatabase database;
+    private final Ticker ticker;
+    private String refusal = "";
+    private long refusedNanos;
+    private String diskProblem = "";
+    private volatile boolean active;
+    private volatile long changedNanos;
+
+    WriteOutage(SqlDatabase database, Ticker ticker) {
+        this.database = database;
+        this.ticker = ticker;
+        this.changedNanos = ticker.nanos();
+    }
+
+    boolean isActive() {
+        return active;
+    }
+
+    /// When the last outage began or ended.
+    long changedNanos() {
+        return changedNanos;
+    }
+
+    synchronized void onRefused(SQLException problem) {
+        refusal = DatabaseErrorText.of(problem);
+        refusedNanos = ticker.nanos();
+        update();
+    }
+
+    synchronized void onWritten() {
+        refusal = "";
+        update();
+    }
+
+    synchronized void onPolled() {
+        diskProblem = database.diskProblem();
+        if (ticker.nanos() - refusedNanos > REFUSAL_COUNTS_NANOS) {
+            refusal = "";
+        }
+        update();
+    }
+
+    private void update() {
+        var problem = diskProblem.isEmpty() ? refusal : diskProblem;
+        if (active != problem.isEmpty()) {
+            return;
+        }
+        if (problem.isEmpty()) {
+            // The name may have moved to another server, while the readers are still with the old one.
+            database.renewConnections();
+            LOG.log(System.Logger.Level.INFO, "store: {0} no longer refuses writes", database.name());
+        } else {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "store: {0}: {1}; the gateway goes on reading, but changes fail",
+                    database.name(),
+                    problem);
+        }
+        changedNanos = ticker.nanos();
+        active = !problem.isEmpty();
+    }
+}
