@@ -93,8 +93,10 @@ final class AdminApiAuthenticationSetup implements AutoCloseable {
     ///
     /// @throws IOException naming the first user's file when it cannot be read or written
     List<UserSettings> loadUsers(AdminSettings settings) throws IOException {
-var memory = MemoryBudget.ofThisProcess();
-for (var user : settings.users()) { memory.checkLogin(user.email(), user.hash().cost()); }
+        var memory = MemoryBudget.ofThisProcess();
+        for (var user : settings.users()) {
+            memory.checkLogin(user.email(), user.hash().cost());
+        }
         try {
             return firstUser == null
                     ? settings.users()

@@ -42,15 +42,16 @@ final class GatewayCommand extends BaseCommand {
         var watcher = new ConfigurationFileWatcher(file);
         var configuration = withWarnings(GatewayConfiguration.load(file));
         LoggingSetup.install(configuration.log().format());
-        MemoryBudget.ofThisProcess().checkEventLoops(file, configuration.gateway().eventLoops());
-var systemd = SystemdNotifier.fromEnvironment();
+        MemoryBudget.ofThisProcess()
+                .checkEventLoops(file, configuration.gateway().eventLoops());
+        var systemd = SystemdNotifier.fromEnvironment();
         var startupSockets = StartupSockets.obtain(configuration, takeover, systemd);
         var options = new Gateway.StartOptions(watcher, configuration, startupSockets, this::printFirstUser);
         try {
             var gateway = new Gateway(options, context().ticker());
             // Before a predecessor lets go of its sockets.
-FatalErrors.started();
-sighup.onSignal(gateway::reload);
+            FatalErrors.started();
+            sighup.onSignal(gateway::reload);
             new GatewayProcessLifecycle(gateway, options, program, systemd).run();
             return 0;
         } catch (CertificateLoadException problem) {

@@ -60,8 +60,10 @@ public final class Usher extends BaseCommand.Group {
         System.setProperty("java.util.logging.manager", LoggingSetup.LoggingUntilExit.class.getName());
         ExitWhenQuickstartEnds.exitWhenReleased();
         var verb = arguments.length > 0 ? arguments[0] : "";
-if (verb.equals("gateway") || verb.equals("sidecar")) { FatalErrors.install(); }
-if (verb.equals("gateway")) {
+        if (verb.equals("gateway") || verb.equals("sidecar")) {
+            FatalErrors.install();
+        }
+        if (verb.equals("gateway")) {
             MemoryBudget.ofThisProcess().limitNetty();
         }
         System.exit(execute(systemContext(), arguments));
@@ -152,7 +154,10 @@ if (verb.equals("gateway")) {
             case RuntimeException _
             when commandLine.getCommand() instanceof ApiCommand ->
                 err.println(CommandErrors.describeUnreadable(problem));
-            default -> { FatalErrors.end(problem); problem.printStackTrace(err); }
+            default -> {
+                FatalErrors.end(problem);
+                problem.printStackTrace(err);
+            }
         }
         return commandLine.getCommandSpec().exitCodeOnExecutionException();
     }

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
@@ -27,7 +26,8 @@ class ContainerSizesIT {
 
     @ParameterizedTest
     @CsvSource({"1, 256m", "128, 512m", "128, 256g"})
-    void relaysAllProtocolsAfterSimultaneousLogins(int processors, String memory, @TempDir Path folder) throws IOException {
+    void relaysAllProtocolsAfterSimultaneousLogins(int processors, String memory, @TempDir Path folder)
+            throws IOException {
         try (var gateway = new ReplaceableGateway(folder)) {
             var authority = new TestCertificates();
             int https = gateway.freePort();
@@ -35,8 +35,10 @@ class ContainerSizesIT {
             var flags = "JAVA_TOOL_OPTIONS=-XX:ActiveProcessorCount=" + processors + " -XX:MaxRAM=" + memory;
             try (var process = new LauncherCopy(folder).start(flags, "gateway", gateway.file.toString())) {
                 gateway.awaitServing(process);
-                try (var one = logIn(gateway); var other = logIn(gateway)) {
-                    assertThat(List.of(one.reply().status(), other.reply().status())).containsOnly(201);
+                try (var one = logIn(gateway);
+                        var other = logIn(gateway)) {
+                    assertThat(List.of(one.reply().status(), other.reply().status()))
+                            .containsOnly(201);
                 }
                 for (int i = 0; i < CLIENTS; i++) {
                     try (var agent = RawClient.connectTls(https, authority.clientContext());
@@ -48,19 +50,23 @@ class ContainerSizesIT {
                         assertThat(gateway.post(gateway.http)).isEqualTo(200);
                     }
                 }
-                Eventually.holds("all messages arrive", ReplaceableGateway.LIMIT,
+                Eventually.holds(
+                        "all messages arrive",
+                        ReplaceableGateway.LIMIT,
                         () -> gateway.datagrams().size() == CLIENTS && gateway.syslogLines.size() == CLIENTS);
-                System.out.println("MEASURE " + memory + Files.readAllLines(Path.of("/proc/" + process.pid() + "/status")).stream().filter(l -> l.matches("(Rss|VmHWM|Threads).*")).toList());
+                assertThat(process.output()).doesNotContain("the heap is more than");
             }
         }
     }
 
     /// Adds a user, a TLS listener and further UDP listeners.
-    private static void extend(ReplaceableGateway gateway, int https, TestCertificates.IssuedCertificate issued) throws IOException {
+    private static void extend(ReplaceableGateway gateway, int https, TestCertificates.IssuedCertificate issued)
+            throws IOException {
         gateway.edit("  api_tokens:", """
                   users: [{email: ada@example.com, password_hash: "%s", permissions: [CLUSTER_READ]}]
                   api_tokens:
-                """.formatted(Argon2.hash(PASSWORD, new SecureRandom()).reveal()));
+                """.formatted(
+                        Argon2.hash(PASSWORD, new SecureRandom()).reveal()));
         gateway.edit("listeners:", """
                 listeners:
                   - name: https

@@ -44,7 +44,11 @@ class FailedStartIT {
 
     @ParameterizedTest
     @Tag("soak")
-    @ValueSource(strings = {"dev/usher/gateway/data/relay/datagram/DatagramReader", "io/netty/bootstrap/ServerBootstrap$ServerBootstrapAcceptor"})
+    @ValueSource(
+            strings = {
+                "dev/usher/gateway/data/relay/datagram/DatagramReader",
+                "io/netty/bootstrap/ServerBootstrap$ServerBootstrapAcceptor"
+            })
     void anErrorWhileTheGatewayBinds(String name) throws IOException {
         try (var gateway = new ReplaceableGateway(folder)) {
             assertEnds(gateway.start(damage(name), "gateway"), name);
@@ -62,9 +66,17 @@ class FailedStartIT {
                     - {name: b, address: 127.0.0.2, port: %1$d}
                     - {name: c, address: 127.0.0.3, port: %1$d}
                 probe: {port: %2$d}
-                """.formatted(new LocalPorts().findConsecutive(2), new LocalPorts().findFree()));
-        try (var sidecar = JavaProcess.startWithPrefix(damage(damagedClass), folder.resolve("log"),
-                JavaProcess.SMALL_JVM_FLAGS, Usher.class, "sidecar", file.toString(), "--director", "a")) {
+                """.formatted(
+                        new LocalPorts().findConsecutive(2), new LocalPorts().findFree()));
+        try (var sidecar = JavaProcess.startWithPrefix(
+                damage(damagedClass),
+                folder.resolve("log"),
+                JavaProcess.SMALL_JVM_FLAGS,
+                Usher.class,
+                "sidecar",
+                file.toString(),
+                "--director",
+                "a")) {
             assertEnds(sidecar, damagedClass);
         }
     }
@@ -78,6 +90,8 @@ class FailedStartIT {
 
     private static void assertEnds(JavaProcess process, String damagedClass) {
         assertThat(process.exitCode(40)).as(process::output).isEqualTo(1);
-        assertThat(process.output()).contains("usher cannot run: ", damagedClass).doesNotContain("\tat ");
+        assertThat(process.output())
+                .contains("usher cannot run: ", damagedClass)
+                .doesNotContain("\tat ");
     }
 }

@@ -30,7 +30,9 @@ class JvmFlagsIT {
     })
     void choosesCollectorAndHeap(String verb, String variable, String collector, long heapMib) throws IOException {
         try (var process = new LauncherCopy(folder).start(variable + " -XX:+PrintFlagsFinal", verb, "--help")) {
-            Eventually.holds("Java has printed its flags", ReplaceableGateway.LIMIT,
+            Eventually.holds(
+                    "Java has printed its flags",
+                    ReplaceableGateway.LIMIT,
                     () -> !process.alive() || process.output().contains("ZeroTLAB"));
 
             assertThat(process.output().replaceAll(" +", " "))
@@ -44,18 +46,24 @@ class JvmFlagsIT {
     void aSuccessorGetsChangedFlags() throws IOException {
         var launcher = new LauncherCopy(folder);
         try (var gateway = new ReplaceableGateway(folder)) {
-            gateway.takeOver();
+            var first = gateway.takeOver();
             var flags = "JDK_JAVA_OPTIONS=-Xms2g -Xmx2g -XX:+UseG1GC";
             try (var reload = launcher.start(flags, "reload", "--or-replace", gateway.file.toString())) {
                 assertThat(reload.exitCode(120)).as(reload::output).isZero();
                 assertThat(gateway.post(gateway.http)).isEqualTo(200);
-                assertThat(gateway.api.metric("jvm_memory_max_bytes{area=\"heap\",id=\"G1 Old Gen\"}"))
-                        .isEqualTo((double) (2L << 30));
-            } finally {
-                ProcessHandle.of(gateway.servingPid()).filter(process -> process.pid() > 0).ifPresent(process -> {
-                    process.destroyForcibly();
-                    process.onExit().join();
+                assertThat(reload.output()).contains("JDK_JAVA_OPTIONS has changed", "has taken over");
+                assertThat(first.exitCode(90)).isZero();
+                assertThat(gateway.api.metrics()).anySatisfy((name, value) -> {
+                    assertThat(name).contains("jvm_memory_max_bytes", "G1 Old Gen");
+                    assertThat(value).isEqualTo((double) (2L << 30));
                 });
+            } finally {
+                ProcessHandle.of(gateway.servingPid())
+                        .filter(process -> process.pid() > 0)
+                        .ifPresent(process -> {
+                            process.destroyForcibly();
+                            process.onExit().join();
+                        });
             }
         }
     }

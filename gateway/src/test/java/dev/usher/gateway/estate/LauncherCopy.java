@@ -20,7 +20,8 @@ final class LauncherCopy {
         for (var name : List.of("bin/usher", "bin/jvm.options")) {
             Files.copy(Path.of(name), gateway.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
         }
-        Files.createSymbolicLink(gateway.resolve("target/usher.jar"), Path.of("target/usher.jar").toAbsolutePath());
+        Files.createSymbolicLink(
+                gateway.resolve("target/usher.jar"), Path.of("target/usher.jar").toAbsolutePath());
         Files.createFile(gateway.resolve("target/commands-" + Runtime.version() + ".aot"));
     }
 

@@ -50,7 +50,9 @@ public final class FatalErrors {
     }
 
     private static String describe(Throwable problem) {
-        var causes = Stream.iterate(problem, Objects::nonNull, Throwable::getCause).limit(CAUSES_MAX).toList();
+        var causes = Stream.iterate(problem, Objects::nonNull, Throwable::getCause)
+                .limit(CAUSES_MAX)
+                .toList();
         var advice = causes.stream().anyMatch(UnsatisfiedLinkError.class::isInstance)
                 ? "expected: a supported platform, and a java.io.tmpdir that is writable and not mounted noexec"
                 : "-Dusher.stacktrace=true in JAVA_TOOL_OPTIONS shows where";

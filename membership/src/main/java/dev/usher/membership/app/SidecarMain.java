@@ -47,7 +47,7 @@ public final class SidecarMain {
             System.exit(EXIT_USAGE);
         }
         FatalErrors.install();
-System.exit(run(Path.of(args[0]), directorGiven ? args[2] : null, System.err));
+        System.exit(run(Path.of(args[0]), directorGiven ? args[2] : null, System.err));
     }
 
     /// Runs until SIGTERM or SIGINT, which end the process with exit code 0. Returns an exit code only when
@@ -89,7 +89,7 @@ System.exit(run(Path.of(args[0]), directorGiven ? args[2] : null, System.err));
             var sidecar = new SidecarRuntime(settings, director, GrpcControlChannelClient::open, folder);
             Runtime.getRuntime().addShutdownHook(new Thread(() -> shutDown(sidecar, settings), "shutdown"));
             sidecar.start();
-FatalErrors.started();
+            FatalErrors.started();
             SystemdNotifier.fromEnvironment().ready(ProcessHandle.current().pid());
             new CompletableFuture<>().join(); // Only a signal ends the process.
             return EXIT_FAILURE;

@@ -98,7 +98,7 @@ final class SidecarRuntime {
             updater.start();
         }
         loop.runAndWait(() -> {
-controlChannel = openControlChannel();
+            controlChannel = openControlChannel();
             applyInitialConfiguration();
             loop.timers()
                     .every(TICK_INTERVAL, SidecarTaskExecutor.loggingExceptions(() -> handle(new SidecarEvent.Tick())));

@@ -33,9 +33,11 @@ final class SidecarTaskExecutor implements AutoCloseable {
     }
 
     /// Runs `task` on the event loop, and fails if it does.
-void runAndWait(Runnable task) { CompletableFuture.runAsync(task, executor).join(); }
+    void runAndWait(Runnable task) {
+        CompletableFuture.runAsync(task, executor).join();
+    }
 
-/// Runs a blocking task on a thread of its own.
+    /// Runs a blocking task on a thread of its own.
     void runOnNewThread(String name, Runnable task) {
         Thread.ofPlatform().daemon().name(name).start(loggingExceptions(task));
     }
@@ -46,7 +48,10 @@ void runAndWait(Runnable task) { CompletableFuture.runAsync(task, executor).join
                 task.run();
             } catch (RuntimeException e) {
                 LOG.log(Level.ERROR, "a task of the sidecar failed; the sidecar continues", e);
-            } catch (Error e) { FatalErrors.end(e); throw e; }
+            } catch (Error e) {
+                FatalErrors.end(e);
+                throw e;
+            }
         };
     }
 

@@ -21,7 +21,11 @@ public final class EventLoopFactory {
 
     /// @param eventLoops null for one for each processor, as far as the memory allows
     public static Vertx forDataPlane(@Nullable Integer eventLoops) {
-        return Vertx.vertx(options(eventLoops == null ? MemoryBudget.ofThisProcess().eventLoops(Runtime.getRuntime().availableProcessors()) : eventLoops));
+        return Vertx.vertx(options(
+                eventLoops == null
+                        ? MemoryBudget.ofThisProcess()
+                                .eventLoops(Runtime.getRuntime().availableProcessors())
+                        : eventLoops));
     }
 
     public static Vertx forManagementApi(ServerSockets sockets, List<HostAndPort> addresses) {

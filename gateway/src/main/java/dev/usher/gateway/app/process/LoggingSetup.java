@@ -40,7 +40,7 @@ public final class LoggingSetup {
         var handler = new ConsoleHandler();
         handler.setLevel(Level.ALL);
         handler.setFormatter(formatter(format));
-        
+
         handler.setFilter(LoggingSetup::screen);
         ROOT.addHandler(handler);
         ROOT.setLevel(Level.WARNING);
@@ -50,14 +50,16 @@ public final class LoggingSetup {
     }
 
     private static boolean screen(LogRecord event) {
-// Event loops and timers only log what their tasks throw, so the start would go on without the task's work.
-// Buffers can run out by traffic alone.
-if (event.getThrown() instanceof Error error && !(error instanceof OutOfMemoryError)) { FatalErrors.endIfStarting(error); }
-// Anybody can cause this line, and Vert.x logs it before it hands the connection over.
-return !String.valueOf(event.getMessage()).startsWith("HTTP/2 client preface string");
-}
+        // Event loops and timers only log what their tasks throw, so the start would go on without the task's work.
+        // Buffers can run out by traffic alone.
+        if (event.getThrown() instanceof Error error && !(error instanceof OutOfMemoryError)) {
+            FatalErrors.endIfStarting(error);
+        }
+        // Anybody can cause this line, and Vert.x logs it before it hands the connection over.
+        return !String.valueOf(event.getMessage()).startsWith("HTTP/2 client preface string");
+    }
 
-/// Formats an event as one line, even if it contains untrusted text with line breaks.
+    /// Formats an event as one line, even if it contains untrusted text with line breaks.
     public static Formatter formatter(LogSettings.Format format) {
         return new Formatter() {
             @Override

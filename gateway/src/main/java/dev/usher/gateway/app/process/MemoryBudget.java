@@ -19,9 +19,9 @@ public record MemoryBudget(long heapBytes, long directBytes, long totalBytes) {
     private static final String NETTY_LIMIT = "io.netty.maxDirectMemory";
     /// Classes, compiled code, stacks and native libraries.
     private static final long JVM_BYTES = 128 << 20;
-    
-private static final long IDLE_HEAP_BYTES = 24 << 20;
-/// Room for an event loop's datagram queues, history and pooled buffers.
+
+    private static final long IDLE_HEAP_BYTES = 24 << 20;
+    /// Room for an event loop's datagram queues, history and pooled buffers.
     private static final long LOOP_BYTES = 32 << 20;
     /// An event loop's datagram buffers, 1.2 MiB, must fit into the eighth of this that Netty does not get.
     private static final long LOOP_BYTES_MIN = 12 << 20;
@@ -45,14 +45,16 @@ private static final long IDLE_HEAP_BYTES = 24 << 20;
     public void limitNetty() {
         System.getProperties().putIfAbsent(NETTY_LIMIT, Long.toString(bufferBytes()));
         // Netty sizes its pools by this number.
-        System.getProperties().putIfAbsent("io.netty.availableProcessors",
-                Integer.toString(eventLoops(Runtime.getRuntime().availableProcessors())));
+        System.getProperties()
+                .putIfAbsent(
+                        "io.netty.availableProcessors",
+                        Integer.toString(eventLoops(Runtime.getRuntime().availableProcessors())));
     }
 
     /// Netty's limit, which must be reached before the container's and the JVM's.
     ///
-    /// Netty refuses an allocation at once. The JVM first collects garbage and sleeps for half a second, on the event
-    /// loop, and again for each connection that is read: a few thousand of them stop the gateway for minutes.
+    /// Netty refuses an allocation at once. The JVM first collects garbage and sleeps for half a second, on the
+    /// event loop, and again for each connection that is read: a few thousand of them stop the gateway for minutes.
     long bufferBytes() {
         return Math.min(directBytes / 8 * 7, Math.max(totalBytes / 8, totalBytes - heapBytes - JVM_BYTES));
     }
@@ -62,21 +64,25 @@ private static final long IDLE_HEAP_BYTES = 24 << 20;
     }
 
     /// @throws IOException if a login with this cost would exhaust the heap, which anybody could then bring about
-public void checkLogin(String email, PasswordHash.Cost cost) throws IOException {
-long needed = cost.memoryKib() * 1024L + IDLE_HEAP_BYTES;
-if (needed > heapBytes) {
-throw new IOException("admin.users: the password_hash of " + email + " needs a heap of " + (needed >> 20) + " MiB, and there are " + (heapBytes >> 20) + " MiB (expected: more memory, or a larger -Xmx)");
-}
-}
+    public void checkLogin(String email, PasswordHash.Cost cost) throws IOException {
+        long needed = cost.memoryKib() * 1024L + IDLE_HEAP_BYTES;
+        if (needed > heapBytes) {
+            throw new IOException("admin.users: the password_hash of " + email + " needs a heap of " + (needed >> 20)
+                    + " MiB, and there are " + (heapBytes >> 20) + " MiB (expected: more memory, or a larger -Xmx)");
+        }
+    }
 
-/// @throws ConfigException if `configured` event loops do not fit
+    /// @throws ConfigException if `configured` event loops do not fit
     public void checkEventLoops(Path file, @Nullable Integer configured) {
         long bytes = Math.min(heapBytes, directBytes);
         long most = Math.max(1, bytes / LOOP_BYTES_MIN);
         if (configured != null && configured > most) {
-            throw new ConfigException(file.toString(), "gateway.event_loops",
-                    configured + " (expected: at most " + most + ", or more memory: each needs " + (LOOP_BYTES_MIN >> 20)
-                    + " MiB of the " + (bytes >> 20) + " MiB that -Xmx and -XX:MaxDirectMemorySize allow)");
+            throw new ConfigException(
+                    file.toString(),
+                    "gateway.event_loops",
+                    configured + " (expected: at most " + most + ", or more memory: each needs "
+                            + (LOOP_BYTES_MIN >> 20) + " MiB of the " + (bytes >> 20)
+                            + " MiB that -Xmx and -XX:MaxDirectMemorySize allow)");
         }
     }
 }

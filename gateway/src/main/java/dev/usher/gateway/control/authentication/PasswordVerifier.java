@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.authentication;
 
+import dev.usher.gateway.core.memory.HeapBurst;
 import dev.usher.gateway.core.model.PasswordHash;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -17,11 +18,11 @@ final class PasswordVerifier implements AutoCloseable {
 
     private static final long IDLE_SECONDS = 10;
 
-    /// Verifications that would together take more than half of the heap take turns.
-private final int budgetKib = Math.clamp(Runtime.getRuntime().maxMemory() / 2 / 1024, 1, Integer.MAX_VALUE);
+    /// Verifications that would together take more than a third of the heap take turns.
+    private final int budgetKib = Math.clamp(Runtime.getRuntime().maxMemory() / 3 / 1024, 1, Integer.MAX_VALUE);
 
-private final Semaphore freeKib = new Semaphore(budgetKib, true);
-private final Argon2Memory memory = new Argon2Memory();
+    private final Semaphore freeKib = new Semaphore(budgetKib, true);
+    private final Argon2Memory memory = new Argon2Memory();
     private final ThreadPoolExecutor executor = new ThreadPoolExecutor(
             THREADS,
             THREADS,
@@ -36,13 +37,20 @@ private final Argon2Memory memory = new Argon2Memory();
 
     /// @throws RejectedExecutionException if too many passwords are waiting
     CompletableFuture<Boolean> verify(String password, PasswordHash hash) {
-        return CompletableFuture.supplyAsync(() -> matches(password, hash), executor); }
+        return CompletableFuture.supplyAsync(() -> matches(password, hash), executor);
+    }
 
-private boolean matches(String password, PasswordHash hash) {
-int kib = Math.min(hash.cost().memoryKib(), budgetKib);
-freeKib.acquireUninterruptibly(kib);
-try { return Argon2.matches(password, hash, memory); } finally { freeKib.release(kib); }
-}
+    private boolean matches(String password, PasswordHash hash) {
+        int kib = Math.min(hash.cost().memoryKib(), budgetKib);
+        freeKib.acquireUninterruptibly(kib);
+        try {
+            return kib < budgetKib
+                    ? Argon2.matches(password, hash, memory)
+                    : HeapBurst.run(() -> Argon2.matches(password, hash, new Argon2Memory()));
+        } finally {
+            freeKib.release(kib);
+        }
+    }
 
     /// Verifications that are still waiting never complete.
     @Override

@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.limit;
 
 import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.core.memory.HeapBurst;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
@@ -26,7 +27,7 @@ public final class HeapUsage {
 
     /// May block for a garbage collection.
     public boolean exceeds(int percent) {
-        if (!exceededAtLastCollection(percent)) {
+        if (HeapBurst.isRunning() || !exceededAtLastCollection(percent)) {
             lastCollectedNanos = ticker.nanos();
             return false;
         }

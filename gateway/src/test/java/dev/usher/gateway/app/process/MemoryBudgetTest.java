@@ -14,7 +14,14 @@ class MemoryBudgetTest {
     private static final MemoryBudget SMALL = new MemoryBudget(124 << 20, 124 << 20, 512 << 20);
 
     @ParameterizedTest
-    @CsvSource({"1, 256, 122, 1, 32", "128, 256, 122, 2, 32", "128, 512, 124, 4, 108", "2, 1024, 248, 2, 217", "2, 1024, 700, 2, 196", "128, 262144, 28672, 128, 25088"})
+    @CsvSource({
+        "1, 256, 122, 1, 32",
+        "128, 256, 122, 2, 32",
+        "128, 512, 124, 4, 108",
+        "2, 1024, 248, 2, 217",
+        "2, 1024, 700, 2, 196",
+        "128, 262144, 28672, 128, 25088"
+    })
     void followsProcessorsAndMemory(int processors, long totalMib, long heapMib, int loops, long bufferMib) {
         var budget = new MemoryBudget(heapMib << 20, heapMib << 20, totalMib << 20);
 

@@ -69,9 +69,9 @@ public final class DatagramRelayContext {
         this.socket = socket;
         this.port = socket.localAddress().getPort();
         this.eventLoop = eventLoop;
-var buffers = DatagramBuffers.of(eventLoop);
-this.reader = buffers.reader();
-this.writer = buffers.writer();
+        var buffers = DatagramBuffers.of(eventLoop);
+        this.reader = buffers.reader();
+        this.writer = buffers.writer();
         this.ticker = ticker;
         this.callbacks = callbacks;
         this.messages = messages;
