@@ -21,6 +21,7 @@ record PackageRules(String root) {
 
     /// An entry covers the package and its subpackages. Each may also import itself and the JDK.
     private static final Map<String, List<String>> ALLOWED_IMPORTS = Map.ofEntries(
+            Map.entry("gateway.core.memory", List.of()),
             Map.entry("gateway.core.model", List.of()),
             Map.entry("gateway.core.net", List.of()),
             Map.entry(
