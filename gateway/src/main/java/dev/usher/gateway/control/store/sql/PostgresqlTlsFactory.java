@@ -1,5 +1,7 @@
 package dev.usher.gateway.control.store.sql;
 
+import dev.usher.foundation.crypto.JdkTls;
+import dev.usher.foundation.crypto.SystemAuthorities;
 import dev.usher.foundation.pem.Pem;
 import java.io.IOException;
 import java.net.Socket;
@@ -16,7 +18,6 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import org.postgresql.ssl.NonValidatingFactory;
 import org.postgresql.ssl.WrappedFactory;
 
@@ -47,25 +48,19 @@ public final class PostgresqlTlsFactory extends WrappedFactory {
         }
     }
 
-    private TrustManager[] trustManagers() throws IOException, GeneralSecurityException {
+    private TrustManager[] trustManagers() throws IOException {
         var mode = parameters.getProperty("sslmode", "");
         if (!mode.startsWith("verify-")) {
             return new TrustManager[] {new NonValidatingFactory.NonValidatingTM()};
         }
         var file = file("sslrootcert", "root.crt");
-        KeyStore authorities = null;
-        if (!file.isEmpty() && !file.equals("system")) {
-            authorities = emptyKeyStore();
-            for (var certificate : certificates("sslrootcert", file)) {
-                authorities.setCertificateEntry("authority" + authorities.size(), certificate);
-            }
-        } else if (!mode.equals("verify-full")) {
+        boolean named = !file.isEmpty() && !file.equals("system");
+        if (!named && !mode.equals("verify-full")) {
             throw new IOException(
                     "sslrootcert: missing (expected: a file, ~/.postgresql/root.crt, or sslmode=verify-full)");
         }
-        var managers = TrustManagerFactory.getInstance("PKIX");
-        managers.init(authorities);
-        return managers.getTrustManagers();
+        return new TrustManager[] {JdkTls.trusting(named ? certificates("sslrootcert", file) : SystemAuthorities.read())
+        };
     }
 
     private KeyManager[] keyManagers() throws IOException, GeneralSecurityException {

@@ -243,7 +243,7 @@ class PostgresqlConnectionIT {
     /// Needs new processes, as the system's authorities and the home folder are those of a whole process.
     @ParameterizedTest
     @Tag("soak")
-    @ValueSource(strings = {"javax.net.ssl.trustStore=%s/trust.jks", "user.home=%s"})
+    @ValueSource(strings = {"javax.net.ssl.trustStore=%s/trust.jks", "user.home=%s", "SSL_CERT_FILE"})
     void withoutSslrootcertTheSystemOrTheHomeFolderHasTheAuthority(String property, @TempDir Path home)
             throws Exception {
         Files.writeString(Files.createDirectory(home.resolve(".postgresql")).resolve("root.crt"), AUTHORITY.caPem());
@@ -254,7 +254,7 @@ class PostgresqlConnectionIT {
             trusted.store(out, new char[0]);
         }
         var log = home.resolve("log");
-        var process = new ProcessBuilder(
+        var builder = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
                         "-D" + property.formatted(home),
@@ -263,8 +263,11 @@ class PostgresqlConnectionIT {
                         VerifyingProcess.class.getName(),
                         "" + shared().port(),
                         shared().database())
-                .redirectError(log.toFile())
-                .start();
+                .redirectError(log.toFile());
+        if (property.equals("SSL_CERT_FILE")) {
+            builder.environment().put(property, home + "/.postgresql/root.crt");
+        }
+        var process = builder.start();
 
         assertThat(process.waitFor(LIMIT)).isTrue();
         assertThat(process.exitValue()).as(Files.readString(log)).isZero();
