@@ -338,7 +338,7 @@ listeners:
 
     # A listener for datagrams: syslog, flows or SNMP. docs/traffic/udp-flows.md explains UDP listeners.
   - name: flows
-    # Required for this kind. Needs Linux.
+    # Required for this kind.
     protocol: udp
     # With 0.0.0.0 or [::], a reply leaves from the address that was asked. Required.
     address: 0.0.0.0:2055

@@ -1,5 +1,8 @@
 package dev.usher.gateway.testkit;
 
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.channel.nio.NioIoHandler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Ticker;
@@ -84,7 +87,7 @@ public final class TestGateway implements AutoCloseable {
     private final AtomicInteger endedDrains = new AtomicInteger();
     private final List<DirectorRuntimeState> ejected = new CopyOnWriteArrayList<>();
     private final HealthMonitor healthMonitor;
-    private final EventLoopGroup acceptors = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
+    private final EventLoopGroup acceptors;
     private final EventLoopGroup eventLoops;
     private final ScheduledExecutorService scheduler =
             Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
@@ -94,7 +97,9 @@ public final class TestGateway implements AutoCloseable {
     TestGateway(TestGatewayOptions options) {
         this.options = options;
         this.ticker = options.ticker;
-        this.eventLoops = new MultiThreadIoEventLoopGroup(options.eventLoops, EpollIoHandler.newFactory());
+        var transport = options.epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
+this.acceptors = new MultiThreadIoEventLoopGroup(1, transport);
+this.eventLoops = new MultiThreadIoEventLoopGroup(options.eventLoops, transport);
         this.healthMonitor =
                 new HealthMonitor(directorStates, () -> {}, ticker, Timers.on(scheduler), this::cutExchanges, null);
         this.dataPlane = new DataPlane(
@@ -162,7 +167,7 @@ public final class TestGateway implements AutoCloseable {
     }
 
     private ServerChannel newServerChannel() {
-        var channel = new EpollServerSocketChannel();
+        ServerChannel channel = options.epoll ? new EpollServerSocketChannel() : new NioServerSocketChannel();
         channel.pipeline().addLast(new ChannelInboundHandlerAdapter() {
             @Override
             public void channelRead(ChannelHandlerContext ctx, Object message) {
@@ -174,7 +179,7 @@ public final class TestGateway implements AutoCloseable {
     }
 
     private Channel newChannel() {
-        var channel = new EpollSocketChannel();
+        Channel channel = options.epoll ? new EpollSocketChannel() : new NioSocketChannel();
         channel.config().setAllocator(options.allocator);
         return channel;
     }

@@ -32,6 +32,7 @@ import dev.usher.gateway.core.snapshot.TokenDigestIndex;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
 import dev.usher.gateway.data.tracing.RequestTracer;
+import io.netty.channel.epoll.Epoll;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -53,6 +54,7 @@ public final class TestGatewayOptions {
     final List<Director> directors = new ArrayList<>();
     final LeakCountingAllocator allocator;
     int eventLoops = 1;
+boolean epoll = Epoll.isAvailable();
     int connectionsPerDirector = 1024;
     boolean directorsUp = true;
     boolean healthChecksEnabled;
@@ -172,6 +174,8 @@ public final class TestGatewayOptions {
         eventLoops = count;
         return this;
     }
+
+public TestGatewayOptions withoutEpoll() { epoll = false; return this; }
 
     public TestGatewayOptions connectionsPerDirector(int count) {
         connectionsPerDirector = count;

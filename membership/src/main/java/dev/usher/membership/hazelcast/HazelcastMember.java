@@ -15,6 +15,7 @@ import dev.usher.membership.config.SidecarClusterSettings;
 import dev.usher.membership.config.SidecarConfigDirectorEntry;
 import dev.usher.membership.discovery.SidecarFinder;
 import dev.usher.membership.mesh.MeshRejectionCounter;
+import dev.usher.membership.mesh.MeshTrafficType;
 import dev.usher.membership.mesh.SidecarMeshAddress;
 import dev.usher.membership.mesh.SidecarMeshNode;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
@@ -163,11 +164,12 @@ public final class HazelcastMember {
             SidecarConfigDirectorEntry self,
             SidecarClusterSettings after,
             SidecarConfigDirectorEntry next) {
-        boolean sameAddress = self.address().equals(next.address()) && self.port() == next.port();
+        boolean sameMeshPort = MeshTrafficType.MEMBER.port(self.port()) == MeshTrafficType.MEMBER.port(next.port());
+boolean sameAddress = self.address().equals(next.address()) && self.port() == next.port();
         return before.name().equals(after.name())
                 && self.name().equals(next.name())
                 && before.usesMesh() == after.usesMesh()
-                && (before.usesMesh() || sameAddress);
+                && (before.usesMesh() ? sameMeshPort : sameAddress);
     }
 
     /// Applies a changed configuration for which [#canReconfigure] is true. Only members that were added or

@@ -101,10 +101,10 @@ final class HazelcastMemberConfig {
             // Other members use a host name that each of them resolves to its own mesh egress.
             var member = MeshTrafficType.MEMBER;
             var client = MeshTrafficType.CLIENT;
-            network.setMemberEndpointConfig(endpoint("member", member.port())
-                    .setPublicAddress(member.hazelcastAddress(cluster.name(), self.name())));
-            network.setClientEndpointConfig(endpoint("client", client.port())
-                    .setPublicAddress(client.hazelcastAddress(cluster.name(), self.name())));
+            network.setMemberEndpointConfig(endpoint("member", member.port(self.port()))
+                    .setPublicAddress(member.hazelcastAddress(cluster.name(), self.name(), self.port())));
+            network.setClientEndpointConfig(endpoint("client", client.port(self.port()))
+                    .setPublicAddress(client.hazelcastAddress(cluster.name(), self.name(), self.port())));
         } else {
             network.setMemberEndpointConfig(endpoint("member", self.port()));
             network.setClientEndpointConfig(endpoint("client", self.clientPort()));
@@ -119,7 +119,7 @@ final class HazelcastMemberConfig {
     static List<String> memberAddresses(SidecarClusterSettings cluster) {
         return cluster.directors().stream()
                 .map(each -> cluster.usesMesh()
-                        ? MeshTrafficType.MEMBER.hazelcastAddress(cluster.name(), each.name())
+                        ? MeshTrafficType.MEMBER.hazelcastAddress(cluster.name(), each.name(), each.port())
                         : HostAndPort.format(each.address(), each.port()))
                 .toList();
     }

@@ -54,6 +54,14 @@ public final class MeshHostResolver extends InetAddressResolverProvider {
         return addresses == null ? null : addresses.getLast();
     }
 
+        static boolean isOwn(InetAddress address) {
+            try {
+                return NetworkInterface.getByInetAddress(address) != null;
+            } catch (SocketException _) {
+                return false;
+            }
+        }
+
     @Override
     public InetAddressResolver get(Configuration configuration) {
         return new MeshFirstResolver(configuration.builtinResolver());
@@ -73,7 +81,7 @@ public final class MeshHostResolver extends InetAddressResolverProvider {
                         .filter(address -> allows(policy, address))
                         .toList();
                 // The system knows best which of its own addresses to bind.
-                return known.isEmpty() || known.stream().anyMatch(MeshFirstResolver::isOwn)
+                return known.isEmpty() || known.stream().anyMatch(MeshHostResolver::isOwn)
                         ? builtin.lookupByName(host, policy)
                         : known.stream();
             }
@@ -90,13 +98,6 @@ public final class MeshHostResolver extends InetAddressResolverProvider {
                     != 0;
         }
 
-        private static boolean isOwn(InetAddress address) {
-            try {
-                return NetworkInterface.getByInetAddress(address) != null;
-            } catch (SocketException _) {
-                return false;
-            }
-        }
 
         @Override
         public String lookupByAddress(byte[] address) throws UnknownHostException {

@@ -7,9 +7,11 @@ import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.ListenerTlsSettings;
 import dev.usher.gateway.core.config.listener.ListenerTlsSettings.MinVersion;
+import dev.usher.gateway.data.server.LinuxOnlySettings;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
 import dev.usher.membership.config.SidecarSettings;
+import io.netty.channel.epoll.Epoll;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +53,10 @@ public final class ValidateCommand extends BaseCommand {
     private int validate(GatewayConfiguration configuration) {
         var problems = certificateProblems(configuration);
         problems.addAll(PathCheck.problems(configuration));
+for (var listener : configuration.listeners()) {
+var problem = LinuxOnlySettings.problem(listener);
+if (problem != null && !Epoll.isAvailable()) { problems.add("listener " + listener.name() + ": " + problem); }
+}
         if (problems.isEmpty()) {
             for (var listener : configuration.listeners()) {
                 for (var cluster : configuration.clustersNotInFile(listener)) {

@@ -2,6 +2,7 @@ package dev.usher.gateway.app.quickstart;
 
 import dev.usher.gateway.core.model.Permission;
 import dev.usher.gateway.core.model.TokenValue;
+import io.netty.channel.epoll.Epoll;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
@@ -158,12 +159,12 @@ record QuickstartConfigRenderer(
 
                 By WebSocket. The last line is a message from the Director:
 
-                  curl -isS --http1.1 --cacert %9$s -H 'Authorization: Bearer %4$s' -H 'Connection: Upgrade' -H 'Upgrade: websocket' -H 'Sec-WebSocket-Version: 13' -H 'Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==' https://127.0.0.1:%2$d/hello | tr -cd ' -~\\n'
+                  curl -isS --http1.1 --cacert %9$s -H 'Authorization: Bearer %4$s' -H 'Connection: Upgrade' -H 'Upgrade: websocket' -H 'Sec-WebSocket-Version: 13' -H 'Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==' https://127.0.0.1:%2$d/hello | LC_ALL=C tr -cd ' -~\\n'
 
                 Send a syslog message by TCP and one by UDP, as a firewall does. See who has sent them, and where they arrived:
 
-                  logger --tcp --server 127.0.0.1 --port %14$d 'Hello by TCP'
-                  logger --udp --server 127.0.0.1 --port %14$d 'Hello by UDP'
+                  %16$s
+                  %17$s
                   source %10$s && %11$s get devices
                   grep -h received: %15$s/director-?.log
 
@@ -205,10 +206,15 @@ record QuickstartConfigRenderer(
                 ShellQuoting.quote(directory.environmentFile().toString()),
                 ShellQuoting.quote(System.getProperty("usher.launcher", "usher")),
                 QuickstartUser.EMAIL,
-                user.password(),
-                ports.syslog(),
-                ShellQuoting.quote(directory.root().toString()));
-    }
+                user.password(), ports.syslog(), ShellQuoting.quote(directory.root().toString()), syslogCommand("tcp"), syslogCommand("udp"));
+}
+
+/// Only the `logger` of Linux has these options.
+private String syslogCommand(String protocol) {
+var text = "Hello by " + protocol.toUpperCase(Locale.ROOT);
+return Epoll.isAvailable() ? "logger --" + protocol + " --server 127.0.0.1 --port " + ports.syslog() + " '" + text + "'"
+: "bash -c 'echo \"<13>" + text + "\" >/dev/" + protocol + "/127.0.0.1/" + ports.syslog() + "'";
+}
 
     /// Renders `quickstart.env`: addresses, tokens and PIDs as shell variables. Scripts use their names.
     String environmentFile(String token, Map<QuickstartProcessDefinition, Process> processes) {

@@ -8,6 +8,7 @@ import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.concurrent.Semaphore;
@@ -65,7 +66,9 @@ final class SampleSyslogReceiver implements AutoCloseable {
     private void receiveDatagrams() {
         var packet = new DatagramPacket(new byte[DATAGRAM_BYTES_MAX], DATAGRAM_BYTES_MAX);
         try (datagrams) {
-            datagrams.setReceiveBufferSize(RECEIVE_BUFFER_BYTES);
+            try { datagrams.setReceiveBufferSize(RECEIVE_BUFFER_BYTES); } catch (SocketException _) {
+// Some systems refuse a size above their limit. The default will do.
+}
             while (true) {
                 datagrams.receive(packet);
                 onMessage(

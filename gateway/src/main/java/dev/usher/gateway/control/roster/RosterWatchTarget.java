@@ -49,7 +49,7 @@ public record RosterWatchTarget(
                     case SidecarToSidecarEncryption.Plaintext() ->
                         HostAndPort.format(sidecar.address(), RosterConstants.clientPort(sidecar.port()));
                     case SidecarToSidecarEncryption.MutualTls(var _) ->
-                        MeshTrafficType.CLIENT.hazelcastAddress(cluster.value(), sidecar.name());
+                        MeshTrafficType.CLIENT.hazelcastAddress(cluster.value(), sidecar.name(), sidecar.port());
                 })
                 .toList();
     }

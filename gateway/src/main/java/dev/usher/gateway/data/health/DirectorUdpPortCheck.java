@@ -18,6 +18,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.PortUnreachableException;
 import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
+import java.nio.channels.UnsupportedAddressTypeException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -109,9 +111,21 @@ final class DirectorUdpPortCheck implements RepeatedCheck {
         }
     }
 
-    /// Uses a native socket: one of the JDK learns of refusals only if it is connected, and then sends nothing empty.
+    private void sendLineFeedsAndWait(InetSocketAddress target) throws IOException, InterruptedException {
+try (var channel = DatagramChannel.open()) {
+channel.connect(target).configureBlocking(false);
+for (int i = passed ? 1 : DATAGRAMS; i > 0; i--) {
+channel.write(ByteBuffer.wrap(new byte[] {'\n'}));
+if (stopped.await(WAIT_MILLIS, TimeUnit.MILLISECONDS)) { return; }
+// Throws after a refusal.
+channel.read(ByteBuffer.allocate(1));
+}
+} catch (UnsupportedAddressTypeException failure) { throw new IOException("this machine has no IPv6", failure); }
+}
+
+/// Uses a native socket: one of the JDK learns of refusals only if it is connected, and then sends nothing empty.
     private void sendAndWait(InetSocketAddress target) throws IOException, InterruptedException {
-        Epoll.ensureAvailability();
+        if (!Epoll.isAvailable()) { sendLineFeedsAndWait(target); return; }
         var socket = Socket.newSocketDgram();
         try {
             socket.connect(target);

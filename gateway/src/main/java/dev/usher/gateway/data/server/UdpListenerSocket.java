@@ -7,10 +7,13 @@ import dev.usher.gateway.data.environment.NettyResources;
 import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.pipeline.UdpSocketPipeline;
+import dev.usher.gateway.data.relay.datagram.EpollUdpSocket;
+import dev.usher.gateway.data.relay.datagram.PortableUdpSocket;
 import dev.usher.gateway.data.relay.datagram.SourceSteering;
 import dev.usher.gateway.data.relay.datagram.UdpSocket;
 import io.netty.channel.IoEventLoop;
 import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.util.internal.PlatformDependent;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -18,9 +21,11 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The sockets of a UDP listener, one for each event loop. The kernel gives all datagrams of one source address and
-/// port to the same socket (`SO_REUSEPORT`); with `flow`, all those of one address. *Thread-safe.*
+/// port to the same socket (`SO_REUSEPORT`); with `flow`, all those of one address. Without epoll there is only one
+/// socket. *Thread-safe.*
 final class UdpListenerSocket implements ListenerSocket {
     private static final Logger LOG = System.getLogger(UdpListenerSocket.class.getName());
 
@@ -55,15 +60,18 @@ final class UdpListenerSocket implements ListenerSocket {
     /// Uses all inherited sockets, however many event loops there are: the kernel goes on filling each of them.
     static UdpListenerSocket bind(ListenerContext listener, Resources resources) throws IOException {
         var netty = resources.netty;
-        if (!(netty.eventLoops().next() instanceof IoEventLoop loop && loop.isIoType(EpollIoHandler.class))) {
-            throw new IOException("protocol: udp needs Linux, with the native epoll transport");
-        }
         var address = listener.settings().address();
+if (!(netty.eventLoops().next() instanceof IoEventLoop loop && loop.isIoType(EpollIoHandler.class))) {
+var problem = LinuxOnlySettings.problem(listener.settings());
+if (problem != null) { throw new IOException(problem); }
+var local = new InetSocketAddress(InetAddress.getByName(address.host()), address.port());
+return new UdpListenerSocket(listener, resources, List.of(PortableUdpSocket.listen(local, bufferBytes(listener))), false);
+}
         var descriptors = netty.serverSockets().takeUdp(address);
         int bufferBytes = bufferBytes(listener);
         if (!descriptors.isEmpty()) {
             var sockets = openAll(
-                    descriptors.size(), opened -> UdpSocket.inherit(descriptors.get(opened.size()), bufferBytes));
+                    descriptors.size(), opened -> EpollUdpSocket.inherit(descriptors.get(opened.size()), bufferBytes));
             warnOfEarlierDrops(listener, sockets);
             return new UdpListenerSocket(listener, resources, sockets, true);
         }
@@ -72,7 +80,7 @@ final class UdpListenerSocket implements ListenerSocket {
             int port = opened.isEmpty()
                     ? address.port()
                     : opened.getFirst().localAddress().getPort();
-            return UdpSocket.listen(new InetSocketAddress(host, port), opened.isEmpty(), bufferBytes);
+            return EpollUdpSocket.listen(new InetSocketAddress(host, port), opened.isEmpty(), bufferBytes);
         });
         if (hasFlows(listener)) {
             // Datagrams collect in the sockets from now on. A failure is reported at the start.
@@ -121,7 +129,7 @@ final class UdpListenerSocket implements ListenerSocket {
         started = true;
         steer();
         report(bufferBytes(listener));
-        sockets.forEach(netty.serverSockets()::addUdp);
+        descriptors().forEach(netty.serverSockets()::addUdp);
         if (inherited) {
             netty.serverSockets().whenAccepting(() -> pipelines.forEach(UdpSocketPipeline::startListening));
         } else {
@@ -129,7 +137,10 @@ final class UdpListenerSocket implements ListenerSocket {
         }
     }
 
-    /// Inherited and shared sockets are steered as their last listener needed it.
+    /// The sockets that another process can take over.
+private Stream<EpollUdpSocket> descriptors() { return sockets.stream().filter(EpollUdpSocket.class::isInstance).map(EpollUdpSocket.class::cast); }
+
+/// Inherited and shared sockets are steered as their last listener needed it.
     private void steer() {
         if (!hasFlows(listener)) {
             SourceSteering.byAddressAndPort(sockets);
@@ -152,7 +163,7 @@ final class UdpListenerSocket implements ListenerSocket {
 
     @Override
     public void stop() {
-        sockets.forEach(netty.serverSockets()::removeUdp);
+        descriptors().forEach(netty.serverSockets()::removeUdp);
         if (started) {
             pipelines.forEach(UdpSocketPipeline::stopListening);
         } else {
@@ -190,10 +201,10 @@ final class UdpListenerSocket implements ListenerSocket {
             LOG.log(
                     Level.WARNING,
                     "listener {0}: the kernel granted a receive_buffer of {1} bytes instead of {2}, so bursts may be"
-                            + " dropped; allow more with: sysctl -w net.core.rmem_max={2}",
+                            + " dropped; allow more with: sysctl -w {3}={2}",
                     listener.name,
                     Integer.toString(grantedBytes),
-                    Integer.toString(askedBytes));
+                    Integer.toString(askedBytes), PlatformDependent.isOsx() ? "kern.ipc.maxsockbuf" : "net.core.rmem_max");
         }
     }
 }

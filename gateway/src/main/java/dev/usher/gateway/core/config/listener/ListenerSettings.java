@@ -72,7 +72,7 @@ public record ListenerSettings(
                     choice("protocol", ListenerProtocol.Name.HTTP)
                             .doc("What the listener accepts. `http` covers HTTP/1.1, HTTP/2, gRPC and WebSocket;"
                                     + " `tcp` covers syslog and any other stream; `udp` covers syslog, flows and"
-                                    + " SNMP, and needs Linux."),
+                                    + " SNMP."),
                     listener -> listener.protocol.name())
             .variant(ListenerProtocol.Name.HTTP, httpKeys())
             .variant(ListenerProtocol.Name.TCP, tcpKeys())

@@ -28,7 +28,7 @@ final class DatagramReader {
         for (int i = 0; i < used; i++) {
             vector.setLengths(i, MessageVector.NAME_BYTES, MessageVector.CONTROL_BYTES);
         }
-        used = vector.receive(socket.intValue(), BATCH);
+        used = socket.receive(vector, BATCH);
         return used;
     }
 

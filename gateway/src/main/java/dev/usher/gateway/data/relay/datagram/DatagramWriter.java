@@ -48,7 +48,7 @@ final class DatagramWriter {
         }
         copy(queue.bytes(), end);
         rewrite(queue, next);
-        int sent = vector.send(socket.intValue(), messages);
+        int sent = socket.send(vector, messages);
         int datagrams = 0;
         for (int i = 0; i < sent; i++) {
             datagrams += datagramsOfMessage[i];
@@ -108,7 +108,7 @@ final class DatagramWriter {
                     .putInt(info + 8, 0);
             vector.setLengths(0, 16, 32);
         }
-        return vector.send(listener.intValue(), 1) == 1;
+        return listener.send(vector, 1) == 1;
     }
 
     private void copy(ByteBuf from, int length) {

@@ -5,7 +5,6 @@ import dev.usher.gateway.data.relay.device.RecentMessages;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.InFlightSlot;
-import io.netty.channel.epoll.EpollIoOps;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -21,7 +20,7 @@ final class DirectorSocket {
     /// How long a drain gives a Director to read the last datagrams.
     private static final long READ_NANOS = Duration.ofMillis(200).toNanos();
 
-    private static final EpollIoOps READ_AND_WRITE = EpollIoOps.EPOLLIN.with(EpollIoOps.EPOLLOUT);
+    
 
     private final DatagramRelayContext context;
     private final DatagramForwarder owner;
@@ -51,8 +50,8 @@ final class DirectorSocket {
         this.address = Objects.requireNonNull(host.address());
         this.recent = new RecentMessages(context.nowNanos);
         this.openedNanos = context.nowNanos;
-        this.socket = UdpSocket.connectTo(
-                new InetSocketAddress(address, endpoint.address().port()), device);
+        var director = new InetSocketAddress(address, endpoint.address().port());
+this.socket = context.socket instanceof PortableUdpSocket ? PortableUdpSocket.connectTo(director) : EpollUdpSocket.connectTo(director, device);
         try {
             socket.register(context.eventLoop, () -> context.handle(this::onReady));
         } catch (IOException failure) {
@@ -97,7 +96,7 @@ final class DirectorSocket {
         }
         if (result == -LinuxConstants.EAGAIN) {
             blocked = true;
-            socket.watch(READ_AND_WRITE);
+            socket.watch(UdpSocket.Interest.READ_AND_WRITE);
         } else if (isUnreachable(result)) {
             onUnreachable(result);
         }
@@ -137,7 +136,7 @@ final class DirectorSocket {
             close(false);
         } else {
             blocked = false;
-            socket.watch(EpollIoOps.EPOLLIN);
+            socket.watch(UdpSocket.Interest.READ);
             context.retiring.add(this);
         }
     }
@@ -174,7 +173,7 @@ final class DirectorSocket {
             owner.flush();
         } else if (blocked) {
             blocked = false;
-            socket.watch(EpollIoOps.EPOLLIN);
+            socket.watch(UdpSocket.Interest.READ);
             owner.flush();
         }
     }

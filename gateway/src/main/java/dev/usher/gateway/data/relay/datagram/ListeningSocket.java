@@ -1,6 +1,5 @@
 package dev.usher.gateway.data.relay.datagram;
 
-import io.netty.channel.epoll.EpollIoOps;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
@@ -21,8 +20,7 @@ final class ListeningSocket {
     /// The least that the kernel counts for a datagram in a receive buffer.
     private static final int DATAGRAM_BUFFER_BYTES = 256;
 
-    /// Not `NONE`, for which Netty takes a socket out of the event loop for good.
-    private static final EpollIoOps NOT_READING = EpollIoOps.EPOLLERR;
+    
 
     private final DatagramRelayContext context;
     private final UdpSocket socket;
@@ -59,7 +57,7 @@ final class ListeningSocket {
         try {
             delay = isWorthDelaying(readRound.getAsInt());
         } finally {
-            socket.watch(delay ? NOT_READING : EpollIoOps.EPOLLIN);
+            socket.watch(delay ? UdpSocket.Interest.NOTHING : UdpSocket.Interest.READ);
         }
         if (delay) {
             context.eventLoop.schedule(onReadable, delayNanos, TimeUnit.NANOSECONDS);
@@ -81,7 +79,7 @@ final class ListeningSocket {
             return;
         }
         stopped = true;
-        socket.watch(NOT_READING);
+        socket.watch(UdpSocket.Interest.NOTHING);
         long remaining = 2L * bufferBytes / DATAGRAM_BUFFER_BYTES;
         while (remaining > 0 && readRound.getAsInt() >= ROUND_DATAGRAMS) {
             remaining -= ROUND_DATAGRAMS;

@@ -3,11 +3,17 @@ package dev.usher.gateway.data.relay.datagram;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
+import dev.usher.gateway.core.net.IpAddress;
+import io.netty.channel.epoll.Epoll;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Objects;
@@ -16,7 +22,7 @@ import java.util.Objects;
 /// and the calls `recvmmsg` and `sendmmsg`. The kernel only gets pointers into this object. *Confined to one event
 /// loop.*
 @SuppressWarnings("restricted")
-final class MessageVector {
+public final class MessageVector {
     static final int NAME_BYTES = 32;
     static final int CONTROL_BYTES = 40;
     /// Of `struct cmsghdr`.
@@ -33,10 +39,13 @@ final class MessageVector {
     private static final int IOVEC_BYTES = 16;
     private static final int EXTRA_BYTES = IOVEC_BYTES + NAME_BYTES + CONTROL_BYTES;
 
-    private static final FunctionDescriptor SEND_SIGNATURE =
+    /// Is initialised only on Linux.
+private static final class Calls {
+private static final FunctionDescriptor SEND_SIGNATURE =
             FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_INT, JAVA_INT);
     private static final MethodHandle SEND = function("sendmmsg", SEND_SIGNATURE);
     private static final MethodHandle RECEIVE = function("recvmmsg", SEND_SIGNATURE.appendArgumentLayouts(JAVA_LONG));
+}
 
     /// Headers, addresses and control messages, in the byte order of the processor.
     final ByteBuffer fields;
@@ -61,9 +70,11 @@ final class MessageVector {
                     .putLong(i * HEADER_BYTES + NAME_POINTER, fieldsAddress + name(i))
                     .putLong(i * HEADER_BYTES + CONTROL_POINTER, fieldsAddress + control(i));
         }
-        // The first calls are slow, and should not be those of an event loop.
+        if (Epoll.isAvailable()) {
+// The first calls are slow, and should not be those of an event loop.
         receive(-1, 0);
         send(-1, 0);
+}
     }
 
     private static MethodHandle function(String name, FunctionDescriptor signature) {
@@ -108,14 +119,42 @@ final class MessageVector {
         return start + CONTROL_HEADER_BYTES;
     }
 
-    int receivedBytes(int message) {
+    /// The part of [#payload] that a message points at.
+ByteBuffer payloadOf(int message) {
+return payload.slice((int) (fields.getLong(iovec(message)) - payloadAddress), (int) fields.getLong(iovec(message) + 8));
+}
+
+/// Fills in what `recvmmsg` does for a socket of IPv6.
+void setReceived(int message, int bytes, InetSocketAddress source, IpAddress destination) {
+var address = IpAddress.of(source.getAddress());
+int name = name(message);
+int packetInfo = control(message) + CONTROL_HEADER_BYTES;
+fields.putInt(message * HEADER_BYTES + MESSAGE_LENGTH, bytes)
+.putShort(name, (short) LinuxConstants.AF_INET6)
+.putInt(name + 24, source.getAddress() instanceof Inet6Address ipv6 ? ipv6.getScopeId() : 0);
+fields.duplicate().putShort(name + 2, (short) source.getPort())
+.putLong(name + 8, address.high()).putLong(name + 16, address.low())
+.putLong(packetInfo, destination.high()).putLong(packetInfo + 8, destination.low());
+}
+
+/// Where `sendmmsg` would send a message from a socket of IPv6.
+InetSocketAddress recipient(int message) throws UnknownHostException {
+int name = name(message);
+int scope = fields.getInt(name + 24);
+var bytes = new byte[16];
+fields.get(name + 8, bytes);
+var address = scope == 0 ? InetAddress.getByAddress(bytes) : Inet6Address.getByAddress(null, bytes, scope);
+return new InetSocketAddress(address, fields.duplicate().getChar(name + 2));
+}
+
+int receivedBytes(int message) {
         return fields.getInt(message * HEADER_BYTES + MESSAGE_LENGTH);
     }
 
     /// @return how many messages were received, or the negative `errno`
     int receive(int socket, int count) {
         try {
-            return orErrno((int) RECEIVE.invokeExact(errno, socket, fieldsAddress, Math.min(count, messages), 0, 0L));
+            return orErrno((int) Calls.RECEIVE.invokeExact(errno, socket, fieldsAddress, Math.min(count, messages), 0, 0L));
         } catch (Throwable impossible) {
             throw new IllegalStateException("recvmmsg", impossible);
         }
@@ -124,7 +163,7 @@ final class MessageVector {
     /// @return how many messages were sent, or the negative `errno`
     int send(int socket, int count) {
         try {
-            return orErrno((int) SEND.invokeExact(errno, socket, fieldsAddress, Math.min(count, messages), 0));
+            return orErrno((int) Calls.SEND.invokeExact(errno, socket, fieldsAddress, Math.min(count, messages), 0));
         } catch (Throwable impossible) {
             throw new IllegalStateException("sendmmsg", impossible);
         }

@@ -69,7 +69,7 @@ public final class SourceSteering {
     }
 
     private static boolean attach(List<UdpSocket> sockets, Instruction... instructions) {
-        if (sockets.size() == 1) {
+        if (sockets.size() == 1 || !(sockets.getFirst() instanceof EpollUdpSocket first)) {
             return true;
         }
         try (var arena = Arena.ofConfined()) {
@@ -81,7 +81,7 @@ public final class SourceSteering {
             }
             var program = ByteBuffer.allocate(PROGRAM_BYTES).order(ByteOrder.nativeOrder());
             program.putShort(0, (short) instructions.length).putLong(Long.BYTES, memory.address());
-            sockets.getFirst().setRawOpt(LinuxConstants.SOL_SOCKET, LinuxConstants.SO_ATTACH_REUSEPORT_CBPF, program);
+            first.setRawOpt(LinuxConstants.SOL_SOCKET, LinuxConstants.SO_ATTACH_REUSEPORT_CBPF, program);
             return true;
         } catch (IOException | ChannelException _) {
             return false;

@@ -1,230 +1,47 @@
 package dev.usher.gateway.data.relay.datagram;
 
-import io.netty.channel.ChannelException;
 import io.netty.channel.EventLoop;
-import io.netty.channel.IoEvent;
-import io.netty.channel.IoEventLoop;
-import io.netty.channel.IoRegistration;
-import io.netty.channel.epoll.EpollIoHandle;
-import io.netty.channel.epoll.EpollIoOps;
-import io.netty.channel.unix.FileDescriptor;
-import io.netty.channel.unix.Socket;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.ValueLayout;
-import java.net.Inet6Address;
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import org.jspecify.annotations.Nullable;
 
-/// A non-blocking UDP socket that an epoll event loop watches. It is no Netty channel: decision 0020 says why.
+/// A non-blocking UDP socket that an event loop watches. It is no Netty channel: decision 0020 says why.
 ///
 /// *Confined to one event loop* once it is registered, except [#kernelDrops].
-public final class UdpSocket extends Socket implements EpollIoHandle {
-    /// `SO_MEMINFO` gives nine numbers, of which the drops are the last.
-    private static final int MEMORY_INFO_BYTES = 36;
+public interface UdpSocket {
+    /// What the event loop waits for.
+    enum Interest { NOTHING, READ, READ_AND_WRITE }
 
-    private @Nullable IoRegistration registration;
-    private Runnable onReady = () -> {};
-    private int events = EpollIoOps.NONE.value();
-    private long drops;
+    InetSocketAddress localAddress();
 
-    private UdpSocket(InetSocketAddress family) {
-        super(newSocketDgram0(family.getAddress() instanceof Inet6Address));
-    }
+    /// Another handle of the same socket, for the same event loop. It stays open when this one is closed.
+    UdpSocket duplicate(int receiveBufferBytes) throws IOException;
 
-    private UdpSocket(int descriptor) {
-        super(descriptor);
-    }
+    /// Comparable with what was asked for.
+    int grantedReceiveBufferBytes() throws IOException;
 
-    private interface Setup {
-        void apply(UdpSocket socket) throws IOException;
-    }
-
-    private static UdpSocket open(InetSocketAddress family, Setup setup) throws IOException {
-        UdpSocket socket = null;
-        try {
-            socket = new UdpSocket(family);
-            setup.apply(socket);
-            return socket;
-        } catch (IOException | ChannelException failure) {
-            if (socket != null) {
-                socket.close();
-            }
-            throw new IOException(failure.getMessage(), failure);
-        }
-    }
-
-    /// Opens one of the sockets that share the address of a listener.
-    ///
-    /// @param first whether it is the first. That allows sharing only after it is bound, and so fails if another
-    ///     process has the address, instead of taking a part of that one's datagrams.
-    public static UdpSocket listen(InetSocketAddress address, boolean first, int receiveBufferBytes)
-            throws IOException {
-        return open(address, socket -> {
-            socket.prepareToListen(receiveBufferBytes);
-            socket.setReusePort(!first);
-            socket.bind(address);
-            socket.setReusePort(true);
-        });
-    }
-
-    /// Uses a socket that systemd or another gateway process has bound.
-    public static UdpSocket inherit(int descriptor, int receiveBufferBytes) throws IOException {
-        var socket = new UdpSocket(descriptor);
-        socket.prepareToListen(receiveBufferBytes);
-        return socket;
-    }
-
-    /// Another descriptor for the same socket, which stays open when this one is closed.
-    @SuppressWarnings("restricted") // Neither Java nor Netty has this system call.
-    public UdpSocket duplicate(int receiveBufferBytes) throws IOException {
-        var linker = Linker.nativeLinker();
-        var dup = linker.downcallHandle(
-                linker.defaultLookup().findOrThrow("dup"),
-                FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
-        int descriptor;
-        try {
-            descriptor = (int) dup.invokeExact(intValue());
-        } catch (Throwable impossible) {
-            throw new IllegalStateException(impossible);
-        }
-        if (descriptor < 0) {
-            throw new IOException("too many open files");
-        }
-        return inherit(descriptor, receiveBufferBytes);
-    }
-
-    private void prepareToListen(int receiveBufferBytes) throws IOException {
-        if (ipv6) {
-            setIntOpt(LinuxConstants.SOL_IPV6, LinuxConstants.IPV6_RECVPKTINFO, 1);
-        } else {
-            setIntOpt(LinuxConstants.SOL_IP, LinuxConstants.IP_PKTINFO, 1);
-        }
-        // With CAP_NET_ADMIN the limit of net.core.rmem_max does not apply.
-        if (!trySet(LinuxConstants.SOL_SOCKET, LinuxConstants.SO_RCVBUFFORCE, receiveBufferBytes)) {
-            setReceiveBufferSize(receiveBufferBytes);
-        }
-    }
-
-    /// Opens a socket that sends to `director`, and receives from nobody else.
-    ///
-    /// @param device the foreign address to send from; null for one of this machine
-    static UdpSocket connectTo(InetSocketAddress director, @Nullable InetSocketAddress device) throws IOException {
-        return open(director, socket -> {
-            if (device != null) {
-                socket.bindTransparently(device);
-            }
-            socket.connect(director);
-        });
-    }
-
-    private void bindTransparently(InetSocketAddress device) throws IOException {
-        if (ipv6 != device.getAddress() instanceof Inet6Address) {
-            throw new IOException("source_address: transparent needs Devices and Directors of the same IP version");
-        }
-        if (ipv6) {
-            setIntOpt(LinuxConstants.SOL_IPV6, LinuxConstants.IPV6_TRANSPARENT, 1);
-        } else {
-            setIntOpt(LinuxConstants.SOL_IP, LinuxConstants.IP_TRANSPARENT, 1);
-        }
-        setReuseAddress(true);
-        try {
-            bind(device);
-        } catch (IOException _) {
-            // The port is privileged, or a socket of this machine has it on all addresses.
-            bind(new InetSocketAddress(device.getAddress(), 0));
-        }
-    }
+    /// How many datagrams the kernel has dropped, nearly always because the receive buffer was full; 0 if it does not
+    /// tell. *Thread-safe.*
+    long kernelDrops();
 
     /// Whether the kernel knows GSO for UDP. One that does not would send all segments as one datagram.
-    boolean supportsSegments() {
-        return trySet(LinuxConstants.SOL_UDP, LinuxConstants.UDP_SEGMENT, 0);
-    }
+    boolean supportsSegments();
 
-    private boolean trySet(int level, int option, int value) {
-        try {
-            setIntOpt(level, option, value);
-            return true;
-        } catch (IOException | ChannelException _) {
-            return false;
-        }
-    }
-
-    boolean isIpv6() {
-        return ipv6;
-    }
-
-    /// Comparable with what was asked for: Linux reports twice that, to allow for its own overhead.
-    public int grantedReceiveBufferBytes() throws IOException {
-        return getReceiveBufferSize() / 2;
-    }
-
-    /// How many datagrams the kernel has dropped, nearly always because the receive buffer was full. *Thread-safe.*
-    public synchronized long kernelDrops() {
-        if (isOpen()) {
-            var info = ByteBuffer.allocate(MEMORY_INFO_BYTES).order(ByteOrder.nativeOrder());
-            try {
-                getRawOpt(LinuxConstants.SOL_SOCKET, LinuxConstants.SO_MEMINFO, info);
-                // The kernel's counter has 32 bits, and wraps around.
-                drops += Integer.toUnsignedLong(info.getInt(MEMORY_INFO_BYTES - Integer.BYTES) - (int) drops);
-            } catch (IOException | ChannelException _) {
-                // Linux before 4.12 does not tell.
-            }
-        }
-        return drops;
-    }
+    /// Whether its addresses in a [MessageVector] have the form of IPv6, which can also hold those of IPv4.
+    boolean isIpv6();
 
     /// Runs `task` whenever there is something to read, an error, or what [#watch] asks for. To be called on
     /// `eventLoop`.
-    void register(EventLoop eventLoop, Runnable task) throws IOException {
-        onReady = task;
-        var result = ((IoEventLoop) eventLoop).register(this);
-        if (!result.isSuccess()) {
-            throw new IOException("the event loop does not take the socket", result.cause());
-        }
-        registration = result.getNow();
-        try {
-            watch(EpollIoOps.EPOLLIN);
-        } catch (UncheckedIOException failure) {
-            throw new IOException(failure.getMessage(), failure);
-        }
-    }
+    void register(EventLoop eventLoop, Runnable task) throws IOException;
 
-    void watch(EpollIoOps wanted) {
-        if (registration != null && wanted.value() != events) {
-            events = wanted.value();
-            registration.submit(wanted);
-        }
-    }
+    void watch(Interest interest);
 
-    @Override
-    public void handle(IoRegistration source, IoEvent event) {
-        if (isOpen()) {
-            onReady.run();
-        }
-    }
+    /// @return how many messages were received, or the negative `errno` of Linux
+    int receive(MessageVector vector, int count);
 
-    @Override
-    public FileDescriptor fd() {
-        return this;
-    }
+    /// @return how many messages were sent, or the negative `errno` of Linux
+    int send(MessageVector vector, int count);
 
-    @Override
-    public synchronized void close() {
-        if (registration != null) {
-            registration.cancel();
-            registration = null;
-        }
-        // The metrics keep a listener's socket, and must not keep its buffers.
-        onReady = () -> {};
-        try {
-            super.close();
-        } catch (IOException _) {
-            // Linux has released the descriptor all the same.
-        }
-    }
+    boolean isOpen();
+
+    void close();
 }
