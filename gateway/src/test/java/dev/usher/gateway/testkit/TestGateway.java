@@ -1,8 +1,5 @@
 package dev.usher.gateway.testkit;
 
-import io.netty.channel.socket.nio.NioSocketChannel;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.channel.nio.NioIoHandler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Ticker;
@@ -49,6 +46,9 @@ import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -98,8 +98,8 @@ public final class TestGateway implements AutoCloseable {
         this.options = options;
         this.ticker = options.ticker;
         var transport = options.epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
-this.acceptors = new MultiThreadIoEventLoopGroup(1, transport);
-this.eventLoops = new MultiThreadIoEventLoopGroup(options.eventLoops, transport);
+        this.acceptors = new MultiThreadIoEventLoopGroup(1, transport);
+        this.eventLoops = new MultiThreadIoEventLoopGroup(options.eventLoops, transport);
         this.healthMonitor =
                 new HealthMonitor(directorStates, () -> {}, ticker, Timers.on(scheduler), this::cutExchanges, null);
         this.dataPlane = new DataPlane(
@@ -182,6 +182,10 @@ this.eventLoops = new MultiThreadIoEventLoopGroup(options.eventLoops, transport)
         Channel channel = options.epoll ? new EpollSocketChannel() : new NioSocketChannel();
         channel.config().setAllocator(options.allocator);
         return channel;
+    }
+
+    public BoundListener listener() {
+        return listener;
     }
 
     public int port() {

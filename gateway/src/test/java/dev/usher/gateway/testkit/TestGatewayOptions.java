@@ -54,7 +54,7 @@ public final class TestGatewayOptions {
     final List<Director> directors = new ArrayList<>();
     final LeakCountingAllocator allocator;
     int eventLoops = 1;
-boolean epoll = Epoll.isAvailable();
+    boolean epoll = Epoll.isAvailable();
     int connectionsPerDirector = 1024;
     boolean directorsUp = true;
     boolean healthChecksEnabled;
@@ -175,7 +175,10 @@ boolean epoll = Epoll.isAvailable();
         return this;
     }
 
-public TestGatewayOptions withoutEpoll() { epoll = false; return this; }
+    public TestGatewayOptions withoutEpoll() {
+        epoll = false;
+        return this;
+    }
 
     public TestGatewayOptions connectionsPerDirector(int count) {
         connectionsPerDirector = count;
@@ -320,7 +323,7 @@ public TestGatewayOptions withoutEpoll() { epoll = false; return this; }
         return new TestGateway(this);
     }
 
-    ListenerSettings listenerSettings(ListenerName name) {
+    public ListenerSettings listenerSettings(ListenerName name) {
         if (configured != null) {
             return configured;
         }

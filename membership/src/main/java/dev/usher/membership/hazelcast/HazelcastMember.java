@@ -165,7 +165,7 @@ public final class HazelcastMember {
             SidecarClusterSettings after,
             SidecarConfigDirectorEntry next) {
         boolean sameMeshPort = MeshTrafficType.MEMBER.port(self.port()) == MeshTrafficType.MEMBER.port(next.port());
-boolean sameAddress = self.address().equals(next.address()) && self.port() == next.port();
+        boolean sameAddress = self.address().equals(next.address()) && self.port() == next.port();
         return before.name().equals(after.name())
                 && self.name().equals(next.name())
                 && before.usesMesh() == after.usesMesh()

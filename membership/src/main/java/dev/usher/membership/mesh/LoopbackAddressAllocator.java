@@ -13,10 +13,10 @@ import java.net.UnknownHostException;
 final class LoopbackAddressAllocator {
 
     /// Whether 127.0.0.1 is the only address of the range that can be bound, as on macOS. Decision 0029 says what the
-/// mesh does then.
-static final boolean SINGLE_ADDRESS = !canBind("127.1.0.1") && canBind("127.0.0.1");
+    /// mesh does then.
+    static final boolean SINGLE_ADDRESS = !canBind("127.1.0.1") && canBind("127.0.0.1");
 
-private static final int ATTEMPTS = 64;
+    private static final int ATTEMPTS = 64;
 
     private LoopbackAddressAllocator() {}
 
@@ -54,10 +54,15 @@ private static final int ATTEMPTS = 64;
     }
 
     private static boolean canBind(String address) {
-try (var probe = new Socket()) { probe.bind(new InetSocketAddress(address, 0)); return true; } catch (IOException _) { return false; }
-}
+        try (var probe = new Socket()) {
+            probe.bind(new InetSocketAddress(address, 0));
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
+    }
 
-/// Leaves out the first 65,536 addresses, which other software commonly uses.
+    /// Leaves out the first 65,536 addresses, which other software commonly uses.
     private static InetAddress address(int number) throws UnknownHostException {
         var host = (1 << 16) + Math.floorMod(number, (1 << 24) - (1 << 17));
         return InetAddress.getByAddress(new byte[] {127, (byte) (host >> 16), (byte) (host >> 8), (byte) host});

@@ -54,13 +54,13 @@ public final class MeshHostResolver extends InetAddressResolverProvider {
         return addresses == null ? null : addresses.getLast();
     }
 
-        static boolean isOwn(InetAddress address) {
-            try {
-                return NetworkInterface.getByInetAddress(address) != null;
-            } catch (SocketException _) {
-                return false;
-            }
+    static boolean isOwn(InetAddress address) {
+        try {
+            return NetworkInterface.getByInetAddress(address) != null;
+        } catch (SocketException _) {
+            return false;
         }
+    }
 
     @Override
     public InetAddressResolver get(Configuration configuration) {
@@ -97,7 +97,6 @@ public final class MeshHostResolver extends InetAddressResolverProvider {
                             & (address instanceof Inet4Address ? LookupPolicy.IPV4 : LookupPolicy.IPV6))
                     != 0;
         }
-
 
         @Override
         public String lookupByAddress(byte[] address) throws UnknownHostException {

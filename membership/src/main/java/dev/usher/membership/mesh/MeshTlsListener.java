@@ -121,7 +121,9 @@ final class MeshTlsListener {
 
     private void forward(AuthenticatedSocket peer) throws IOException {
         var local = sockets.connect(
-                new HostLookup.Literal(List.of(hazelcast)), peer.protocol().port(peer.plain().getLocalPort()), CONNECT_TIMEOUT);
+                new HostLookup.Literal(List.of(hazelcast)),
+                peer.protocol().port(peer.plain().getLocalPort()),
+                CONNECT_TIMEOUT);
         var identity = peer.peerIdentity();
         sockets.runTunnel(
                 peer,

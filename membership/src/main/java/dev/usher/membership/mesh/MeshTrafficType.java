@@ -30,11 +30,13 @@ public enum MeshTrafficType {
         return port;
     }
 
-/// Hazelcast's port at the sidecar with this coordination port: [#port()], unless all sidecars share 127.0.0.1.
-public int port(int coordinationPort) {
-if (!LoopbackAddressAllocator.SINGLE_ADDRESS) { return port; }
-return coordinationPort + port <= 65_535 ? coordinationPort + port : coordinationPort - port;
-}
+    /// Hazelcast's port at the sidecar with this coordination port: [#port()], unless all sidecars share 127.0.0.1.
+    public int port(int coordinationPort) {
+        if (!LoopbackAddressAllocator.SINGLE_ADDRESS) {
+            return port;
+        }
+        return coordinationPort + port <= 65_535 ? coordinationPort + port : coordinationPort - port;
+    }
 
     /// `host:port` by which Hazelcast addresses the sidecar of `director`, the same in every process.
     public String hazelcastAddress(String cluster, String director, int coordinationPort) {

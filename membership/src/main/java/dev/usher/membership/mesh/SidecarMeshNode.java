@@ -218,8 +218,10 @@ public final class SidecarMeshNode implements AutoCloseable {
     private void openEgresses() throws IOException {
         var protocol = ingress == null ? MeshTrafficType.CLIENT : MeshTrafficType.MEMBER;
         for (var peer : options.directors) {
-            if (LoopbackAddressAllocator.SINGLE_ADDRESS) { requireOnThisMachine(peer); }
-var existing = egresses.get(peer.name());
+            if (LoopbackAddressAllocator.SINGLE_ADDRESS) {
+                requireOnThisMachine(peer);
+            }
+            var existing = egresses.get(peer.name());
             if (existing != null) {
                 existing.updatePeer(peer);
             } else if (!loopbackAddresses.containsKey(peer.name())) {
@@ -231,17 +233,20 @@ var existing = egresses.get(peer.name());
     }
 
     private static void requireOnThisMachine(SidecarMeshAddress peer) throws IOException {
-if (!MeshHostResolver.isOwn(InetAddress.getByName(peer.address()))) {
-throw new IOException("address of " + peer.name() + ": " + peer.address() + " (expected: an address of this machine; TLS to sidecars on other machines needs all of"
-+ " 127.0.0.0/8 on loopback, as Linux has it)");
-}
-}
+        if (!MeshHostResolver.isOwn(InetAddress.getByName(peer.address()))) {
+            throw new IOException("address of " + peer.name() + ": " + peer.address()
+                    + " (expected: an address of this machine; TLS to sidecars on other machines needs all of"
+                    + " 127.0.0.0/8 on loopback, as Linux has it)");
+        }
+    }
 
-private void allocateAddress(String kind, String director, LoopbackAddressAllocator.Binding binding)
+    private void allocateAddress(String kind, String director, LoopbackAddressAllocator.Binding binding)
             throws IOException {
         // With a single address Hazelcast connects straight to the peer's port there, and no egress listens.
-var address = LoopbackAddressAllocator.SINGLE_ADDRESS ? InetAddress.ofLiteral("127.0.0.1") : LoopbackAddressAllocator.allocate(
-                String.join("/", kind, options.cluster, options.self, director), binding);
+        var address = LoopbackAddressAllocator.SINGLE_ADDRESS
+                ? InetAddress.ofLiteral("127.0.0.1")
+                : LoopbackAddressAllocator.allocate(
+                        String.join("/", kind, options.cluster, options.self, director), binding);
         loopbackAddresses.put(director, address);
         MeshHostResolver.register(MeshHostResolver.hostName(options.cluster, director), address);
     }

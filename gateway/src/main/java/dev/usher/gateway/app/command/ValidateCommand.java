@@ -53,10 +53,12 @@ public final class ValidateCommand extends BaseCommand {
     private int validate(GatewayConfiguration configuration) {
         var problems = certificateProblems(configuration);
         problems.addAll(PathCheck.problems(configuration));
-for (var listener : configuration.listeners()) {
-var problem = LinuxOnlySettings.problem(listener);
-if (problem != null && !Epoll.isAvailable()) { problems.add("listener " + listener.name() + ": " + problem); }
-}
+        for (var listener : configuration.listeners()) {
+            var problem = LinuxOnlySettings.problem(listener);
+            if (problem != null && !Epoll.isAvailable()) {
+                problems.add("listener " + listener.name() + ": " + problem);
+            }
+        }
         if (problems.isEmpty()) {
             for (var listener : configuration.listeners()) {
                 for (var cluster : configuration.clustersNotInFile(listener)) {

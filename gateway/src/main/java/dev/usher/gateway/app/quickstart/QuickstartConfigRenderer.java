@@ -206,15 +206,20 @@ record QuickstartConfigRenderer(
                 ShellQuoting.quote(directory.environmentFile().toString()),
                 ShellQuoting.quote(System.getProperty("usher.launcher", "usher")),
                 QuickstartUser.EMAIL,
-                user.password(), ports.syslog(), ShellQuoting.quote(directory.root().toString()), syslogCommand("tcp"), syslogCommand("udp"));
-}
+                user.password(),
+                ports.syslog(),
+                ShellQuoting.quote(directory.root().toString()),
+                syslogCommand("tcp"),
+                syslogCommand("udp"));
+    }
 
-/// Only the `logger` of Linux has these options.
-private String syslogCommand(String protocol) {
-var text = "Hello by " + protocol.toUpperCase(Locale.ROOT);
-return Epoll.isAvailable() ? "logger --" + protocol + " --server 127.0.0.1 --port " + ports.syslog() + " '" + text + "'"
-: "bash -c 'echo \"<13>" + text + "\" >/dev/" + protocol + "/127.0.0.1/" + ports.syslog() + "'";
-}
+    /// Only the `logger` of Linux has these options.
+    private String syslogCommand(String protocol) {
+        var text = "Hello by " + protocol.toUpperCase(Locale.ROOT);
+        return Epoll.isAvailable()
+                ? "logger --" + protocol + " --server 127.0.0.1 --port " + ports.syslog() + " '" + text + "'"
+                : "bash -c 'echo \"<13>" + text + "\" >/dev/" + protocol + "/127.0.0.1/" + ports.syslog() + "'";
+    }
 
     /// Renders `quickstart.env`: addresses, tokens and PIDs as shell variables. Scripts use their names.
     String environmentFile(String token, Map<QuickstartProcessDefinition, Process> processes) {

@@ -66,9 +66,11 @@ final class SampleSyslogReceiver implements AutoCloseable {
     private void receiveDatagrams() {
         var packet = new DatagramPacket(new byte[DATAGRAM_BYTES_MAX], DATAGRAM_BYTES_MAX);
         try (datagrams) {
-            try { datagrams.setReceiveBufferSize(RECEIVE_BUFFER_BYTES); } catch (SocketException _) {
-// Some systems refuse a size above their limit. The default will do.
-}
+            try {
+                datagrams.setReceiveBufferSize(RECEIVE_BUFFER_BYTES);
+            } catch (SocketException _) {
+                // Some systems refuse a size above their limit. The default will do.
+            }
             while (true) {
                 datagrams.receive(packet);
                 onMessage(

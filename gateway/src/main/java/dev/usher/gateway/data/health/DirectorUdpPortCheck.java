@@ -112,20 +112,27 @@ final class DirectorUdpPortCheck implements RepeatedCheck {
     }
 
     private void sendLineFeedsAndWait(InetSocketAddress target) throws IOException, InterruptedException {
-try (var channel = DatagramChannel.open()) {
-channel.connect(target).configureBlocking(false);
-for (int i = passed ? 1 : DATAGRAMS; i > 0; i--) {
-channel.write(ByteBuffer.wrap(new byte[] {'\n'}));
-if (stopped.await(WAIT_MILLIS, TimeUnit.MILLISECONDS)) { return; }
-// Throws after a refusal.
-channel.read(ByteBuffer.allocate(1));
-}
-} catch (UnsupportedAddressTypeException failure) { throw new IOException("this machine has no IPv6", failure); }
-}
+        try (var channel = DatagramChannel.open()) {
+            channel.connect(target).configureBlocking(false);
+            for (int i = passed ? 1 : DATAGRAMS; i > 0; i--) {
+                channel.write(ByteBuffer.wrap(new byte[] {'\n'}));
+                if (stopped.await(WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
+                    return;
+                }
+                // Throws after a refusal.
+                channel.read(ByteBuffer.allocate(1));
+            }
+        } catch (UnsupportedAddressTypeException failure) {
+            throw new IOException("this machine has no IPv6", failure);
+        }
+    }
 
-/// Uses a native socket: one of the JDK learns of refusals only if it is connected, and then sends nothing empty.
+    /// Uses a native socket: one of the JDK learns of refusals only if it is connected, and then sends nothing empty.
     private void sendAndWait(InetSocketAddress target) throws IOException, InterruptedException {
-        if (!Epoll.isAvailable()) { sendLineFeedsAndWait(target); return; }
+        if (!Epoll.isAvailable()) {
+            sendLineFeedsAndWait(target);
+            return;
+        }
         var socket = Socket.newSocketDgram();
         try {
             socket.connect(target);

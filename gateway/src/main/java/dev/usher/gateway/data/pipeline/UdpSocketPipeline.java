@@ -30,6 +30,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -88,6 +89,8 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     /// Waits until the socket is closed; what was read is still delivered. Not for an event loop.
     public void closeSocket() {
         state.eventLoop.submit(socket::close).awaitUninterruptibly();
+        // A channel of the JDK keeps its port until the next round of the event loop.
+        state.eventLoop.schedule(() -> {}, 0, TimeUnit.NANOSECONDS).awaitUninterruptibly();
     }
 
     private void start() {

@@ -18,9 +18,13 @@ public final class LinuxOnlySettings {
             return "source_address: transparent (expected: another mode; this one" + NEEDS;
         }
         // The JDK does not tell to which of the machine's addresses a datagram was sent.
-        if (listener.protocol() instanceof UdpListenerSettings udp && listener.address().isWildcard()
-                && (udp.session() == UdpListenerSettings.SessionMode.REQUEST_REPLY || sourceAddress == SourceAddressMode.PROXY_V2)) {
-            return "address: " + listener.address() + " (expected: one address of this machine; UDP with replies or PROXY headers on all addresses" + NEEDS;
+        if (listener.protocol() instanceof UdpListenerSettings udp
+                && listener.address().isWildcard()
+                && (udp.session() == UdpListenerSettings.SessionMode.REQUEST_REPLY
+                        || sourceAddress == SourceAddressMode.PROXY_V2)) {
+            return "address: " + listener.address()
+                    + " (expected: one address of this machine; UDP with replies or PROXY headers on all addresses"
+                    + NEEDS;
         }
         return null;
     }

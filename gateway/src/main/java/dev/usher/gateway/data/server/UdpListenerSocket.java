@@ -61,12 +61,12 @@ final class UdpListenerSocket implements ListenerSocket {
     static UdpListenerSocket bind(ListenerContext listener, Resources resources) throws IOException {
         var netty = resources.netty;
         var address = listener.settings().address();
-if (!(netty.eventLoops().next() instanceof IoEventLoop loop && loop.isIoType(EpollIoHandler.class))) {
-var problem = LinuxOnlySettings.problem(listener.settings());
-if (problem != null) { throw new IOException(problem); }
-var local = new InetSocketAddress(InetAddress.getByName(address.host()), address.port());
-return new UdpListenerSocket(listener, resources, List.of(PortableUdpSocket.listen(local, bufferBytes(listener))), false);
-}
+        if (!(netty.eventLoops().next() instanceof IoEventLoop loop && loop.isIoType(EpollIoHandler.class))) {
+            requirePortable(listener);
+            var local = new InetSocketAddress(InetAddress.getByName(address.host()), address.port());
+            return new UdpListenerSocket(
+                    listener, resources, List.of(PortableUdpSocket.listen(local, bufferBytes(listener))), false);
+        }
         var descriptors = netty.serverSockets().takeUdp(address);
         int bufferBytes = bufferBytes(listener);
         if (!descriptors.isEmpty()) {
@@ -87,6 +87,13 @@ return new UdpListenerSocket(listener, resources, List.of(PortableUdpSocket.list
             var _ = SourceSteering.byAddress(sockets);
         }
         return new UdpListenerSocket(listener, resources, sockets, false);
+    }
+
+    private static void requirePortable(ListenerContext listener) throws IOException {
+        var problem = LinuxOnlySettings.problem(listener.settings());
+        if (problem != null) {
+            throw new IOException(problem);
+        }
     }
 
     private interface SocketOpener {
@@ -138,9 +145,11 @@ return new UdpListenerSocket(listener, resources, List.of(PortableUdpSocket.list
     }
 
     /// The sockets that another process can take over.
-private Stream<EpollUdpSocket> descriptors() { return sockets.stream().filter(EpollUdpSocket.class::isInstance).map(EpollUdpSocket.class::cast); }
+    private Stream<EpollUdpSocket> descriptors() {
+        return sockets.stream().filter(EpollUdpSocket.class::isInstance).map(EpollUdpSocket.class::cast);
+    }
 
-/// Inherited and shared sockets are steered as their last listener needed it.
+    /// Inherited and shared sockets are steered as their last listener needed it.
     private void steer() {
         if (!hasFlows(listener)) {
             SourceSteering.byAddressAndPort(sockets);
@@ -155,6 +164,9 @@ private Stream<EpollUdpSocket> descriptors() { return sockets.stream().filter(Ep
 
     @Override
     public ListenerSocket shareWith(ListenerContext successor) throws IOException {
+        if (sockets.getFirst() instanceof PortableUdpSocket) {
+            requirePortable(successor);
+        }
         int bufferBytes = bufferBytes(successor);
         var duplicates =
                 openAll(sockets.size(), opened -> sockets.get(opened.size()).duplicate(bufferBytes));
@@ -204,7 +216,8 @@ private Stream<EpollUdpSocket> descriptors() { return sockets.stream().filter(Ep
                             + " dropped; allow more with: sysctl -w {3}={2}",
                     listener.name,
                     Integer.toString(grantedBytes),
-                    Integer.toString(askedBytes), PlatformDependent.isOsx() ? "kern.ipc.maxsockbuf" : "net.core.rmem_max");
+                    Integer.toString(askedBytes),
+                    PlatformDependent.isOsx() ? "kern.ipc.maxsockbuf" : "net.core.rmem_max");
         }
     }
 }

@@ -150,12 +150,15 @@ class QuickstartIT {
     }
 
     @Test
-@Tag("soak")
-void worksWithoutEpollAndWithOneLoopbackAddress(@TempDir Path data) throws Exception {
-assertThat(run(ShellQuoting.quoteAll(List.of("unshare", "--net", "src/test/laptop/quickstart", launcher.toString(), data.toString())) + " 2>&1 || true")).endsWith("all works\n");
-}
+    @Tag("soak")
+    void worksWithoutEpollAndWithOneLoopbackAddress(@TempDir Path data) throws Exception {
+        assertThat(run(ShellQuoting.quoteAll(List.of(
+                                "unshare", "--net", "src/test/laptop/quickstart", launcher.toString(), data.toString()))
+                        + " 2>&1 || true"))
+                .endsWith("all works\n");
+    }
 
-/// The training calls an API over TLS with the small jar of commands. If it fails, commands are merely slow.
+    /// The training calls an API over TLS with the small jar of commands. If it fails, commands are merely slow.
     @Test
     void commandsGetTheirStartupCache() throws Exception {
         var prepare = new ProcessBuilder(launcher.toString(), "prepare")

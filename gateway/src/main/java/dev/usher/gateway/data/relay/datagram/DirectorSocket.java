@@ -20,8 +20,6 @@ final class DirectorSocket {
     /// How long a drain gives a Director to read the last datagrams.
     private static final long READ_NANOS = Duration.ofMillis(200).toNanos();
 
-    
-
     private final DatagramRelayContext context;
     private final DatagramForwarder owner;
     private final UdpSocket socket;
@@ -51,7 +49,9 @@ final class DirectorSocket {
         this.recent = new RecentMessages(context.nowNanos);
         this.openedNanos = context.nowNanos;
         var director = new InetSocketAddress(address, endpoint.address().port());
-this.socket = context.socket instanceof PortableUdpSocket ? PortableUdpSocket.connectTo(director) : EpollUdpSocket.connectTo(director, device);
+        this.socket = context.socket instanceof PortableUdpSocket
+                ? PortableUdpSocket.connectTo(director)
+                : EpollUdpSocket.connectTo(director, device);
         try {
             socket.register(context.eventLoop, () -> context.handle(this::onReady));
         } catch (IOException failure) {

@@ -142,7 +142,8 @@ public final class EpollUdpSocket extends Socket implements UdpSocket, EpollIoHa
         }
     }
 
-    @Override public boolean supportsSegments() {
+    @Override
+    public boolean supportsSegments() {
         return trySet(LinuxConstants.SOL_UDP, LinuxConstants.UDP_SEGMENT, 0);
     }
 
@@ -155,12 +156,13 @@ public final class EpollUdpSocket extends Socket implements UdpSocket, EpollIoHa
         }
     }
 
-    @Override public boolean isIpv6() {
+    @Override
+    public boolean isIpv6() {
         return ipv6;
     }
 
     /// Linux reports twice what was asked for, to allow for its own overhead.
-@Override
+    @Override
     public int grantedReceiveBufferBytes() throws IOException {
         return getReceiveBufferSize() / 2;
     }
@@ -180,7 +182,8 @@ public final class EpollUdpSocket extends Socket implements UdpSocket, EpollIoHa
         return drops;
     }
 
-    @Override public void register(EventLoop eventLoop, Runnable task) throws IOException {
+    @Override
+    public void register(EventLoop eventLoop, Runnable task) throws IOException {
         onReady = task;
         var result = ((IoEventLoop) eventLoop).register(this);
         if (!result.isSuccess()) {
@@ -194,17 +197,24 @@ public final class EpollUdpSocket extends Socket implements UdpSocket, EpollIoHa
         }
     }
 
-    @Override public int receive(MessageVector vector, int count) { return vector.receive(intValue(), count); }
+    @Override
+    public int receive(MessageVector vector, int count) {
+        return vector.receive(intValue(), count);
+    }
 
-@Override public int send(MessageVector vector, int count) { return vector.send(intValue(), count); }
+    @Override
+    public int send(MessageVector vector, int count) {
+        return vector.send(intValue(), count);
+    }
 
-@Override public void watch(Interest interest) {
-var wanted = switch (interest) {
-// Not `NONE`, for which Netty takes a socket out of the event loop for good.
-case NOTHING -> EpollIoOps.EPOLLERR;
-case READ -> EpollIoOps.EPOLLIN;
-case READ_AND_WRITE -> IN_AND_OUT;
-};
+    @Override
+    public void watch(Interest interest) {
+        var wanted = switch (interest) {
+            // Not `NONE`, for which Netty takes a socket out of the event loop for good.
+            case NOTHING -> EpollIoOps.EPOLLERR;
+            case READ -> EpollIoOps.EPOLLIN;
+            case READ_AND_WRITE -> IN_AND_OUT;
+        };
         if (registration != null && wanted.value() != events) {
             events = wanted.value();
             registration.submit(wanted);

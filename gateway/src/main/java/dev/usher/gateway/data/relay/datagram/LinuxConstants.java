@@ -23,7 +23,7 @@ final class LinuxConstants {
     static final int IPV6_TRANSPARENT = 75;
 
     static final int EIO = 5;
-static final int EAGAIN = 11;
+    static final int EAGAIN = 11;
     static final int ENETUNREACH = 101;
     static final int ECONNREFUSED = 111;
     static final int EHOSTUNREACH = 113;

@@ -20,8 +20,6 @@ final class ListeningSocket {
     /// The least that the kernel counts for a datagram in a receive buffer.
     private static final int DATAGRAM_BUFFER_BYTES = 256;
 
-    
-
     private final DatagramRelayContext context;
     private final UdpSocket socket;
     private final IntSupplier readRound;

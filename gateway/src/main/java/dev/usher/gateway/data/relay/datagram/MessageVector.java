@@ -40,12 +40,13 @@ public final class MessageVector {
     private static final int EXTRA_BYTES = IOVEC_BYTES + NAME_BYTES + CONTROL_BYTES;
 
     /// Is initialised only on Linux.
-private static final class Calls {
-private static final FunctionDescriptor SEND_SIGNATURE =
-            FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_INT, JAVA_INT);
-    private static final MethodHandle SEND = function("sendmmsg", SEND_SIGNATURE);
-    private static final MethodHandle RECEIVE = function("recvmmsg", SEND_SIGNATURE.appendArgumentLayouts(JAVA_LONG));
-}
+    private static final class Calls {
+        private static final FunctionDescriptor SEND_SIGNATURE =
+                FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_INT, JAVA_INT);
+        private static final MethodHandle SEND = function("sendmmsg", SEND_SIGNATURE);
+        private static final MethodHandle RECEIVE =
+                function("recvmmsg", SEND_SIGNATURE.appendArgumentLayouts(JAVA_LONG));
+    }
 
     /// Headers, addresses and control messages, in the byte order of the processor.
     final ByteBuffer fields;
@@ -71,10 +72,10 @@ private static final FunctionDescriptor SEND_SIGNATURE =
                     .putLong(i * HEADER_BYTES + CONTROL_POINTER, fieldsAddress + control(i));
         }
         if (Epoll.isAvailable()) {
-// The first calls are slow, and should not be those of an event loop.
-        receive(-1, 0);
-        send(-1, 0);
-}
+            // The first calls are slow, and should not be those of an event loop.
+            receive(-1, 0);
+            send(-1, 0);
+        }
     }
 
     private static MethodHandle function(String name, FunctionDescriptor signature) {
@@ -120,41 +121,46 @@ private static final FunctionDescriptor SEND_SIGNATURE =
     }
 
     /// The part of [#payload] that a message points at.
-ByteBuffer payloadOf(int message) {
-return payload.slice((int) (fields.getLong(iovec(message)) - payloadAddress), (int) fields.getLong(iovec(message) + 8));
-}
+    ByteBuffer payloadOf(int message) {
+        return payload.slice(
+                (int) (fields.getLong(iovec(message)) - payloadAddress), (int) fields.getLong(iovec(message) + 8));
+    }
 
-/// Fills in what `recvmmsg` does for a socket of IPv6.
-void setReceived(int message, int bytes, InetSocketAddress source, IpAddress destination) {
-var address = IpAddress.of(source.getAddress());
-int name = name(message);
-int packetInfo = control(message) + CONTROL_HEADER_BYTES;
-fields.putInt(message * HEADER_BYTES + MESSAGE_LENGTH, bytes)
-.putShort(name, (short) LinuxConstants.AF_INET6)
-.putInt(name + 24, source.getAddress() instanceof Inet6Address ipv6 ? ipv6.getScopeId() : 0);
-fields.duplicate().putShort(name + 2, (short) source.getPort())
-.putLong(name + 8, address.high()).putLong(name + 16, address.low())
-.putLong(packetInfo, destination.high()).putLong(packetInfo + 8, destination.low());
-}
+    /// Fills in what `recvmmsg` does for a socket of IPv6.
+    void setReceived(int message, int bytes, InetSocketAddress source, IpAddress destination) {
+        var address = IpAddress.of(source.getAddress());
+        int name = name(message);
+        int packetInfo = control(message) + CONTROL_HEADER_BYTES;
+        fields.putInt(message * HEADER_BYTES + MESSAGE_LENGTH, bytes)
+                .putShort(name, (short) LinuxConstants.AF_INET6)
+                .putInt(name + 24, source.getAddress() instanceof Inet6Address ipv6 ? ipv6.getScopeId() : 0);
+        fields.duplicate()
+                .putShort(name + 2, (short) source.getPort())
+                .putLong(name + 8, address.high())
+                .putLong(name + 16, address.low())
+                .putLong(packetInfo, destination.high())
+                .putLong(packetInfo + 8, destination.low());
+    }
 
-/// Where `sendmmsg` would send a message from a socket of IPv6.
-InetSocketAddress recipient(int message) throws UnknownHostException {
-int name = name(message);
-int scope = fields.getInt(name + 24);
-var bytes = new byte[16];
-fields.get(name + 8, bytes);
-var address = scope == 0 ? InetAddress.getByAddress(bytes) : Inet6Address.getByAddress(null, bytes, scope);
-return new InetSocketAddress(address, fields.duplicate().getChar(name + 2));
-}
+    /// Where `sendmmsg` would send a message from a socket of IPv6.
+    InetSocketAddress recipient(int message) throws UnknownHostException {
+        int name = name(message);
+        int scope = fields.getInt(name + 24);
+        var bytes = new byte[16];
+        fields.get(name + 8, bytes);
+        var address = scope == 0 ? InetAddress.getByAddress(bytes) : Inet6Address.getByAddress(null, bytes, scope);
+        return new InetSocketAddress(address, fields.duplicate().getChar(name + 2));
+    }
 
-int receivedBytes(int message) {
+    int receivedBytes(int message) {
         return fields.getInt(message * HEADER_BYTES + MESSAGE_LENGTH);
     }
 
     /// @return how many messages were received, or the negative `errno`
     int receive(int socket, int count) {
         try {
-            return orErrno((int) Calls.RECEIVE.invokeExact(errno, socket, fieldsAddress, Math.min(count, messages), 0, 0L));
+            return orErrno(
+                    (int) Calls.RECEIVE.invokeExact(errno, socket, fieldsAddress, Math.min(count, messages), 0, 0L));
         } catch (Throwable impossible) {
             throw new IllegalStateException("recvmmsg", impossible);
         }

@@ -36,25 +36,34 @@ public final class PortableUdpSocket implements UdpSocket {
     /// A selector has only one key for a channel, so a socket and its duplicates share it.
     private static final class Selection extends NioSelectableChannelIoHandle<DatagramChannel> {
         final List<PortableUdpSocket> sockets = new CopyOnWriteArrayList<>();
-        @Nullable IoRegistration registration;
 
-        Selection(DatagramChannel channel) { super(channel); }
+        @Nullable
+        IoRegistration registration;
+
+        Selection(DatagramChannel channel) {
+            super(channel);
+        }
 
         @Override
         protected void handle(DatagramChannel channel, SelectionKey key) {
             for (var socket : sockets) {
-                if (socket.operations != 0) { socket.onReady.run(); }
+                if (socket.operations != 0) {
+                    socket.onReady.run();
+                }
             }
         }
 
         void update() {
             if (registration != null && registration.isValid()) {
-                registration.submit(NioIoOps.valueOf(sockets.stream().mapToInt(socket -> socket.operations).reduce(0, (a, b) -> a | b)));
+                registration.submit(NioIoOps.valueOf(
+                        sockets.stream().mapToInt(socket -> socket.operations).reduce(0, (a, b) -> a | b)));
             }
         }
     }
 
-    private interface Setup { void apply(DatagramChannel channel) throws IOException; }
+    private interface Setup {
+        void apply(DatagramChannel channel) throws IOException;
+    }
 
     private interface Transfer {
         /// @return false if the socket would block
@@ -79,7 +88,9 @@ public final class PortableUdpSocket implements UdpSocket {
     }
 
     private static UdpSocket open(InetSocketAddress family, Setup setup) throws IOException {
-        var channel = family.getAddress() instanceof Inet6Address ? DatagramChannel.open() : DatagramChannel.open(StandardProtocolFamily.INET);
+        var channel = family.getAddress() instanceof Inet6Address
+                ? DatagramChannel.open()
+                : DatagramChannel.open(StandardProtocolFamily.INET);
         try {
             channel.configureBlocking(false);
             setup.apply(channel);
@@ -101,32 +112,52 @@ public final class PortableUdpSocket implements UdpSocket {
         }
     }
 
-    @Override public InetSocketAddress localAddress() { return local; }
+    @Override
+    public InetSocketAddress localAddress() {
+        return local;
+    }
 
-    @Override public UdpSocket duplicate(int receiveBufferBytes) throws IOException {
+    @Override
+    public UdpSocket duplicate(int receiveBufferBytes) throws IOException {
         askForBuffer(channel, receiveBufferBytes);
         return new PortableUdpSocket(channel, selection);
     }
 
-    @Override public int grantedReceiveBufferBytes() throws IOException { return channel.getOption(StandardSocketOptions.SO_RCVBUF); }
+    @Override
+    public int grantedReceiveBufferBytes() throws IOException {
+        return channel.getOption(StandardSocketOptions.SO_RCVBUF);
+    }
 
-    @Override public long kernelDrops() { return 0; }
+    @Override
+    public long kernelDrops() {
+        return 0;
+    }
 
-    @Override public boolean supportsSegments() { return false; }
+    @Override
+    public boolean supportsSegments() {
+        return false;
+    }
 
-    @Override public boolean isIpv6() { return true; }
+    @Override
+    public boolean isIpv6() {
+        return true;
+    }
 
-    @Override public void register(EventLoop eventLoop, Runnable task) throws IOException {
+    @Override
+    public void register(EventLoop eventLoop, Runnable task) throws IOException {
         onReady = task;
         if (selection.registration == null) {
             var result = ((IoEventLoop) eventLoop).register(selection);
-            if (!result.isSuccess()) { throw new IOException("the event loop does not take the socket", result.cause()); }
+            if (!result.isSuccess()) {
+                throw new IOException("the event loop does not take the socket", result.cause());
+            }
             selection.registration = result.getNow();
         }
         watch(Interest.READ);
     }
 
-    @Override public void watch(Interest interest) {
+    @Override
+    public void watch(Interest interest) {
         int wanted = switch (interest) {
             case NOTHING -> 0;
             case READ -> SelectionKey.OP_READ;
@@ -138,22 +169,28 @@ public final class PortableUdpSocket implements UdpSocket {
         }
     }
 
-    @Override public int receive(MessageVector vector, int count) {
+    @Override
+    public int receive(MessageVector vector, int count) {
         return repeat(count, message -> {
             var buffer = vector.payloadOf(message);
-            if (!(channel.receive(buffer) instanceof InetSocketAddress source)) { return false; }
+            if (!(channel.receive(buffer) instanceof InetSocketAddress source)) {
+                return false;
+            }
             vector.setReceived(message, buffer.position(), source, IpAddress.of(local.getAddress()));
             return true;
         });
     }
 
-    @Override public int send(MessageVector vector, int count) {
+    @Override
+    public int send(MessageVector vector, int count) {
         return repeat(count, message -> {
             var buffer = vector.payloadOf(message);
             if (!channel.isConnected()) {
                 return channel.send(buffer, vector.recipient(message)) == buffer.limit();
             }
-            if (!buffer.hasRemaining()) { throw new IOException("a connected channel sends no empty datagram"); }
+            if (!buffer.hasRemaining()) {
+                throw new IOException("a connected channel sends no empty datagram");
+            }
             return channel.write(buffer) > 0;
         });
     }
@@ -162,7 +199,9 @@ public final class PortableUdpSocket implements UdpSocket {
         int done = 0;
         int error = -LinuxConstants.EAGAIN;
         try {
-            while (pendingError == 0 && done < count && transfer.run(done)) { done++; }
+            while (pendingError == 0 && done < count && transfer.run(done)) {
+                done++;
+            }
         } catch (PortUnreachableException _) {
             pendingError = -LinuxConstants.ECONNREFUSED;
         } catch (NoRouteToHostException _) {
@@ -177,15 +216,21 @@ public final class PortableUdpSocket implements UdpSocket {
         return done > 0 ? done : error;
     }
 
-    @Override public boolean isOpen() { return channel.isOpen() && selection.sockets.contains(this); }
+    @Override
+    public boolean isOpen() {
+        return channel.isOpen() && selection.sockets.contains(this);
+    }
 
-    @Override public void close() {
+    @Override
+    public void close() {
         watch(Interest.NOTHING);
         // The metrics keep a listener's socket, and must not keep its buffers.
         onReady = () -> {};
         if (selection.sockets.remove(this) && selection.sockets.isEmpty()) {
             try (channel) {
-                if (selection.registration != null) { selection.registration.cancel(); }
+                if (selection.registration != null) {
+                    selection.registration.cancel();
+                }
             } catch (IOException _) {
                 // The descriptor is released all the same.
             }

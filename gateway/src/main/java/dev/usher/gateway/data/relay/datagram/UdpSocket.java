@@ -9,7 +9,11 @@ import java.net.InetSocketAddress;
 /// *Confined to one event loop* once it is registered, except [#kernelDrops].
 public interface UdpSocket {
     /// What the event loop waits for.
-    enum Interest { NOTHING, READ, READ_AND_WRITE }
+    enum Interest {
+        NOTHING,
+        READ,
+        READ_AND_WRITE
+    }
 
     InetSocketAddress localAddress();
 

@@ -212,7 +212,8 @@ class UdpRelayIT extends UdpFixture {
         try (var gateway = one("session: none").eventLoops(2).start()) {
             var address = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), gateway.port());
 
-            assertThatThrownBy(() -> EpollUdpSocket.listen(address, true, 65_536)).hasMessageContaining("in use");
+            assertThatThrownBy(() -> EpollUdpSocket.listen(address, true, 65_536))
+                    .hasMessageContaining("in use");
         }
     }
 }
