@@ -34,6 +34,7 @@ public final class PortableUdpSocket implements UdpSocket {
     private int pendingError;
 
     /// A selector has only one key for a channel, so a socket and its duplicates share it.
+    @SuppressWarnings("try") // Netty declares its close method.
     private static final class Selection extends NioSelectableChannelIoHandle<DatagramChannel> {
         final List<PortableUdpSocket> sockets = new CopyOnWriteArrayList<>();
 
