@@ -12,6 +12,10 @@ import java.net.UnknownHostException;
 /// Another process starts elsewhere, because Hazelcast binds its address only some time after the search.
 final class LoopbackAddressAllocator {
 
+    /// Whether 127.0.0.1 is the only address of the range that can be bound, as on macOS. Decision 0029 says what the
+    /// mesh does then.
+    static final boolean SINGLE_ADDRESS = !canBind("127.1.0.1") && canBind("127.0.0.1");
+
     private static final int ATTEMPTS = 64;
 
     private LoopbackAddressAllocator() {}
@@ -46,6 +50,15 @@ final class LoopbackAddressAllocator {
                 probe.setReuseAddress(true);
                 probe.bind(new InetSocketAddress(address, type.port()));
             }
+        }
+    }
+
+    private static boolean canBind(String address) {
+        try (var probe = new Socket()) {
+            probe.bind(new InetSocketAddress(address, 0));
+            return true;
+        } catch (IOException _) {
+            return false;
         }
     }
 
