@@ -22,7 +22,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -66,8 +66,10 @@ final class Gateway {
     Gateway(StartOptions options, Ticker ticker) throws CertificateLoadException {
         this.configuration = options.configuration();
         var startupSockets = options.startupSockets();
-        var scheduler = Executors.newSingleThreadScheduledExecutor(
-                Thread.ofPlatform().daemon().name("control-plane").factory());
+        var scheduler = new ScheduledThreadPoolExecutor(
+                1, Thread.ofPlatform().daemon().name("control-plane").factory());
+        // Each health check cancels a timer, which would otherwise still wake the thread.
+        scheduler.setRemoveOnCancelPolicy(true);
         var context = new StartupContext(
                 () -> configuration, startupSockets, new SnapshotHolder(), ticker, Timers.on(scheduler), stops);
 

@@ -3,6 +3,7 @@ package dev.usher.foundation.probe;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketAddress;
 import jdk.net.ExtendedSocketOptions;
@@ -17,6 +18,7 @@ final class DeadlineSocket extends Socket {
 
     /// @param onlyConnects whether it is closed as soon as it is connected
     DeadlineSocket(Deadline deadline, boolean onlyConnects) {
+        super(Proxy.NO_PROXY);
         this.deadline = deadline;
         this.onlyConnects = onlyConnects;
     }

@@ -9,6 +9,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Probes one target at an interval until closed, and keeps its current health.
@@ -31,6 +32,7 @@ public final class PeriodicProbe implements RepeatedCheck {
     private final Executor executor;
     private final ProbeListener listener;
 
+    private volatile @Nullable KeptConnection kept;
     private HealthEvidence evidence = HealthEvidence.NONE;
     private @Nullable ScheduledTask timer;
     private long lastDurationNanos;
@@ -59,11 +61,25 @@ public final class PeriodicProbe implements RepeatedCheck {
             ProbeIntervalAndThresholds schedule,
             Timers timers,
             ProbeListener listener) {
+        return start(target, timeouts, schedule, timers, listener, () -> false);
+    }
+
+    /// @param keepsConnection whether frequent HTTP checks now share a connection for some seconds
+    public static PeriodicProbe start(
+            ProbeTarget target,
+            ProbeTimeouts timeouts,
+            ProbeIntervalAndThresholds schedule,
+            Timers timers,
+            ProbeListener listener,
+            BooleanSupplier keepsConnection) {
+        boolean frequent = schedule.interval().compareTo(KeptConnection.AGE_MAX) < 0;
+        var kept = new KeptConnection(() -> frequent && keepsConnection.getAsBoolean());
         var ticker = Ticker.system();
-        var probe = new TimedProbe(timeout -> new Probe(target, timeout, ticker).run(), timeouts, ticker, timers);
+        var probe = new TimedProbe(timeout -> new Probe(target, timeout, ticker, kept).run(), timeouts, ticker, timers);
         var name = "probe-" + target.host() + ":" + target.port();
         Executor executor = task -> Thread.ofVirtual().name(name).start(task);
         var periodicProbe = new PeriodicProbe(probe, schedule, timers, executor, listener);
+        periodicProbe.kept = kept;
         periodicProbe.checkNow();
         return periodicProbe;
     }
@@ -72,6 +88,13 @@ public final class PeriodicProbe implements RepeatedCheck {
     /// running, another one follows, since the running one may have been answered before the failure.
     @Override
     public void checkNow() {
+        if (kept != null) {
+            kept.distrust();
+        }
+        startProbes();
+    }
+
+    private void startProbes() {
         synchronized (this) {
             if (closed || probing) {
                 probeAgain = true;
@@ -90,6 +113,9 @@ public final class PeriodicProbe implements RepeatedCheck {
     @Override
     public synchronized void close() {
         closed = true;
+        if (kept != null) {
+            kept.close();
+        }
         if (timer != null) {
             timer.cancel();
             timer = null;
@@ -188,7 +214,7 @@ public final class PeriodicProbe implements RepeatedCheck {
         }
         probing = false;
         var delayNanos = Math.max(0, schedule.interval().toNanos() - (result == null ? 0 : result.durationNanos()));
-        timer = timers.after(Duration.ofNanos(delayNanos), this::checkNow);
+        timer = timers.after(Duration.ofNanos(delayNanos), this::startProbes);
         return true;
     }
 }

@@ -6,6 +6,7 @@ import dev.usher.foundation.address.HostSockets;
 import dev.usher.foundation.probe.ProbeResult.Cause;
 import dev.usher.foundation.time.Ticker;
 import java.io.BufferedInputStream;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -17,33 +18,48 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
-/// One health check attempt, repeatable: connects, sends a request, evaluates the answer and closes.
+/// One health check attempt, repeatable: connects, sends a request, evaluates the answer and closes,
+/// unless a [KeptConnection] wants the connection.
 ///
 /// It ends within its timeout, which covers all steps together, so a peer that sends single bytes slowly
 /// gains no time. It blocks, so call it on a virtual thread. *Thread-safe: its only state is the address
-/// look-up.*
+/// look-up and that connection.*
 public final class Probe {
 
     private static final int DISCARDED_BYTES_MAX = 8 * 1024;
     private static final long DISCARD_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    /// On a connection that stays open, a body may wait 40 ms for the acknowledgement of its head.
+    private static final long KEPT_DISCARD_NANOS = TimeUnit.MILLISECONDS.toNanos(60);
+
     private static final int STATUS_LINE_MAX = 256;
+    private static final Pattern STATUS_LINE = Pattern.compile("HTTP/\\d\\.\\d \\d{3}( .*)?");
+    private static final int BUFFER_BYTES = 512;
 
     private final ProbeTarget target;
     private final Duration timeout;
     private final Ticker ticker;
     private final HostLookup lookup;
+    private final KeptConnection kept;
 
     public Probe(ProbeTarget target, Duration timeout, Ticker ticker) {
+        this(target, timeout, ticker, new KeptConnection(() -> false));
+    }
+
+    Probe(ProbeTarget target, Duration timeout, Ticker ticker, KeptConnection kept) {
         if (timeout.compareTo(Duration.ofMillis(1)) < 0) {
             throw new IllegalArgumentException("timeout: " + timeout + " (expected: at least 1ms)");
         }
         this.target = target;
         this.timeout = timeout;
         this.ticker = ticker;
+        this.kept = kept;
         this.lookup = HostLookup.of(target.host());
     }
 
@@ -64,17 +80,31 @@ public final class Probe {
 
     private ProbeResult check() {
         var deadline = Deadline.after(timeout.toNanos(), ticker);
-        boolean onlyConnects = target instanceof ProbeTarget.Tcp(var _, var _, var tls) && tls == null;
-        try (var socket =
-                HostSockets.connect(lookup, target.port(), timeout, () -> new DeadlineSocket(deadline, onlyConnects))) {
+        try {
             return switch (target) {
-                case ProbeTarget.Tcp tcp -> checkTcp(tcp, socket, deadline);
-                case ProbeTarget.Http http -> checkHttp(http, socket, deadline);
-                case ProbeTarget.Grpc grpc -> checkGrpc(grpc, socket, deadline);
+                case ProbeTarget.Tcp tcp -> {
+                    try (var socket = connect(deadline, tcp.tls() == null)) {
+                        yield checkTcp(tcp, socket, deadline);
+                    }
+                }
+                case ProbeTarget.Http http -> checkHttp(http, deadline);
+                case ProbeTarget.Grpc grpc -> {
+                    try (var socket = connect(deadline, false)) {
+                        yield checkGrpc(grpc, socket, deadline);
+                    }
+                }
             };
         } catch (IOException e) {
             return failure(deadline, e);
         }
+    }
+
+    private DeadlineSocket connect(Deadline deadline, boolean onlyConnects) throws IOException {
+        return HostSockets.connect(
+                lookup,
+                target.port(),
+                Duration.ofMillis(deadline.leftMillis()),
+                () -> new DeadlineSocket(deadline, onlyConnects));
     }
 
     private ProbeResult checkTcp(ProbeTarget.Tcp tcp, DeadlineSocket connected, Deadline deadline) throws IOException {
@@ -83,21 +113,62 @@ public final class Probe {
         }
         try (var socket = startTls(tcp.tls(), connected)) {
             var result = deadline.result(Cause.ANSWERED, "TLS handshake completed");
-            connected.changeDeadline(discardDeadline(deadline));
+            connected.changeDeadline(discardDeadline(deadline, DISCARD_NANOS));
             endTls(socket);
             return result;
         }
     }
 
-    private ProbeResult checkHttp(ProbeTarget.Http http, DeadlineSocket connected, Deadline deadline)
+    private ProbeResult checkHttp(ProbeTarget.Http http, Deadline deadline) throws IOException {
+        var connection = kept.take(lookup.address());
+        if (connection != null) {
+            try {
+                var result = exchange(http, connection, deadline);
+                if (result.ok()) {
+                    return result;
+                }
+            } catch (IOException _) {
+                // A server may end an idle connection at any time, so a new one decides in the time that is left.
+            }
+        }
+        var plain = connect(deadline, false);
+        try {
+            return exchange(
+                    http, new KeptConnection.Connection(plain, startTls(http.tls(), plain), ticker.nanos()), deadline);
+        } catch (IOException | RuntimeException e) {
+            plain.close();
+            throw e;
+        }
+    }
+
+    /// Keeps or closes the connection.
+    private ProbeResult exchange(ProbeTarget.Http http, KeptConnection.Connection connection, Deadline deadline)
             throws IOException {
-        try (var socket = startTls(http.tls(), connected)) {
-            socket.getOutputStream().write(request(http));
-            var in = new BufferedInputStream(socket.getInputStream());
-            var result = evaluate(readStatusLine(in), http.path(), deadline);
-            connected.changeDeadline(discardDeadline(deadline));
-            discardRest(in);
+        boolean keepAlive = kept.wants(connection, ticker.nanos());
+        var isKept = new AtomicBoolean();
+        try (Closeable _ = () -> closeUnless(isKept.get(), connection)) {
+            connection.plain().changeDeadline(deadline);
+            connection.socket().getOutputStream().write(request(http, keepAlive));
+            var in = new BufferedInputStream(connection.socket().getInputStream(), BUFFER_BYTES);
+            var line = readStatusLine(in);
+            var result = evaluate(line, http.path(), deadline);
+            connection
+                    .plain()
+                    .changeDeadline(discardDeadline(deadline, keepAlive ? KEPT_DISCARD_NANOS : DISCARD_NANOS));
+            if (keepAlive) {
+                isKept.set(KeptConnection.readToEnd(in, line) && result.ok() && kept.offer(connection));
+            } else {
+                discardRest(in);
+            }
             return result;
+        }
+    }
+
+    private static void closeUnless(boolean isKept, KeptConnection.Connection connection) throws IOException {
+        if (!isKept) {
+            try (var _ = connection.plain()) {
+                connection.socket().close();
+            }
         }
     }
 
@@ -151,7 +222,7 @@ public final class Probe {
         if (line.isEmpty()) {
             return deadline.result(Cause.CLOSED, "connection closed without an answer");
         }
-        if (!line.matches("HTTP/\\d\\.\\d \\d{3}( .*)?")) {
+        if (!STATUS_LINE.matcher(line).matches()) {
             return deadline.result(Cause.BAD_ANSWER, "answered \"" + line + "\" (expected: HTTP/1.1 and a status)");
         }
         var status = Integer.parseInt(line, 9, 12, 10);
@@ -160,9 +231,10 @@ public final class Probe {
                 : deadline.result(Cause.BAD_STATUS, "GET " + path + ": status " + status + " (expected: 200..399)");
     }
 
-    private static byte[] request(ProbeTarget.Http http) {
+    private static byte[] request(ProbeTarget.Http http, boolean keepAlive) {
         var head = "GET " + http.path() + " HTTP/1.1\r\nHost: " + authority(http)
-                + "\r\nUser-Agent: usher-probe\r\nAccept: */*\r\nConnection: close\r\n\r\n";
+                + "\r\nUser-Agent: usher-probe\r\nAccept: */*\r\n" + (keepAlive ? "" : "Connection: close\r\n")
+                + "\r\n";
         return head.getBytes(StandardCharsets.US_ASCII);
     }
 
@@ -170,8 +242,8 @@ public final class Probe {
         return HostAndPort.format(target.host(), target.port());
     }
 
-    private Deadline discardDeadline(Deadline deadline) {
-        return Deadline.after(Math.min(DISCARD_NANOS, timeout.toNanos() - deadline.spentNanos()), ticker);
+    private Deadline discardDeadline(Deadline deadline, long nanos) {
+        return Deadline.after(Math.min(nanos, timeout.toNanos() - deadline.spentNanos()), ticker);
     }
 
     /// Announces the end of the connection, and reads what the server still sends, such as session tickets.
@@ -195,7 +267,11 @@ public final class Probe {
     /// would log as an error at each check.
     private static void discardRest(InputStream in) {
         try {
-            in.readNBytes(DISCARDED_BYTES_MAX);
+            var buffer = new byte[BUFFER_BYTES];
+            int left = DISCARDED_BYTES_MAX;
+            while (left > 0 && in.readNBytes(buffer, 0, BUFFER_BYTES) == BUFFER_BYTES) {
+                left -= BUFFER_BYTES;
+            }
         } catch (IOException _) {
             // The result is known; how the connection ends says nothing about health.
         }

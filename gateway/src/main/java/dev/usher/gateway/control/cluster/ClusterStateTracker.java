@@ -7,6 +7,7 @@ import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import dev.usher.gateway.core.status.LastReadClusterRoster;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -174,13 +175,41 @@ public final class ClusterStateTracker {
         return state.clusters();
     }
 
+    /// Calls the listeners only if more than times has changed: each cluster is read every second, and listeners look
+    /// at all clusters.
     public void updateRoster(LastReadClusterRoster roster) {
         for (var cluster : state.clusters()) {
             if (cluster.name().equals(roster.cluster())) {
                 times.onQuorum(cluster.name(), RosterBasedDirectorExclusion.hasQuorum(cluster, roster));
+                if (replaceRoster(cluster, roster)) {
+                    notifyListeners();
+                }
             }
         }
-        change(before -> before.withRoster(roster));
+    }
+
+    /// Returns whether more than times has changed.
+    private synchronized boolean replaceRoster(ClusterSettings cluster, LastReadClusterRoster roster) {
+        var before = withoutTimes(view(cluster));
+        state = state.withRoster(roster);
+        return !before.equals(withoutTimes(view(cluster)));
+    }
+
+    private static List<Object> withoutTimes(ClusterWithCurrentState cluster) {
+        var values = new ArrayList<Object>();
+        cluster.directors().forEach(each -> values.add(List.of(each.eligibility(), each.rosterEntryFresh())));
+        var roster = cluster.roster();
+        if (roster != null) {
+            values.add(List.of(roster.connected(), roster.presentDirectors()));
+            roster.entries()
+                    .forEach(each -> values.add(List.of(
+                            each.director(),
+                            each.state(),
+                            each.version(),
+                            each.configRevision(),
+                            each.memberPresent())));
+        }
+        return values;
     }
 
     /// All clusters in their current state. The age of roster entries is computed at the time of the call.
@@ -191,6 +220,14 @@ public final class ClusterStateTracker {
     /// The current state of a cluster, as if it were configured like `cluster`.
     public ClusterWithCurrentState view(ClusterSettings cluster) {
         return state.view(cluster, sidecars, ticker.nanos());
+    }
+
+    /// Whether the roster of a cluster is connected, or one of its sidecars has a control stream here.
+    public boolean hasSidecars(ClusterSettings cluster) {
+        var roster = state.rosters().get(cluster.name());
+        return (roster != null && roster.connected())
+                || cluster.directors().stream()
+                        .anyMatch(each -> sidecars.report(each.name()).isPresent());
     }
 
     /// The latest status report of a Director's sidecar; empty while it has no control stream here.

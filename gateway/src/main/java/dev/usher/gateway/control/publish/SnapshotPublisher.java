@@ -63,7 +63,8 @@ public final class SnapshotPublisher {
         } finally {
             changingStates = false;
         }
-        config = next;
+        // Takes over the equal objects of the snapshot, or each publication would compare all tokens again.
+        config = SnapshotStateMerger.build(snapshots.current(), next, Map.of());
         publish();
     }
 

@@ -63,6 +63,9 @@ final class RolloutCoordinator {
 
     private boolean mustWrite;
 
+    /// The last view and what it was made of, if the cluster had neither sidecars nor a rollout then.
+    private @Nullable Idle idle;
+
     /// Whether the store had no such cluster, or one that this version does not understand. Nothing was recorded then.
     private boolean lastRoundWithoutCluster;
 
@@ -71,6 +74,8 @@ final class RolloutCoordinator {
     private long storeAwayNanos;
     private long notBetterNanos;
     private String unansweredDirective = "";
+
+    private record Idle(ClusterSettings cluster, StoredClusterUpdate stored, RolloutView view) {}
 
     /// @param directive to send to the Director of the open step; null for none
     private record Round(
@@ -120,7 +125,23 @@ final class RolloutCoordinator {
         mustWrite =
                 ticker.nanos() - storeAwayNanos >= AFTER_OUTAGE_NANOS && hasWork(known.state(), cluster, observed, now);
         var view = RolloutView.of(cluster, known, observed, now);
+        idle = known.state().active() == null && isIdle(cluster) ? new Idle(cluster, known, view) : null;
         return storeReachable ? view : view.withoutStore();
+    }
+
+    /// The result of the last [#check] if the next one can wait, as there are still neither sidecars nor a rollout.
+    @Nullable
+    RolloutView idleView(ClusterSettings cluster) {
+        return idle != null && idle.cluster.equals(cluster) && idle.stored.equals(stored) && isIdle(cluster)
+                ? idle.view
+                : null;
+    }
+
+    private boolean isIdle(ClusterSettings cluster) {
+        return !mustWrite
+                && !missedChanges
+                && dependencies.store().availability().reachable()
+                && !dependencies.clusterStates().hasSidecars(cluster);
     }
 
     /// Tries the decision on what was read last; the one that counts is made again in the transaction.

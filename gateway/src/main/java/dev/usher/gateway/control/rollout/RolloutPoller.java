@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// outage too. *Confined to the thread of its timers.*
 public final class RolloutPoller {
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
+    private static final int CHECKS_PER_IDLE_CHECK = 5;
     private static final long FIRST_READ_SECONDS_MAX = 5;
 
     private final RolloutDependencies dependencies;
@@ -28,6 +29,7 @@ public final class RolloutPoller {
 
     private final CompletableFuture<Boolean> firstReadsDone = new CompletableFuture<>();
     private @Nullable RolloutCoordinator usingStore;
+    private long checks;
 
     public RolloutPoller(RolloutDependencies dependencies, Timers timers) {
         this.dependencies = dependencies;
@@ -37,22 +39,27 @@ public final class RolloutPoller {
     /// Returns once the rollouts were read, so that a gateway that starts during a step does not use its Director.
     public Timers.ScheduledTask start() {
         timers.after(Duration.ZERO, this::checkClusters);
-        var checks = timers.every(CHECK_INTERVAL, this::checkClusters);
+        var task = timers.every(CHECK_INTERVAL, this::checkClusters);
         firstReadsDone
                 .completeOnTimeout(false, FIRST_READ_SECONDS_MAX, TimeUnit.SECONDS)
                 .join();
-        return checks;
+        return task;
     }
 
     private void checkClusters() {
-        var statuses = dependencies.observer().directorStatuses();
+        boolean checksIdle = checks++ % CHECKS_PER_IDLE_CHECK == 0;
+        var statuses = checksIdle ? dependencies.observer().directorStatuses() : null;
         var names = new HashSet<ClusterName>();
         var views = new HashMap<ClusterName, RolloutView>();
         for (var cluster : dependencies.clusterStates().settings()) {
             names.add(cluster.name());
             var coordinator = coordinators.computeIfAbsent(
                     cluster.name(), name -> new RolloutCoordinator(name, dependencies, this::post));
-            var view = coordinator.check(cluster, statuses);
+            var view = checksIdle ? null : coordinator.idleView(cluster);
+            if (view == null) {
+                statuses = statuses == null ? dependencies.observer().directorStatuses() : statuses;
+                view = coordinator.check(cluster, statuses);
+            }
             if (view != null) {
                 views.put(cluster.name(), view);
                 dependencies.clusterStates().setUpdateStatus(cluster.name(), view.status());

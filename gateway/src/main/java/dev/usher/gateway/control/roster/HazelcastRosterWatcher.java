@@ -21,13 +21,17 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the roster of one cluster from [#start] until it is closed, on a virtual thread of its own.
+///
+/// It has a mesh and Hazelcast clients only while [SidecarPortCheck] sees sidecars.
 ///
 /// It reads every second, and at once after each event of Hazelcast. Events alone do not suffice, as a
 /// client misses some right after it connected. While the cluster cannot be reached the last entries stay,
@@ -42,6 +46,14 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
     /// How long entries signed with the former keys are accepted after a change of keys.
     private static final Duration FORMER_KEYS_TRUSTED = Duration.ofMinutes(10);
 
+    /// A Hazelcast client has up to 20 platform threads, which it cannot share with others.
+    private static final int CLUSTERS_MAX = 100;
+
+    /// Shared, as threads are a resource of the process.
+    private static final Semaphore PROCESS_PERMITS = new Semaphore(CLUSTERS_MAX);
+
+    private final Semaphore permits;
+    private final SidecarPortCheck ports;
     private final ClusterName cluster;
     private final Ticker ticker;
     private final Consumer<LastReadClusterRoster> listener;
@@ -51,17 +63,31 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
     private final ProblemMemory meshProblems = new ProblemMemory();
     private final AtomicBoolean readRequested = new AtomicBoolean();
 
+    private final AtomicLong refusals = new AtomicLong();
+
     private volatile boolean closed;
 
     private RosterWatchTarget target;
     private @Nullable SidecarMeshNode mesh;
     private @Nullable RosterClients clients;
+    private @Nullable LastReadClusterRoster lastRoster;
+    private boolean hasPermit;
+    private boolean refused;
     private int lastLoggedMembers = -1;
     private int lastPresentDirectors;
     private long lastReadNanos;
 
-    /// @param listener called after each reading, at least once a second, on the watcher's thread
+    /// @param listener called after each reading that differs from the last, if only in its time, on
+    /// the watcher's thread
     public HazelcastRosterWatcher(RosterWatchTarget target, Ticker ticker, Consumer<LastReadClusterRoster> listener) {
+        this(target, ticker, listener, PROCESS_PERMITS);
+    }
+
+    /// @param permits one is held while the cluster has sidecars
+    HazelcastRosterWatcher(
+            RosterWatchTarget target, Ticker ticker, Consumer<LastReadClusterRoster> listener, Semaphore permits) {
+        this.permits = permits;
+        this.ports = new SidecarPortCheck(ticker, this::requestRead);
         this.target = target;
         this.cluster = target.cluster();
         this.ticker = ticker;
@@ -75,8 +101,15 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
 
     /// Starts reading, and returns at once.
     public void start() {
-        Timers.on(executor).every(READ_INTERVAL, this::readSafely);
-        requestRead();
+        Timers.on(executor).every(READ_INTERVAL, this::poll);
+        executor.execute(this::poll);
+    }
+
+    private void poll() {
+        if (clients == null || !clients.isConnected()) {
+            ports.startRound(target);
+        }
+        readSafely();
     }
 
     /// Replaces Directors, addresses and keys of the same cluster. New keys are used at once; entries
@@ -85,6 +118,7 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
         executor.execute(() -> {
             var before = target;
             target = next;
+            lastRoster = null;
             entries.retain(next.directors());
             if (before.security() instanceof SidecarToSidecarEncryption.MutualTls(var formerKeys)
                     && next.security() instanceof SidecarToSidecarEncryption.MutualTls(var keys)) {
@@ -149,6 +183,10 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
             mesh.close();
             mesh = null;
         }
+        if (hasPermit) {
+            hasPermit = false;
+            permits.release();
+        }
     }
 
     /// How many mesh peers and roster entries were rejected, by reason. Has only reasons that occurred.
@@ -160,6 +198,7 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
         for (var reason : RosterRejectionReason.values()) {
             counts.put(reason.label(), entries.rejections.total(reason));
         }
+        counts.merge(MeshRejectionReason.LIMIT.label(), refusals.get(), Long::sum);
         counts.values().removeIf(count -> count == 0);
         return counts;
     }
@@ -194,8 +233,8 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
         var members = Map.<String, String>of();
         boolean available = false;
         try {
-            var currentClients = openClients();
-            if (currentClients.isConnected()) {
+            var currentClients = clientsIfNeeded();
+            if (currentClients != null && currentClients.isConnected()) {
                 // Members are known even while the entry of one that just died cannot be read.
                 members = currentClients.presentMembers();
                 available = true;
@@ -212,13 +251,17 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
             LOG.log(Level.DEBUG, "roster of " + cluster + ": not read", e);
         }
         logPresence(members.size());
-        listener.accept(new LastReadClusterRoster(
+        var roster = new LastReadClusterRoster(
                 cluster,
                 available,
                 available ? lastPresentDirectors : 0,
                 lastPresentDirectors,
                 entries.latest(members),
-                lastReadNanos));
+                lastReadNanos);
+        if (!roster.equals(lastRoster)) {
+            listener.accept(roster);
+            lastRoster = roster;
+        }
     }
 
     /// Logs each problem once, not at each reading.
@@ -226,6 +269,32 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
         if (meshProblems.isNew(String.valueOf(problem.getMessage()))) {
             LOG.log(Level.WARNING, "roster of {0}: cannot connect to the mesh: {1}", cluster, problem.getMessage());
         }
+    }
+
+    /// Null while the cluster has no sidecars, or too many others have.
+    private @Nullable RosterClients clientsIfNeeded() throws IOException, InterruptedException {
+        if (clients != null && clients.isConnected()) {
+            ports.markSeen();
+        }
+        if (!ports.seenRecently()) {
+            closeConnections();
+            return null;
+        }
+        hasPermit = hasPermit || permits.tryAcquire();
+        if (!hasPermit && !refused) {
+            LOG.log(
+                    Level.ERROR,
+                    "roster of {0}: not read: too many clusters with sidecars (expected: at most {1} for each gateway);"
+                            + " the gateway uses only its own health checks",
+                    cluster,
+                    CLUSTERS_MAX);
+        }
+        refused = !hasPermit;
+        if (refused) {
+            refusals.incrementAndGet();
+            return null;
+        }
+        return openClients();
     }
 
     private RosterClients openClients() throws IOException, InterruptedException {

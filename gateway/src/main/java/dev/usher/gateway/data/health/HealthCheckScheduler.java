@@ -4,6 +4,7 @@ import dev.usher.foundation.probe.PeriodicProbe;
 import dev.usher.foundation.probe.ProbeListener;
 import dev.usher.foundation.probe.RepeatedCheck;
 import dev.usher.foundation.time.Timers;
+import java.util.function.BooleanSupplier;
 
 /// Runs health checks repeatedly. Tests replace it and give the results themselves.
 interface HealthCheckScheduler {
@@ -12,8 +13,8 @@ interface HealthCheckScheduler {
     RepeatedCheck start(HealthCheckTargetAndSchedule check, ProbeListener listener);
 
     /// Real checks over the network, on virtual threads.
-    static HealthCheckScheduler overNetwork(Timers timers) {
-        return (check, listener) ->
-                PeriodicProbe.start(check.target(), check.timeouts(), check.schedule(), timers, listener);
+    static HealthCheckScheduler overNetwork(Timers timers, BooleanSupplier keepsConnections) {
+        return (check, listener) -> PeriodicProbe.start(
+                check.target(), check.timeouts(), check.schedule(), timers, listener, keepsConnections);
     }
 }

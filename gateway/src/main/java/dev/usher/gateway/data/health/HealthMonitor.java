@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 /// check at a time for each Director and each ejected endpoint.
 public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointFailureListener, AutoCloseable {
 
+    /// Up to this many, each check opens a connection, which tells more and costs more than using the last one again.
+    private static final int FEW_DIRECTORS = 100;
+
     private final DirectorStateRegistry directorStates;
     private final HealthMonitorDependencies dependencies;
     private final ConcurrentHashMap<DirectorRuntimeState, DirectorHealthMonitor> monitors = new ConcurrentHashMap<>();
@@ -54,7 +57,14 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
         this(
                 directorStates,
                 new HealthMonitorDependencies(
-                        HealthCheckScheduler.overNetwork(timers), onChange, ticker, timers, onDown, clientCertificate));
+                        HealthCheckScheduler.overNetwork(
+                                new BatchingTimers(timers, ticker),
+                                () -> directorStates.all().size() > FEW_DIRECTORS),
+                        onChange,
+                        ticker,
+                        timers,
+                        onDown,
+                        clientCertificate));
     }
 
     HealthMonitor(DirectorStateRegistry directorStates, HealthMonitorDependencies dependencies) {

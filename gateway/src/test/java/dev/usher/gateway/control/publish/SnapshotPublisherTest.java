@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -152,6 +153,20 @@ class SnapshotPublisherTest {
 
         time.advance(Duration.ofSeconds(1));
         assertThat(publishedDirector(1).eligibility()).isEqualTo(Eligibility.ELIGIBLE);
+    }
+
+    @Test
+    void aRosterWithOnlyNewTimesWakesNoListener() {
+        var changes = new AtomicInteger();
+        clusterStates.updateRoster(ClusterFixtures.roster(3, State.HEALTHY, time.nanos()));
+        clusterStates.onChanged(changes::incrementAndGet);
+
+        time.advance(Duration.ofSeconds(1));
+        clusterStates.updateRoster(ClusterFixtures.roster(3, State.HEALTHY, time.nanos()));
+        assertThat(changes).hasValue(0);
+
+        clusterStates.updateRoster(ClusterFixtures.roster(3, State.UPDATING, time.nanos()));
+        assertThat(changes).hasValue(1);
     }
 
     private void drain(int number) {

@@ -3,6 +3,8 @@ package dev.usher.gateway.control.roster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.client.HazelcastClient;
+import dev.usher.foundation.time.Eventually;
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.foundation.time.FreePorts;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.model.DirectorName;
@@ -15,15 +17,19 @@ import dev.usher.membership.mesh.SidecarToSidecarEncryption;
 import dev.usher.membership.protocol.RosterConstants;
 import dev.usher.membership.protocol.RosterProtocol;
 import dev.usher.membership.protocol.proto.DirectorState;
+import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.Serial;
 import java.io.Serializable;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
@@ -53,6 +59,7 @@ class HazelcastRosterWatcherIT {
     void reportsMembersAndEntriesFromFirstJoinToLastLeave() throws InterruptedException {
         watcher.start();
         assertThat(await("first reading", roster -> true).connected()).isFalse();
+        assertThat(countClientThreads()).as("threads without sidecars").isZero();
 
         sidecars.joinAll();
         sidecars.publish(1, DirectorState.HEALTHY);
@@ -159,6 +166,31 @@ class HazelcastRosterWatcherIT {
         }
 
         ConnectionFaults.await("all clients have ended", () -> countClientThreads() == 0);
+    }
+
+    @Test
+    void hasAClientOnlyWithAPermitAndGivesBothUpWithoutSidecars() throws IOException {
+        var permits = new Semaphore(0);
+        var time = new FakeTicker();
+        int port = FreePorts.reserveConsecutive(2);
+        var target = target(List.of(new SidecarMeshAddress("director-1", "127.0.0.1", port)));
+        try (var limited = new HazelcastRosterWatcher(target, time, rosters::add, permits)) {
+            try (var _ = new ServerSocket(RosterConstants.clientPort(port), 10, InetAddress.getLoopbackAddress())) {
+                limited.start();
+                Eventually.holds(
+                        "refused", LIMIT, () -> limited.rejectionCounts().containsKey("limit"));
+                assertThat(countClientThreads()).isZero();
+
+                permits.release();
+                limited.updateTarget(target);
+                Eventually.holds("a client", LIMIT, () -> countClientThreads() > 0);
+                assertThat(permits.availablePermits()).isZero();
+            }
+            Eventually.holds("no client", LIMIT, () -> {
+                time.advance(SidecarPortCheck.SEEN_FOR);
+                return permits.availablePermits() == 1 && countClientThreads() == 0;
+            });
+        }
     }
 
     @Test

@@ -1,0 +1,67 @@
+package dev.usher.gateway.control.roster;
+
+import dev.usher.foundation.probe.Probe;
+import dev.usher.foundation.probe.ProbeTarget;
+import dev.usher.foundation.time.Ticker;
+import dev.usher.membership.mesh.SidecarToSidecarEncryption;
+import dev.usher.membership.protocol.RosterConstants;
+import java.time.Duration;
+
+/// Tells whether a cluster may have sidecars, by whether one of their ports accepts a connection. That needs no
+/// platform thread and no open socket, unlike a Hazelcast client and a mesh. *Confined to the watcher's thread;
+/// attempts run on others, and set one volatile field.*
+final class SidecarPortCheck {
+
+    /// Longer than a restart of all sidecars, so that they find the same client.
+    static final Duration SEEN_FOR = Duration.ofMinutes(1);
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    /// Each port is tried at least once in so many rounds.
+    private static final int ROUNDS = 5;
+
+    private final Ticker ticker;
+    private final Runnable onFound;
+    private volatile long seenUntilNanos;
+    private int position;
+
+    /// @param onFound called on any thread when [#seenRecently] becomes true by an attempt
+    SidecarPortCheck(Ticker ticker, Runnable onFound) {
+        this.ticker = ticker;
+        this.onFound = onFound;
+        this.seenUntilNanos = ticker.nanos();
+    }
+
+    boolean seenRecently() {
+        return ticker.nanos() - seenUntilNanos < 0;
+    }
+
+    void markSeen() {
+        seenUntilNanos = ticker.nanos() + SEEN_FOR.toNanos();
+    }
+
+    /// Starts to try the ports whose turn it is.
+    void startRound(RosterWatchTarget target) {
+        var sidecars = target.sidecars();
+        for (int left = Math.ceilDiv(sidecars.size(), ROUNDS); left > 0; left--) {
+            position %= sidecars.size();
+            var sidecar = sidecars.get(position++);
+            int port = target.security() instanceof SidecarToSidecarEncryption.Plaintext
+                    ? RosterConstants.clientPort(sidecar.port())
+                    : sidecar.port();
+            Thread.ofVirtual().name("roster-search").start(() -> tryPort(sidecar.address(), port));
+        }
+    }
+
+    private void tryPort(String host, int port) {
+        if (new Probe(new ProbeTarget.Tcp(host, port, null), TIMEOUT, ticker)
+                .run()
+                .ok()) {
+            boolean known = seenRecently();
+            markSeen();
+            if (!known) {
+                onFound.run();
+            }
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package dev.usher.foundation.probe;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// Keeps the connection of an HTTP check for the next one, as opening it is most of a check's cost. *Thread-safe:
+/// synchronized; a check takes the connection out while it uses it.*
+final class KeptConnection implements AutoCloseable {
+
+    /// Only a new connection shows that the target still accepts any.
+    static final Duration AGE_MAX = Duration.ofSeconds(5);
+
+    private static final int RESPONSE_BYTES_MAX = 8 * 1024;
+
+    private final BooleanSupplier wanted;
+    private @Nullable Connection idle;
+    private boolean distrusted;
+    private boolean closed;
+
+    /// @param socket `plain`, or the TLS layer over it
+    record Connection(DeadlineSocket plain, Socket socket, long openedNanos) {}
+
+    KeptConnection(BooleanSupplier wanted) {
+        this.wanted = wanted;
+    }
+
+    boolean wants(Connection connection, long nowNanos) {
+        return nowNanos - connection.openedNanos < AGE_MAX.toNanos() && wanted.getAsBoolean();
+    }
+
+    /// Null unless a connection to `address` is kept.
+    synchronized @Nullable Connection take(@Nullable InetAddress address) {
+        if (idle != null && (distrusted || !idle.plain.getInetAddress().equals(address))) {
+            drop();
+        }
+        var taken = idle;
+        idle = null;
+        distrusted = false;
+        return taken;
+    }
+
+    /// Returns false if the caller has to close it.
+    synchronized boolean offer(Connection connection) {
+        idle = closed ? null : connection;
+        return !closed;
+    }
+
+    /// Makes the next check open a new connection.
+    synchronized void distrust() {
+        distrusted = true;
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        drop();
+    }
+
+    private void drop() {
+        try {
+            if (idle != null) {
+                idle.plain.close();
+            }
+        } catch (IOException _) {
+            // No check is using it.
+        }
+        idle = null;
+    }
+
+    /// Reads what follows a status line, and returns whether exactly one whole response has arrived.
+    static boolean readToEnd(InputStream in, String statusLine) {
+        var rest = new StringBuilder("\n");
+        var buffer = new byte[512];
+        try {
+            for (int count; rest.length() < RESPONSE_BYTES_MAX && (count = in.read(buffer)) > 0; ) {
+                rest.append(new String(buffer, 0, count, StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT));
+                if (isWhole(rest.toString(), statusLine)) {
+                    return true;
+                }
+            }
+        } catch (IOException _) {
+            // The result is known; the next check opens a new connection.
+        }
+        return false;
+    }
+
+    /// Knows only the usual spellings. A mistake is harmless, as a check that reads nonsense is repeated.
+    private static boolean isWhole(String rest, String statusLine) {
+        int headEnd = rest.indexOf("\n\r\n");
+        if (headEnd < 0) {
+            return false;
+        }
+        var head = rest.substring(0, headEnd);
+        int bodyBytes = rest.length() - headEnd - 3;
+        if (head.contains("\ntransfer-encoding: chunked\r")) {
+            return rest.endsWith("\n0\r\n\r\n");
+        }
+        return head.contains("\ncontent-length: " + bodyBytes + "\r")
+                || (bodyBytes == 0 && statusLine.startsWith("HTTP/1.1 204"));
+    }
+}
