@@ -8,10 +8,8 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -27,14 +25,13 @@ public final class AccessTokenCommands {
     public static final class ValidityConverter implements ITypeConverter<Validity> {
         @Override
         public Validity convert(String value) {
-            return Arrays.stream(Validity.values())
-                    .filter(validity -> validity.toString().equals(TypedText.keyword(value)))
-                    .findFirst()
-                    .orElseThrow(() -> new TypeConversionException(value + " (expected: "
-                            + Arrays.stream(Validity.values())
-                                    .map(Validity::toString)
-                                    .collect(Collectors.joining(", "))
-                            + ")"));
+            var all = List.of(Validity.values());
+            var words = all.stream().map(Validity::toString).toList();
+            int index = words.indexOf(TypedText.keyword(value));
+            if (index < 0) {
+                throw new TypeConversionException(value + " (expected: " + String.join(", ", words) + ")");
+            }
+            return all.get(index);
         }
     }
 
@@ -107,15 +104,12 @@ public final class AccessTokenCommands {
     @Command(
             name = "list",
             description = "Lists the access tokens of a cluster, the revoked ones too, without their values.")
-    public static final class ListAll extends ApiCommand {
-
-        @Parameters(paramLabel = "CLUSTER", converter = NameConverter.class, description = "Its name.")
-        private String cluster = "";
+    public static final class ListAll extends ClusterCommand {
 
         @Override
         public Integer call() throws IOException {
             return print(
-                    apiClient().getList("/clusters/" + cluster + "/tokens", Integer.MAX_VALUE),
+                    apiClient().getList(path("tokens"), Integer.MAX_VALUE),
                     response -> ResourceTable.format(ResourceKind.TOKEN, AdminApiClient.items(response)));
         }
     }
@@ -146,12 +140,8 @@ public final class AccessTokenCommands {
             return id + " is revoked: " + closed + (closed == 1 ? " connection" : " connections") + " closed.\n"
                     + (unreachable.isEmpty()
                             ? ""
-                            : "Not confirmed by: " + ControlCharacterEscaper.escapeLine(joined(unreachable))
+                            : "Not confirmed by: " + ControlCharacterEscaper.escapeLine(TextTable.joined(unreachable))
                                     + ", which may accept the token until it reaches the store.\n");
         }
-    }
-
-    private static String joined(JsonArray names) {
-        return names.stream().map(String::valueOf).collect(Collectors.joining(", "));
     }
 }

@@ -54,7 +54,7 @@ class SnapshotPublisherTest {
 
     @Test
     void publishesAnEmptyConfigurationOnce() {
-        publisher.updateConfig(new ConfigurationSnapshot(0, Map.of(), Map.of(), false));
+        publisher.updateConfig(new ConfigurationSnapshot(0, Map.of(), Map.of(), false), () -> {});
         publisher.publish();
 
         assertThat(snapshots.current().version()).isOne();
@@ -62,7 +62,7 @@ class SnapshotPublisherTest {
 
     @Test
     void publishesADrainWithItsDeadline() {
-        publisher.updateConfig(config());
+        publisher.updateConfig(config(), () -> {});
         publisher.start(time);
 
         drain(1);
@@ -75,7 +75,7 @@ class SnapshotPublisherTest {
 
     @Test
     void publishesAChangedConfigurationOnceWithTheStatesThatBelongToIt() {
-        publisher.updateConfig(config());
+        publisher.updateConfig(config(), () -> {});
         publisher.start(time);
         var published = new ArrayList<ConfigurationSnapshot>();
         snapshots.onPublished(published::add);
@@ -90,7 +90,7 @@ class SnapshotPublisherTest {
 
     @Test
     void anUndrainedDirectorIsEligibleAgain() {
-        publisher.updateConfig(config());
+        publisher.updateConfig(config(), () -> {});
         publisher.start(time);
         var before = publishedDirector(1);
         drain(1);
@@ -102,7 +102,7 @@ class SnapshotPublisherTest {
 
     @Test
     void aDrainReusesAllUnchangedObjects() {
-        publisher.updateConfig(config());
+        publisher.updateConfig(config(), () -> {});
         publisher.start(time);
         var before = snapshots.current();
 
@@ -119,17 +119,17 @@ class SnapshotPublisherTest {
 
     @Test
     void publishesNothingWhenTheConfigurationIsEqual() {
-        publisher.updateConfig(config());
+        publisher.updateConfig(config(), () -> {});
         var before = snapshots.current();
 
-        publisher.updateConfig(config());
+        publisher.updateConfig(config(), () -> {});
 
         assertThat(snapshots.current()).isSameAs(before);
     }
 
     @Test
     void publishesNothingWhenADrainIsRepeated() {
-        publisher.updateConfig(config());
+        publisher.updateConfig(config(), () -> {});
         publisher.start(time);
         drain(1);
         var before = snapshots.current();
@@ -142,7 +142,7 @@ class SnapshotPublisherTest {
 
     @Test
     void aSidecarsReportWithdrawsItsDirectorForTenSeconds() {
-        publisher.updateConfig(config());
+        publisher.updateConfig(config(), () -> {});
         publisher.start(time);
 
         clusterStates.updateRoster(ClusterFixtures.roster(3, State.UPDATING, time.nanos()));
