@@ -75,7 +75,12 @@ public final class PeriodicProbe implements RepeatedCheck {
         boolean frequent = schedule.interval().compareTo(KeptConnection.AGE_MAX) < 0;
         var kept = new KeptConnection(() -> frequent && keepsConnection.getAsBoolean());
         var ticker = Ticker.system();
-        var probe = new TimedProbe(timeout -> new Probe(target, timeout, ticker, kept).run(), timeouts, ticker, timers);
+        var usual = new Probe(target, timeouts.slow(), ticker, kept);
+        var probe = new TimedProbe(
+                timeout -> (timeout.equals(timeouts.slow()) ? usual : new Probe(target, timeout, ticker, kept)).run(),
+                timeouts,
+                ticker,
+                timers);
         var name = "probe-" + target.host() + ":" + target.port();
         Executor executor = task -> Thread.ofVirtual().name(name).start(task);
         var periodicProbe = new PeriodicProbe(probe, schedule, timers, executor, listener);

@@ -142,6 +142,7 @@ public final class Probe {
     }
 
     /// Keeps or closes the connection.
+    @SuppressWarnings("ThreadPriorityCheck") // The yield only saves time.
     private ProbeResult exchange(ProbeTarget.Http http, KeptConnection.Connection connection, Deadline deadline)
             throws IOException {
         boolean keepAlive = kept.wants(connection, ticker.nanos());
@@ -149,6 +150,10 @@ public final class Probe {
         try (Closeable _ = () -> closeUnless(isKept.get(), connection)) {
             connection.plain().changeDeadline(deadline);
             connection.socket().getOutputStream().write(request(http, keepAlive));
+            if (keepAlive) {
+                // While the many other checks send, the answer often arrives, which saves a timer and a wake-up.
+                Thread.yield();
+            }
             var in = new BufferedInputStream(connection.socket().getInputStream(), BUFFER_BYTES);
             var line = readStatusLine(in);
             var result = evaluate(line, http.path(), deadline);
