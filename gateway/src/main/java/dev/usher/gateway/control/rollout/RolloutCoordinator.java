@@ -98,10 +98,10 @@ final class RolloutCoordinator {
     @Nullable
     RolloutView check(ClusterSettings cluster, Map<DirectorName, DirectorStatus> statuses) {
         var known = stored;
-        boolean storeReachable = dependencies.store().availability().reachable();
-        if (!storeReachable) {
+        var availability = dependencies.store().availability();
+        missedChanges |= !availability.reachable();
+        if (!availability.writable()) {
             storeAwayNanos = ticker.nanos();
-            missedChanges = true;
         }
         var observed = dependencies
                 .observer()
@@ -126,7 +126,7 @@ final class RolloutCoordinator {
                 ticker.nanos() - storeAwayNanos >= AFTER_OUTAGE_NANOS && hasWork(known.state(), cluster, observed, now);
         var view = RolloutView.of(cluster, known, observed, now);
         idle = known.state().active() == null && isIdle(cluster) ? new Idle(cluster, known, view) : null;
-        return storeReachable ? view : view.withoutStore();
+        return availability.writable() ? view : view.withoutStore();
     }
 
     /// The result of the last [#check] if the next one can wait, as there are still neither sidecars nor a rollout.
@@ -140,7 +140,7 @@ final class RolloutCoordinator {
     private boolean isIdle(ClusterSettings cluster) {
         return !mustWrite
                 && !missedChanges
-                && dependencies.store().availability().reachable()
+                && dependencies.store().availability().writable()
                 && !dependencies.clusterStates().hasSidecars(cluster);
     }
 
