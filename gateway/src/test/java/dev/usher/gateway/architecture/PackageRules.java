@@ -123,6 +123,7 @@ record PackageRules(String root) {
                     "gateway.control.roster",
                     List.of(
                             "gateway.core",
+                            "foundation.probe",
                             "membership.protocol",
                             "membership.discovery",
                             "membership.mesh",
