@@ -20,7 +20,9 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -99,6 +101,40 @@ public final class Pem {
             chain.add(certificate(each));
         }
         return chain;
+    }
+
+    /// The certificates of a file that may also have keys and comments. One that is cut off is an error.
+    public static List<X509Certificate> certificatesAmongOtherBlocks(String text) throws CertificateException {
+        var begin = "-----BEGIN " + CERTIFICATE + "-----";
+        var bytes = text.getBytes(US_ASCII);
+        var ascii = new String(bytes, US_ASCII);
+        var found = new ArrayList<X509Certificate>();
+        for (int at = ascii.indexOf(begin); at >= 0; at = ascii.indexOf(begin, at + 1)) {
+            var rest = new ByteArrayInputStream(bytes, at, bytes.length - at);
+            found.add((X509Certificate) factory().generateCertificate(rest));
+        }
+        return found;
+    }
+
+    /// Each certificate once, followed by its issuer. Certificates that do not form one chain are left as they are.
+    public static List<X509Certificate> inChainOrder(List<X509Certificate> certificates) {
+        for (var first : certificates) {
+            var rest = new LinkedHashSet<>(certificates);
+            var chain = new ArrayList<X509Certificate>();
+            var next = Optional.of(first);
+            while (next.isPresent()) {
+                chain.add(next.get());
+                rest.remove(next.get());
+                var issuer = next.get().getIssuerX500Principal();
+                next = rest.stream()
+                        .filter(each -> each.getSubjectX500Principal().equals(issuer))
+                        .findFirst();
+            }
+            if (rest.isEmpty()) {
+                return List.copyOf(chain);
+            }
+        }
+        return certificates;
     }
 
     /// One certificate in DER or PEM.

@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.channel;
 
+import dev.usher.gateway.control.certificate.CertificateFileOptions;
 import dev.usher.gateway.core.config.process.ControlChannelSettings;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -12,7 +13,6 @@ import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.net.OpenSSLEngineOptions;
-import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -107,9 +107,7 @@ record ControlHttpServer(ControlChannelSettings settings, Buffer authorityPem, H
                 // Vert.x would let each connection send 16 MiB, also one without a certificate.
                 .setHttp2ConnectionWindowSize(Http2Settings.DEFAULT_INITIAL_WINDOW_SIZE)
                 .setInitialSettings(new Http2Settings().setMaxConcurrentStreams(STREAMS_PER_CONNECTION));
-        options.setKeyCertOptions(new PemKeyCertOptions()
-                        .setCertPath(settings.tls().certificate().toString())
-                        .setKeyPath(settings.tls().key().toString()))
+        options.setKeyCertOptions(new CertificateFileOptions(settings.tls()))
                 .setTrustOptions(new PemTrustOptions().addCertValue(authorityPem))
                 .setEnabledSecureTransportProtocols(Set.of("TLSv1.2", "TLSv1.3"))
                 .setSslHandshakeTimeout(HANDSHAKE_TIMEOUT.toMillis())

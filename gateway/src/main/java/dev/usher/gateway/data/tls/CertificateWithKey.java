@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.tls;
 
 import dev.usher.foundation.crypto.Signatures;
+import dev.usher.foundation.pem.Pem;
 import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import java.security.PrivateKey;
 import java.security.cert.CertificateParsingException;
@@ -19,7 +20,7 @@ record CertificateWithKey(ServedCertificate served, List<X509Certificate> chain,
     private static final int DNS_NAME = 2;
 
     static CertificateWithKey load(CertificateFileSettings files) throws CertificateLoadException {
-        var chain = TlsFiles.readCertificates(files.certificate());
+        var chain = Pem.inChainOrder(TlsFiles.readCertificates(files.certificate()));
         var key = TlsFiles.readPrivateKey(files.key());
         checkPair(files, chain, key);
         checkChain(files, chain);

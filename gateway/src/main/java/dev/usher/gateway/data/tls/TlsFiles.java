@@ -24,12 +24,11 @@ final class TlsFiles {
     /// All certificates, in the order of the file.
     static List<X509Certificate> readCertificates(Path file) throws CertificateLoadException {
         var text = read(file);
-        int start = text.indexOf("-----BEGIN CERTIFICATE-----");
-        if (start < 0) {
+        if (!text.contains("-----BEGIN CERTIFICATE-----")) {
             throw new CertificateLoadException(file + ": no certificate in it (expected: PEM, BEGIN CERTIFICATE)");
         }
         try {
-            return Pem.certificates(text.substring(start));
+            return Pem.certificatesAmongOtherBlocks(text);
         } catch (CertificateException e) {
             throw new CertificateLoadException(file + ": " + e.getMessage() + " (expected: a valid certificate)");
         }

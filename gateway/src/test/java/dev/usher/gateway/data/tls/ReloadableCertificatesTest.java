@@ -101,7 +101,7 @@ class ReloadableCertificatesTest {
     }
 
     @Test
-    void aChainInTheWrongOrderIsRejected() throws IOException {
+    void aChainIsSortedButAnUnrelatedCertificateIsRejected() throws Exception {
         var one = authority.issue(directory, "one", "one.example");
         var reversed = directory.resolve("turned.crt");
         TestCertificates.write(reversed, authority.caPem() + TestCertificates.pem(one.leaf()));
@@ -109,9 +109,10 @@ class ReloadableCertificatesTest {
         var otherLeaf = authority.issue(directory, "two", "two.example").leaf();
         TestCertificates.write(unrelated, TestCertificates.pem(one.leaf()) + TestCertificates.pem(otherLeaf));
 
-        assertThat(problems(new CertificateFileSettings(reversed, one.key())))
-                .containsExactly(reversed + ": the key is that of certificate 2 (expected: the key's own certificate "
-                        + "first)");
+        assertThat(CertificateWithKey.load(new CertificateFileSettings(reversed, one.key()))
+                        .chain())
+                .hasSize(2)
+                .startsWith(one.leaf());
         assertThat(problems(new CertificateFileSettings(unrelated, one.key())))
                 .containsExactly(
                         unrelated + ": certificate 2 is CN=two (expected: CN=Usher Test Authority, which issued "

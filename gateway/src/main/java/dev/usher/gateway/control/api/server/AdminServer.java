@@ -2,13 +2,13 @@ package dev.usher.gateway.control.api.server;
 
 import dev.usher.gateway.control.api.AdminApiDependencies;
 import dev.usher.gateway.control.api.operation.ApiResponse.Problem;
+import dev.usher.gateway.control.certificate.CertificateFileOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.Http2Settings;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.ext.web.Router;
 import java.io.IOException;
 import java.time.Duration;
@@ -163,11 +163,7 @@ public final class AdminServer {
                 .setHttp2RstFloodWindowDurationTimeUnit(TimeUnit.SECONDS);
         var tls = binding.tls();
         if (tls != null) {
-            options.setSsl(true)
-                    .setUseAlpn(true)
-                    .setKeyCertOptions(new PemKeyCertOptions()
-                            .setCertPath(tls.certificate().toString())
-                            .setKeyPath(tls.key().toString()));
+            options.setSsl(true).setUseAlpn(true).setKeyCertOptions(new CertificateFileOptions(tls));
         }
         return options;
     }

@@ -67,9 +67,10 @@ record SidecarSetup(
                 .toList();
         try {
             // The file may also have the private key.
-            var chain = Pem.parse(Pem.decodeAll(Pem.CERTIFICATE, Files.readString(certificateFile)).stream()
+            var found = Pem.parse(Pem.decodeAll(Pem.CERTIFICATE, Files.readString(certificateFile)).stream()
                     .map(block -> Pem.encode(Pem.CERTIFICATE, block))
                     .collect(Collectors.joining()));
+            var chain = Pem.inChainOrder(found);
             var last = chain.getLast();
             if (last.getBasicConstraints() < 0
                     && !last.getIssuerX500Principal().equals(last.getSubjectX500Principal())) {
