@@ -32,6 +32,7 @@ import dev.usher.gateway.core.snapshot.TokenDigestIndex;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
 import dev.usher.gateway.data.tracing.RequestTracer;
+import io.netty.channel.epoll.Epoll;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -53,6 +54,7 @@ public final class TestGatewayOptions {
     final List<Director> directors = new ArrayList<>();
     final LeakCountingAllocator allocator;
     int eventLoops = 1;
+    boolean epoll = Epoll.isAvailable();
     int connectionsPerDirector = 1024;
     boolean directorsUp = true;
     boolean healthChecksEnabled;
@@ -170,6 +172,11 @@ public final class TestGatewayOptions {
 
     public TestGatewayOptions eventLoops(int count) {
         eventLoops = count;
+        return this;
+    }
+
+    public TestGatewayOptions withoutEpoll() {
+        epoll = false;
         return this;
     }
 
@@ -316,7 +323,7 @@ public final class TestGatewayOptions {
         return new TestGateway(this);
     }
 
-    ListenerSettings listenerSettings(ListenerName name) {
+    public ListenerSettings listenerSettings(ListenerName name) {
         if (configured != null) {
             return configured;
         }
