@@ -3,17 +3,17 @@ package dev.usher.gateway.control.certificate;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.usher.foundation.pem.Pem;
-import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.function.Function;
 import javax.net.ssl.KeyManagerFactory;
 
 /// Gives a Vert.x server its chain in order, since Vert.x would take the order of the file. *Immutable.*
-public record CertificateFileOptions(CertificateFileSettings files) implements KeyCertOptions {
+public record CertificateFileOptions(Path certificate, Path key) implements KeyCertOptions {
 
     @Override
     public KeyCertOptions copy() {
@@ -31,9 +31,9 @@ public record CertificateFileOptions(CertificateFileSettings files) implements K
     }
 
     private PemKeyCertOptions read() throws Exception {
-        var found = Pem.certificatesAmongOtherBlocks(Files.readString(files.certificate(), ISO_8859_1));
+        var found = Pem.certificatesAmongOtherBlocks(Files.readString(certificate, ISO_8859_1));
         return new PemKeyCertOptions()
                 .setCertValue(Buffer.buffer(Pem.format(Pem.inChainOrder(found))))
-                .setKeyPath(files.key().toString());
+                .setKeyPath(key.toString());
     }
 }

@@ -59,7 +59,7 @@ class OpensslFilesIT {
     private static List<X509Certificate> chainOfVertx(Path file) throws Exception {
         var vertx = Vertx.vertx();
         try {
-            var options = new CertificateFileOptions(new CertificateFileSettings(file, file));
+            var options = new CertificateFileOptions(file, file);
             var keys = (X509KeyManager) options.getKeyManagerFactory(vertx).getKeyManagers()[0];
             return List.of(keys.getCertificateChain(keys.chooseServerAlias("EC", null, null)));
         } finally {

@@ -163,7 +163,9 @@ public final class AdminServer {
                 .setHttp2RstFloodWindowDurationTimeUnit(TimeUnit.SECONDS);
         var tls = binding.tls();
         if (tls != null) {
-            options.setSsl(true).setUseAlpn(true).setKeyCertOptions(new CertificateFileOptions(tls));
+            options.setSsl(true)
+                    .setUseAlpn(true)
+                    .setKeyCertOptions(new CertificateFileOptions(tls.certificate(), tls.key()));
         }
         return options;
     }
