@@ -48,6 +48,9 @@ public interface ReadTransaction {
 
     Optional<TokenRow> token(String id);
 
+    /// The tokens with these ids, of which there are a few thousand at most, in no order.
+    List<TokenRow> tokensWithIds(List<String> ids);
+
     /// For each stored cluster, of its tokens that are valid at `now`. Times are milliseconds since the epoch.
     ///
     /// @param listedMax how many tokens of each cluster are named

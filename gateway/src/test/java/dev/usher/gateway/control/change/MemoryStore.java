@@ -365,6 +365,11 @@ public final class MemoryStore implements Store {
         }
 
         @Override
+        public List<TokenRow> tokensWithIds(List<String> ids) {
+            return ids.stream().flatMap(id -> token(id).stream()).toList();
+        }
+
+        @Override
         public Optional<TokenRow> token(String id) {
             return Optional.ofNullable(tokens.get(id));
         }

@@ -145,6 +145,16 @@ class SqlReadTransaction implements ReadTransaction {
     }
 
     @Override
+    public final List<TokenRow> tokensWithIds(List<String> ids) {
+        return ids.isEmpty()
+                ? List.of()
+                : rows(
+                        RowFormat.TOKEN,
+                        "select * from token where id in (?" + ", ?".repeat(ids.size() - 1) + ")",
+                        ids.toArray());
+    }
+
+    @Override
     public final Optional<TokenRow> token(String id) {
         return find(RowFormat.TOKEN, "id", id);
     }

@@ -195,6 +195,7 @@ class QueryPlansIT {
         records.revokedTokens();
         records.tokens(cluster);
         records.token("t");
+        records.tokensWithIds(List.of("t", "u"));
         records.devices();
         records.device("fw");
         records.session("s");

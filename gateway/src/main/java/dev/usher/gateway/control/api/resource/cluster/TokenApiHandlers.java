@@ -31,11 +31,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// API handlers that list, show, create and revoke the access tokens of a cluster. *Thread-safe.*
 ///
-/// Reads ask the store each time while it is reachable, as changes of the last use are not notified.
+/// Reads choose their tokens in the store copy, and ask the store for only those rows while it is reachable, as
+/// changes of the last use are not notified.
 public record TokenApiHandlers(
         InventoryReader reader,
         StoreApiHandlerFactory storeHandlers,
@@ -86,39 +89,59 @@ public record TokenApiHandlers(
     private JsonResponse list(ApiRequest request, InventoryView view) {
         var cluster = view.cluster(request);
         var filter = ApiListFilter.of(request);
-        var tokens = tokens(cluster, view).stream()
-                .filter(token -> filter.matches(token.row().name().value()))
-                .toList();
+        var pagination = CursorPagination.of(request);
+        var tokens = tokens(
+                cluster,
+                view,
+                all -> TokenListItem.firstAfter(
+                        all.filter(token -> filter.matches(token.row().name().value())),
+                        pagination.afterKey(),
+                        pagination.limit() + 1));
         var connections = openConnections();
-        return CursorPagination.of(request)
-                .page(tokens, TokenListItem::sortKey, token -> toResponse(token, connections));
+        return pagination.firstPage(tokens, TokenListItem::sortKey, token -> toResponse(token, connections));
     }
 
     private JsonResponse show(ApiRequest request, InventoryView view) {
         var cluster = view.cluster(request);
-        return tokens(cluster, view).stream()
-                .filter(token -> token.row().id().equals(request.pathParameter("id")))
+        var id = request.pathParameter("id");
+        return tokens(
+                        cluster,
+                        view,
+                        all -> all.filter(token -> token.row().id().equals(id)).toList())
+                .stream()
                 .findFirst()
                 .map(token -> JsonResponse.ok(toResponse(token, openConnections())))
                 .orElseThrow(() -> tokenNotFound(request));
     }
 
     /// Blocks while the store is read. While it is unreachable, they are those of the store copy.
-    private List<TokenListItem> tokens(InventoryCluster cluster, InventoryView view) {
+    private List<TokenListItem> tokens(
+            InventoryCluster cluster, InventoryView view, Function<Stream<TokenListItem>, List<TokenListItem>> choose) {
+        var copy = view.copy();
         var declared = cluster.declared() ? cluster.row().settings() : null;
         if (declared != null) {
-            return TokenListItem.declared(
-                    declared,
-                    view.copy().tokens().stream()
-                            .filter(TokenRow::revokesDeclaredToken)
-                            .toList());
+            var revoked = copy.tokens().stream()
+                    .filter(TokenRow::revokesDeclaredToken)
+                    .toList();
+            return choose.apply(TokenListItem.declared(declared, revoked).stream());
         }
         var name = cluster.view().settings().name();
-        return TokenListItem.stored(
-                storeDependencies == null || view.age() != null
-                        ? view.copy().tokens(name)
-                        : InventoryReader.awaitStore(
-                                storeDependencies.store().read(transaction -> transaction.tokens(name))));
+        var chosen = choose.apply(stored(copy.tokens(name)));
+        if (storeDependencies == null || view.age() != null) {
+            return chosen;
+        }
+        var ids = chosen.stream().map(token -> token.row().id()).toList();
+        // Another gateway may have made a change that this one has not heard of yet.
+        var rows = storeDependencies
+                .store()
+                .read(transaction -> copy.matches(transaction.changeCounters())
+                        ? transaction.tokensWithIds(ids)
+                        : transaction.tokens(name));
+        return choose.apply(stored(InventoryReader.awaitStore(rows)));
+    }
+
+    private static Stream<TokenListItem> stored(List<TokenRow> rows) {
+        return rows.stream().map(row -> new TokenListItem(row, false));
     }
 
     private ApiOperation.RequestHandler create() {

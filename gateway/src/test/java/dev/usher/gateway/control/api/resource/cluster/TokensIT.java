@@ -11,6 +11,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -129,6 +130,24 @@ class TokensIT {
         assertThat(after).hasSize(1);
         assertThat(after.getJsonObject(0).getString("name")).isEqualTo("old");
         assertThat(after.getJsonObject(0).getString("revoked_at")).isNotNull();
+    }
+
+    @Test
+    void aPageHasTheLastUseThatAnotherGatewayStored() throws Exception {
+        var id = create("branch");
+        var stored = estate.storeDependencies();
+        stored.copyCache()
+                .updateFromStore(
+                        stored.store().read(stored.copyCache()::readAllRows).join());
+        stored.store()
+                .writeInternalState(transaction -> {
+                    transaction.recordTokenUses(Map.of(id, 1000L));
+                    return id;
+                })
+                .join();
+
+        assertThat(get(MADE).getJsonArray("items").getJsonObject(0).getString("last_used_at"))
+                .startsWith("1970-01-01T00:00:01");
     }
 
     @Test
