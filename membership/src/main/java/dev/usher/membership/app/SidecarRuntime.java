@@ -97,7 +97,7 @@ final class SidecarRuntime {
         if (updater != null) {
             updater.start();
         }
-        loop.post(() -> {
+        loop.runAndWait(() -> {
             controlChannel = openControlChannel();
             applyInitialConfiguration();
             loop.timers()

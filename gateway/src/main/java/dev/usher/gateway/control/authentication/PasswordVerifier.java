@@ -1,9 +1,11 @@
 package dev.usher.gateway.control.authentication;
 
+import dev.usher.gateway.core.memory.HeapBurst;
 import dev.usher.gateway.core.model.PasswordHash;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
@@ -16,6 +18,10 @@ final class PasswordVerifier implements AutoCloseable {
 
     private static final long IDLE_SECONDS = 10;
 
+    /// Verifications that would together take more than a third of the heap take turns.
+    private final int budgetKib = Math.clamp(Runtime.getRuntime().maxMemory() / 3 / 1024, 1, Integer.MAX_VALUE);
+
+    private final Semaphore freeKib = new Semaphore(budgetKib, true);
     private final Argon2Memory memory = new Argon2Memory();
     private final ThreadPoolExecutor executor = new ThreadPoolExecutor(
             THREADS,
@@ -31,7 +37,19 @@ final class PasswordVerifier implements AutoCloseable {
 
     /// @throws RejectedExecutionException if too many passwords are waiting
     CompletableFuture<Boolean> verify(String password, PasswordHash hash) {
-        return CompletableFuture.supplyAsync(() -> Argon2.matches(password, hash, memory), executor);
+        return CompletableFuture.supplyAsync(() -> matches(password, hash), executor);
+    }
+
+    private boolean matches(String password, PasswordHash hash) {
+        int kib = Math.min(hash.cost().memoryKib(), budgetKib);
+        freeKib.acquireUninterruptibly(kib);
+        try {
+            return kib < budgetKib
+                    ? Argon2.matches(password, hash, memory)
+                    : HeapBurst.run(() -> Argon2.matches(password, hash, new Argon2Memory()));
+        } finally {
+            freeKib.release(kib);
+        }
     }
 
     /// Verifications that are still waiting never complete.
