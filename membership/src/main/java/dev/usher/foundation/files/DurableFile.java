@@ -1,6 +1,8 @@
 package dev.usher.foundation.files;
 
+import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -15,6 +17,12 @@ import org.jspecify.annotations.Nullable;
 /// part. When [#write] has returned, the new content survives a power loss. Only the file's owner can read
 /// it. *Confined to one thread: one writer.*
 public record DurableFile(Path path) {
+
+    /// Writes a file's content, and leaves the stream open.
+    @FunctionalInterface
+    public interface Content {
+        void writeTo(OutputStream out) throws IOException;
+    }
 
     public DurableFile {
         path = path.toAbsolutePath();
@@ -31,11 +39,18 @@ public record DurableFile(Path path) {
 
     /// Replaces the content. When it throws, the old content stays.
     public void write(byte[] content) throws IOException {
+        write(out -> out.write(content));
+    }
+
+    /// The same for content that is too large to hold in memory.
+    public void write(Content content) throws IOException {
         var temporary = path.resolveSibling(path.getFileName() + ".next");
         Files.deleteIfExists(temporary);
         Files.createFile(temporary, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         try (var channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
-            Channels.newOutputStream(channel).write(content);
+            var out = new BufferedOutputStream(Channels.newOutputStream(channel));
+            content.writeTo(out);
+            out.flush();
             channel.force(true);
         }
         Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);

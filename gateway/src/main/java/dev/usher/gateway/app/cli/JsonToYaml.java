@@ -1,17 +1,28 @@
 package dev.usher.gateway.app.cli;
 
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
-import org.snakeyaml.engine.v2.api.Dump;
+import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.DumpSettings;
+import org.snakeyaml.engine.v2.api.StreamDataWriter;
 import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
-import org.snakeyaml.engine.v2.nodes.Tag;
-import org.snakeyaml.engine.v2.representer.StandardRepresenter;
+import org.snakeyaml.engine.v2.emitter.Emitter;
+import org.snakeyaml.engine.v2.events.DocumentEndEvent;
+import org.snakeyaml.engine.v2.events.DocumentStartEvent;
+import org.snakeyaml.engine.v2.events.ImplicitTuple;
+import org.snakeyaml.engine.v2.events.MappingEndEvent;
+import org.snakeyaml.engine.v2.events.MappingStartEvent;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
+import org.snakeyaml.engine.v2.events.SequenceEndEvent;
+import org.snakeyaml.engine.v2.events.SequenceStartEvent;
+import org.snakeyaml.engine.v2.events.StreamEndEvent;
+import org.snakeyaml.engine.v2.events.StreamStartEvent;
 
-/// Converts JSON objects to block-style YAML.
-final class JsonToYaml extends StandardRepresenter {
+/// Converts JSON objects to block-style YAML. Emits events, as a tree of nodes for 100,000 objects takes seconds.
+final class JsonToYaml {
 
     /// Strings that need no quotes: no number, no date, no keyword such as `true`.
     private static final Pattern PLAIN =
@@ -20,22 +31,57 @@ final class JsonToYaml extends StandardRepresenter {
     private static final Pattern PEM = Pattern.compile("-----BEGIN [ -~\n]*-----\n?");
 
     private static final DumpSettings SETTINGS = DumpSettings.builder()
-            .setDefaultFlowStyle(FlowStyle.BLOCK)
             .setIndicatorIndent(2)
             .setIndentWithIndicator(true)
             .setSplitLines(false)
-            .setDereferenceAliases(true)
             .build();
 
-    private JsonToYaml() {
-        super(SETTINGS);
-        representers.put(JsonObject.class, object -> representData(((JsonObject) object).getMap()));
-        representers.put(JsonArray.class, array -> representData(((JsonArray) array).getList()));
-        representers.put(String.class, text -> representScalar(Tag.STR, (String) text, style((String) text)));
-    }
+    private static final ImplicitTuple UNTAGGED = new ImplicitTuple(true, true);
+
+    private final StringBuilder yaml = new StringBuilder();
+    private final Emitter emitter = new Emitter(SETTINGS, new StreamDataWriter() {
+        @Override
+        public void write(String text) {
+            yaml.append(text);
+        }
+
+        @Override
+        public void write(String text, int offset, int length) {
+            yaml.append(text, offset, offset + length);
+        }
+    });
+
+    private JsonToYaml() {}
 
     static String convert(JsonObject object) {
-        return new Dump(SETTINGS, new JsonToYaml()).dumpToString(object);
+        return new JsonToYaml().document(object);
+    }
+
+    private String document(JsonObject object) {
+        emitter.emit(new StreamStartEvent());
+        emitter.emit(new DocumentStartEvent(false, Optional.empty(), Map.of()));
+        emit(object);
+        emitter.emit(new DocumentEndEvent(false));
+        emitter.emit(new StreamEndEvent());
+        return yaml.toString();
+    }
+
+    private void emit(@Nullable Object value) {
+        if (value instanceof JsonObject object) {
+            emitter.emit(new MappingStartEvent(Optional.empty(), Optional.empty(), true, FlowStyle.BLOCK));
+            for (var entry : object) {
+                emit(entry.getKey());
+                emit(entry.getValue());
+            }
+            emitter.emit(new MappingEndEvent());
+        } else if (value instanceof Iterable<?> items) {
+            emitter.emit(new SequenceStartEvent(Optional.empty(), Optional.empty(), true, FlowStyle.BLOCK));
+            items.forEach(this::emit);
+            emitter.emit(new SequenceEndEvent());
+        } else {
+            var style = value instanceof String text ? style(text) : ScalarStyle.PLAIN;
+            emitter.emit(new ScalarEvent(Optional.empty(), Optional.empty(), UNTAGGED, String.valueOf(value), style));
+        }
     }
 
     /// Double quotes keep a text a text for readers of YAML 1.1 too, and only in them can a character be escaped.

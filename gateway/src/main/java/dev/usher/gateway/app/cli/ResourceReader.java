@@ -109,7 +109,9 @@ record ResourceReader(AdminApiClient client, String cluster) {
     }
 
     private JsonObject token(String name) throws IOException {
-        var found = all(ResourceKind.TOKEN).stream()
+        // The gateway searches only names.
+        var query = NameSyntax.isValid(name) && !name.matches("[0-9a-f]{32}") ? "?search=" + name : "";
+        var found = AdminApiClient.items(list(ResourceKind.TOKEN, query, Integer.MAX_VALUE)).stream()
                 .filter(token -> name.equals(token.getString("id"))
                         || (name.equals(token.getString("name")) && token.getValue("revoked_at") == null))
                 .toList();

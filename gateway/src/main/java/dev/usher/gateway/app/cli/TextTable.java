@@ -44,15 +44,20 @@ final class TextTable {
                         .map(cell -> cell == null ? "-" : ControlCharacterEscaper.escapeLine(cell.toString()))
                         .toArray(String[]::new))
                 .toList();
-        var format = IntStream.range(0, rows.getFirst().length)
+        var widths = IntStream.range(0, rows.getFirst().length)
                 .map(column -> rows.stream()
                         .mapToInt(row -> row[column].length())
                         .max()
                         .orElse(0))
-                .mapToObj(width -> "%-" + (width + 1) + "s ")
-                .collect(Collectors.joining());
-        return rows.stream()
-                .map(row -> format.formatted((Object[]) row).stripTrailing() + "\n")
-                .collect(Collectors.joining());
+                .toArray();
+        var text = new StringBuilder();
+        for (var row : rows) {
+            var line = new StringBuilder();
+            for (int column = 0; column < widths.length; column++) {
+                line.append(row[column]).repeat(' ', widths[column] + 2 - row[column].length());
+            }
+            text.append(line.toString().stripTrailing()).append('\n');
+        }
+        return text.toString();
     }
 }

@@ -15,10 +15,24 @@ public final class ControlCharacterEscaper {
     private ControlCharacterEscaper() {}
 
     public static String escapeLine(String text) {
-        return UNPRINTABLE
-                .matcher(text)
-                .replaceAll(match ->
-                        match.group().chars().mapToObj("\\\\u%04x"::formatted).collect(Collectors.joining()));
+        return isPrintableAscii(text)
+                ? text
+                : UNPRINTABLE
+                        .matcher(text)
+                        .replaceAll(match -> match.group()
+                                .chars()
+                                .mapToObj("\\\\u%04x"::formatted)
+                                .collect(Collectors.joining()));
+    }
+
+    /// Much faster than the pattern, which matters for a list of 100,000 lines.
+    private static boolean isPrintableAscii(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) < ' ' || text.charAt(i) > '~') {
+                return false;
+            }
+        }
+        return true;
     }
 
     /// Keeps line feeds. In a quoted string of JSON or YAML, an escape stands for the character that it replaces.

@@ -1,17 +1,17 @@
 package dev.usher.gateway.control.condition;
 
 import dev.usher.foundation.pem.Pem;
+import dev.usher.gateway.control.store.IndexedTokens;
 import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.model.ClusterName;
-import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// When a cluster's credentials expire, in milliseconds since the epoch; [Long#MAX_VALUE] for never. *Immutable.*
@@ -43,19 +43,12 @@ record CredentialExpiry(
     }
 
     /// The valid token of each cluster that expires first. Not from the snapshot, which follows a change later.
-    static Map<ClusterName, ValidToken> firstTokens(List<TokenRow> stored, List<ClusterSettings> declared, long now) {
+    static Map<ClusterName, ValidToken> firstTokens(IndexedTokens stored, List<ClusterSettings> declared, long now) {
         var first = new HashMap<ClusterName, ValidToken>();
-        var revoked = new HashSet<TokenDigest>();
-        for (var row : stored) {
-            var expires = row.expiresEpochMillis();
-            if (row.revokesDeclaredToken()) {
-                revoked.add(row.digest());
-            } else if (row.revokedEpochMillis() == null && (expires == null || expires > now)) {
-                first.merge(
-                        row.cluster(),
-                        new ValidToken(row.name(), expires == null ? Long.MAX_VALUE : expires),
-                        ValidToken::earlierOf);
-            }
+        var revoked =
+                stored.declaredRevocations().stream().map(TokenRow::digest).collect(Collectors.toSet());
+        for (var row : stored.firstToExpire(now)) {
+            first.put(row.cluster(), new ValidToken(row.name(), row.endEpochMillis()));
         }
         for (var cluster : declared) {
             first.remove(cluster.name());

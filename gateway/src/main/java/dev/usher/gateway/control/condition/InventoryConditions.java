@@ -67,7 +67,7 @@ public final class InventoryConditions {
                 director -> tracker.sidecarReport(director).isPresent());
         this.inventory = DirectorInventory.of(context, copy.overrides(), tracker);
         statuses.forEach(status -> this.statuses.put(status.director(), status));
-        var tokens = CredentialExpiry.firstTokens(copy.tokens(), declared.clusters(), now);
+        var tokens = CredentialExpiry.firstTokens(copy.indexedTokens(), declared.clusters(), now);
         for (var cluster : inventory.clusters()) {
             var settings = cluster.view().settings();
             addCluster(

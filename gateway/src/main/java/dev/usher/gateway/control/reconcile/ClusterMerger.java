@@ -74,8 +74,7 @@ final class ClusterMerger {
 
     private void addDeclared(List<ClusterSettings> declared, StoreCopy copy, Map<ClusterName, CachedSettings> next) {
         var overrides = copy.overrides().stream().collect(Collectors.toMap(ClusterOverrideRow::cluster, row -> row));
-        var revoked = copy.tokens().stream()
-                .filter(TokenRow::revokesDeclaredToken)
+        var revoked = copy.indexedTokens().declaredRevocations().stream()
                 .map(TokenRow::digest)
                 .collect(Collectors.toUnmodifiableSet());
         for (var settings : declared) {
@@ -201,18 +200,6 @@ final class ClusterMerger {
 
     /// Removes the time of last use, so that using a token does not rebuild its cluster.
     private static TokenRow withoutLastUse(TokenRow token) {
-        return token.lastUsedEpochMillis() == null
-                ? token
-                : new TokenRow(
-                        token.id(),
-                        token.cluster(),
-                        token.name(),
-                        token.digest(),
-                        token.createdEpochMillis(),
-                        token.expiresEpochMillis(),
-                        token.revokedEpochMillis(),
-                        token.listeners(),
-                        token.sources(),
-                        null);
+        return token.withLastUse(null);
     }
 }

@@ -6,6 +6,7 @@ import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows.Esta
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.gateway.core.model.TokenName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,6 +46,15 @@ public interface ReadTransaction {
 
     /// All tokens of one cluster, including revoked ones, newest first.
     List<TokenRow> tokens(ClusterName cluster);
+
+    /// All tokens, including revoked ones. Those of `known` that are unchanged come first, in their order; they are not
+    /// decoded again, and so add nothing to [#rowProblems].
+    List<TokenRow> tokensReusing(List<TokenRow> known);
+
+    /// How many tokens of a cluster are not revoked.
+    int unrevokedTokenCount(ClusterName cluster);
+
+    boolean hasUnrevokedToken(ClusterName cluster, TokenName name);
 
     Optional<TokenRow> token(String id);
 

@@ -410,6 +410,7 @@ public record RowFormat<T>(
             case Integer number -> number.longValue();
             case Long number -> number;
             case EncryptedSecret secret -> Base64.getEncoder().encodeToString(secret.bytes());
+            case Collection<?> items when items.isEmpty() -> "[]";
             case Collection<?> items ->
                 new JsonArray(items.stream().map(Object::toString).toList()).encode();
             case Map<?, ?> ports -> json(ports);

@@ -1,6 +1,5 @@
 package dev.usher.gateway.control.store;
 
-import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import java.util.Collections;
 import java.util.HashMap;
@@ -13,7 +12,7 @@ import java.util.Map;
 /// @param directors sorted by name
 /// @param clusters sorted by name
 /// @param overrides changes of clusters that the configuration file declares
-/// @param tokens sorted by id, with the revoked ones
+/// @param tokens in the order of [IndexedTokens], with the revoked ones
 /// @param devices sorted by name
 /// @param drains sorted by Director
 /// @param assignments sorted by Director
@@ -41,7 +40,7 @@ public record StoreCopy(
         directors = List.copyOf(directors);
         clusters = List.copyOf(clusters);
         overrides = List.copyOf(overrides);
-        tokens = List.copyOf(tokens);
+        tokens = IndexedTokens.of(tokens);
         devices = List.copyOf(devices);
         drains = List.copyOf(drains);
         assignments = List.copyOf(assignments);
@@ -109,8 +108,8 @@ public record StoreCopy(
                 readEpochMillis);
     }
 
-    public List<TokenRow> tokens(ClusterName cluster) {
-        return tokens.stream().filter(token -> token.cluster().equals(cluster)).toList();
+    public IndexedTokens indexedTokens() {
+        return IndexedTokens.of(tokens);
     }
 
     /// Whether a store with the counters `now` still has these rows.

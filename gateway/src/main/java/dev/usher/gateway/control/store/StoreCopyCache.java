@@ -3,9 +3,9 @@ package dev.usher.gateway.control.store;
 import dev.usher.foundation.time.Ticker;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +55,7 @@ public final class StoreCopyCache {
                 records.directors(),
                 records.clusters(),
                 records.overrides(),
-                sameTokens != null ? sameTokens.tokens() : readTokens(records),
+                sameTokens != null ? sameTokens.tokens() : readTokens(records, before),
                 sameDevices != null ? sameDevices.devices() : records.devices(),
                 records.drains(),
                 records.assignments(),
@@ -90,10 +90,20 @@ public final class StoreCopyCache {
                 : null;
     }
 
-    private static List<TokenRow> readTokens(ReadTransaction records) {
-        var tokens = new ArrayList<>(records.tokens());
-        tokens.addAll(records.revokedTokens());
-        tokens.sort(Comparator.comparing(TokenRow::id));
+    private static List<TokenRow> readTokens(ReadTransaction records, @Nullable StoreCopy before) {
+        var tokens = new ArrayList<TokenRow>();
+        if (before == null) {
+            tokens.addAll(records.tokens());
+            tokens.addAll(records.revokedTokens());
+        } else {
+            // Only a row that is decoded again reports its problem again.
+            var withProblem = problemsIn(RowFormat.TOKEN, before).stream()
+                    .map(RowProblem::key)
+                    .collect(Collectors.toSet());
+            tokens.addAll(records.tokensReusing(before.tokens().stream()
+                    .filter(token -> !withProblem.contains(token.id()))
+                    .toList()));
+        }
         return tokens;
     }
 

@@ -7,9 +7,12 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,8 +90,6 @@ public final class StoreCopyFile {
                         .flatMap(cluster -> RowFormat.members(cluster).stream())
                         .toList());
         put(json, RowFormat.OVERRIDE, copy.overrides());
-        put(json, RowFormat.TOKEN, copy.tokens());
-        put(json, RowFormat.DEVICE, copy.devices());
         put(json, RowFormat.DRAIN, copy.drains());
         put(json, RowFormat.ASSIGNMENT, copy.assignments());
         var enrolled = new JsonObject();
@@ -98,7 +99,32 @@ public final class StoreCopyFile {
         if (folder != null) {
             Files.createDirectories(folder);
         }
-        file.write(json.toBuffer().getBytes());
+        file.write(out -> {
+            var smallTables = json.toBuffer().getBytes();
+            out.write(smallTables, 0, smallTables.length - "}".length());
+            append(
+                    out,
+                    RowFormat.TOKEN,
+                    copy.tokens().stream()
+                            .sorted(Comparator.comparing(TokenRow::id))
+                            .toList());
+            append(out, RowFormat.DEVICE, copy.devices());
+            out.write('}');
+        });
+    }
+
+    /// Adds a table to an open JSON object row by row, as a tree of 100,000 rows would enlarge the heap.
+    private static <T> void append(OutputStream out, RowFormat<T> format, List<T> rows) throws IOException {
+        out.write((",\"" + format.table() + "\":[").getBytes(StandardCharsets.UTF_8));
+        for (int i = 0; i < rows.size(); i++) {
+            if (i > 0) {
+                out.write(',');
+            }
+            out.write(new JsonObject(format.toColumns().apply(rows.get(i)))
+                    .encode()
+                    .getBytes(StandardCharsets.UTF_8));
+        }
+        out.write(']');
     }
 
     private static <T> void put(JsonObject json, RowFormat<T> format, List<T> rows) {

@@ -5,6 +5,7 @@ import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,32 @@ public record TokenRow(
     public TokenRow {
         listeners = Set.copyOf(listeners);
         sources = List.copyOf(sources);
+    }
+
+    /// Sorts a list by name, and by id where several tokens had the same name.
+    public String sortKey() {
+        return name + " " + id;
+    }
+
+    /// When it expires; [Long#MAX_VALUE] for never.
+    public long endEpochMillis() {
+        return expiresEpochMillis == null ? Long.MAX_VALUE : expiresEpochMillis;
+    }
+
+    public TokenRow withLastUse(@Nullable Long epochMillis) {
+        return Objects.equals(epochMillis, lastUsedEpochMillis)
+                ? this
+                : new TokenRow(
+                        id,
+                        cluster,
+                        name,
+                        digest,
+                        createdEpochMillis,
+                        expiresEpochMillis,
+                        revokedEpochMillis,
+                        listeners,
+                        sources,
+                        epochMillis);
     }
 
     /// Whether this row revokes a token of the configuration file, whose id is the first digits of its digest. The

@@ -78,10 +78,9 @@ public record AccessTokenLifecycle(
                 return ChangePlan.notFound();
             }
             var violations = new RuleViolationCollector();
-            var existing = transaction.tokens(cluster);
             var body = violations.read(json, AccessTokenRequestBody::read);
             if (body != null) {
-                AccessTokenRules.check(body, existing, configuration.listeners(), violations);
+                AccessTokenRules.check(body, transaction, cluster, configuration.listeners(), violations);
             }
             if (body == null || body.name() == null || !violations.hasNoErrors()) {
                 return ChangePlan.rejected(violations.errors());
@@ -91,13 +90,16 @@ public record AccessTokenLifecycle(
             var token = new AccessTokenSettings(
                     body.name(), value.digest(), end, body.sources(), Set.copyOf(body.listeners()));
             var row = toRow(cluster, id, token, now);
+            var revoked = transaction.revokedTokens().stream()
+                    .filter(old -> old.cluster().equals(cluster))
+                    .toList();
             return ChangePlan.changed(
                     new CreatedToken(row, dryRun ? null : value),
                     List.of(),
                     entry(author, cluster, "created token " + describe(row)),
                     List.of(changes -> {
                         changes.put(row);
-                        AccessTokenRules.revokedToDelete(existing).forEach(old -> changes.removeToken(old.id()));
+                        AccessTokenRules.revokedToDelete(revoked).forEach(old -> changes.removeToken(old.id()));
                     }));
         });
     }

@@ -2,8 +2,10 @@ package dev.usher.gateway.control.token;
 
 import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolationCollector;
+import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.control.token.AccessTokenRequestBody.Validity;
+import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -14,7 +16,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Rules for new tokens: limits, unique names, listeners, expiry. Pure functions.
+/// Rules for new tokens: limits, unique names, listeners, expiry.
 public final class AccessTokenRules {
 
     /// Limit of a cluster's tokens that are not revoked.
@@ -54,21 +56,18 @@ public final class AccessTokenRules {
 
     /// Adds a violation for each rule that `body` breaks.
     ///
-    /// @param existing all tokens of the cluster, also revoked ones
     /// @param listeners all configured listeners
     static void check(
             AccessTokenRequestBody body,
-            Collection<TokenRow> existing,
+            ReadTransaction stored,
+            ClusterName cluster,
             Set<ListenerName> listeners,
             RuleViolationCollector violations) {
-        var valid = existing.stream()
-                .filter(token -> token.revokedEpochMillis() == null)
-                .toList();
-        if (valid.size() >= VALID_MAX) {
+        if (stored.unrevokedTokenCount(cluster) >= VALID_MAX) {
             violations.add("", Code.LIMIT_REACHED, VALID_MAX + " tokens (expected: at most " + VALID_MAX + ")");
         }
         var name = body.name();
-        if (name != null && valid.stream().anyMatch(token -> token.name().equals(name))) {
+        if (name != null && stored.hasUnrevokedToken(cluster, name)) {
             violations.addAt(
                     "name",
                     Code.NAME_TAKEN,

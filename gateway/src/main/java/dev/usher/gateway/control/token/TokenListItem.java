@@ -8,8 +8,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /// An access token as the API lists it. *Immutable.*
 ///
@@ -18,21 +16,6 @@ import java.util.stream.Stream;
 public record TokenListItem(TokenRow row, boolean declared) {
 
     private static final Comparator<TokenListItem> ORDER = Comparator.comparing(TokenListItem::sortKey);
-
-    /// The first `count` of `items` whose [#sortKey] follows `afterKey`, in order. The others are not sorted or kept.
-    public static List<TokenListItem> firstAfter(Stream<TokenListItem> items, String afterKey, int count) {
-        var first = new TreeMap<String, TokenListItem>();
-        items.forEach(item -> {
-            var key = item.sortKey();
-            if (key.compareTo(afterKey) > 0 && (first.size() < count || key.compareTo(first.lastKey()) < 0)) {
-                first.put(key, item);
-                if (first.size() > count) {
-                    first.pollLastEntry();
-                }
-            }
-        });
-        return List.copyOf(first.values());
-    }
 
     /// All tokens of a declared cluster.
     ///
@@ -60,8 +43,7 @@ public record TokenListItem(TokenRow row, boolean declared) {
         return items;
     }
 
-    /// Sorts the list by name, and by id where several tokens had the same name.
     public String sortKey() {
-        return row.name() + " " + row.id();
+        return row.sortKey();
     }
 }

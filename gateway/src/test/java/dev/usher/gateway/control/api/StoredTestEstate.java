@@ -13,6 +13,7 @@ import dev.usher.gateway.control.rollout.ClusterObserver;
 import dev.usher.gateway.control.rollout.RolloutRepository;
 import dev.usher.gateway.control.store.InternalStateTransaction;
 import dev.usher.gateway.control.store.SecretEncryptor;
+import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.StoreCopyCache;
 import dev.usher.gateway.control.store.sql.SqlStore;
 import dev.usher.gateway.control.token.AccessTokenLifecycle;
@@ -33,6 +34,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /// A SQLite store with everything that handlers need to change it, and the declared cluster `eu-west` with
@@ -60,14 +62,18 @@ public final class StoredTestEstate implements AutoCloseable {
     private final Ticker ticker = Ticker.system();
     private final ScheduledExecutorService timerThread = Executors.newSingleThreadScheduledExecutor();
     private final DeclaredClustersAndListeners declarations;
-    private final SqlStore store;
+    private final Store store;
     private final StoreApiDependencies storeDependencies;
 
     public StoredTestEstate(Path folder) {
+        this(folder, store -> store);
+    }
+
+    public StoredTestEstate(Path folder, UnaryOperator<Store> wrap) {
         var configuration = GatewayConfiguration.parse("gateway.yaml", CONFIGURATION, folder, _ -> null)
                 .value();
         this.declarations = DeclaredClustersAndListeners.of(configuration);
-        this.store = SqlStore.open(new DatabaseLocation.Sqlite(folder.resolve("usher.db")), ticker);
+        this.store = wrap.apply(SqlStore.open(new DatabaseLocation.Sqlite(folder.resolve("usher.db")), ticker));
         var random = new SecureRandom();
         var copyCache = new StoreCopyCache(store, ticker);
         var timers = Timers.on(timerThread);

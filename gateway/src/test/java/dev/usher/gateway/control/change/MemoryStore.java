@@ -25,6 +25,7 @@ import dev.usher.gateway.control.store.TokenSilence;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.gateway.core.model.TokenName;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -362,6 +363,25 @@ public final class MemoryStore implements Store {
             return tokens.values().stream()
                     .filter(token -> token.cluster().equals(cluster))
                     .toList();
+        }
+
+        @Override
+        public List<TokenRow> tokensReusing(List<TokenRow> known) {
+            return List.copyOf(tokens.values());
+        }
+
+        @Override
+        public int unrevokedTokenCount(ClusterName cluster) {
+            return (int) tokens().stream()
+                    .filter(token -> token.cluster().equals(cluster))
+                    .count();
+        }
+
+        @Override
+        public boolean hasUnrevokedToken(ClusterName cluster, TokenName name) {
+            return tokens().stream()
+                    .anyMatch(token ->
+                            token.cluster().equals(cluster) && token.name().equals(name));
         }
 
         @Override

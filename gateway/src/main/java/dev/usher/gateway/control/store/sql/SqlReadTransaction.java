@@ -27,18 +27,21 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 
 /// Reads the store's rows with SQL. Lists are sorted by name here, because the databases order text
 /// differently.
 /// *Confined to the transaction's thread.*
 class SqlReadTransaction implements ReadTransaction {
 
+    private static final int IDS_PER_QUERY = 1000;
     private static final long ACTIVE_GATEWAY_MILLIS = 5_000;
 
     /// How long after its last heartbeat sidecars still get a gateway's address: it may be restarting, or being
@@ -152,6 +155,28 @@ class SqlReadTransaction implements ReadTransaction {
                         RowFormat.TOKEN,
                         "select * from token where id in (?" + ", ?".repeat(ids.size() - 1) + ")",
                         ids.toArray());
+    }
+
+    @Override
+    public final List<TokenRow> tokensReusing(List<TokenRow> known) {
+        var difference = SqlTokenDifference.read(sql, known);
+        var tokens = new ArrayList<>(difference.unchanged());
+        difference.otherIds().stream()
+                .gather(Gatherers.windowFixed(IDS_PER_QUERY))
+                .forEach(ids -> tokens.addAll(tokensWithIds(ids)));
+        return tokens;
+    }
+
+    @Override
+    public final int unrevokedTokenCount(ClusterName cluster) {
+        var query = "select count(*) as tokens from token where cluster = ? and revoked is null";
+        return sql.list(query, row -> row.intNumber("tokens"), cluster).getFirst();
+    }
+
+    @Override
+    public final boolean hasUnrevokedToken(ClusterName cluster, TokenName name) {
+        var query = "select id from token where cluster = ? and name = ? and revoked is null";
+        return sql.findFirst(query, _ -> true, cluster, name).isPresent();
     }
 
     @Override

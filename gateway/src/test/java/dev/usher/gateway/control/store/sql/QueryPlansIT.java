@@ -21,6 +21,7 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.EncryptedSecret;
 import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.testkit.TestPostgresql;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -56,6 +57,7 @@ class QueryPlansIT {
             "select * from assignment",
             "select distinct revision from assignment order by revision",
             "update assignment set revision = ? where revision = ?",
+            SqlTokenDifference.QUERY,
             "select * from token where revoked is null",
             "select * from token where revoked is not null");
 
@@ -195,6 +197,9 @@ class QueryPlansIT {
         records.revokedTokens();
         records.tokens(cluster);
         records.token("t");
+        records.tokensReusing(List.of());
+        records.unrevokedTokenCount(cluster);
+        records.hasUnrevokedToken(cluster, new TokenName("ci"));
         records.tokensWithIds(List.of("t", "u"));
         records.devices();
         records.device("fw");

@@ -19,6 +19,7 @@ import dev.usher.gateway.control.api.resource.InventoryReader;
 import dev.usher.gateway.control.api.resource.InventoryReader.InventoryView;
 import dev.usher.gateway.control.api.resource.StoreApiHandlerFactory;
 import dev.usher.gateway.control.cluster.DirectorInventory.InventoryCluster;
+import dev.usher.gateway.control.store.StoreCopy;
 import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.control.token.AccessTokenLifecycle;
 import dev.usher.gateway.control.token.TokenListItem;
@@ -26,13 +27,14 @@ import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
 import io.vertx.core.Future;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// API handlers that list, show, create and revoke the access tokens of a cluster. *Thread-safe.*
@@ -93,10 +95,9 @@ public record TokenApiHandlers(
         var tokens = tokens(
                 cluster,
                 view,
-                all -> TokenListItem.firstAfter(
-                        all.filter(token -> filter.matches(token.row().name().value())),
-                        pagination.afterKey(),
-                        pagination.limit() + 1));
+                pagination.afterKey(),
+                row -> filter.matches(row.name().value()),
+                pagination.limit() + 1);
         var connections = openConnections();
         return pagination.firstPage(tokens, TokenListItem::sortKey, token -> toResponse(token, connections));
     }
@@ -104,44 +105,49 @@ public record TokenApiHandlers(
     private JsonResponse show(ApiRequest request, InventoryView view) {
         var cluster = view.cluster(request);
         var id = request.pathParameter("id");
-        return tokens(
-                        cluster,
-                        view,
-                        all -> all.filter(token -> token.row().id().equals(id)).toList())
-                .stream()
+        return tokens(cluster, view, "", row -> row.id().equals(id), 1).stream()
                 .findFirst()
                 .map(token -> JsonResponse.ok(toResponse(token, openConnections())))
                 .orElseThrow(() -> tokenNotFound(request));
     }
 
-    /// Blocks while the store is read. While it is unreachable, they are those of the store copy.
+    /// The first `count` wanted tokens after `afterKey`. Blocks while the store is read. While it is unreachable, they
+    /// are those of the store copy.
     private List<TokenListItem> tokens(
-            InventoryCluster cluster, InventoryView view, Function<Stream<TokenListItem>, List<TokenListItem>> choose) {
+            InventoryCluster cluster, InventoryView view, String afterKey, Predicate<TokenRow> wanted, int count) {
         var copy = view.copy();
-        var declared = cluster.declared() ? cluster.row().settings() : null;
-        if (declared != null) {
-            var revoked = copy.tokens().stream()
-                    .filter(TokenRow::revokesDeclaredToken)
+        if (cluster.declared()) {
+            return TokenListItem.declared(
+                            cluster.row().settings(), copy.indexedTokens().declaredRevocations())
+                    .stream()
+                    .filter(token -> token.sortKey().compareTo(afterKey) > 0 && wanted.test(token.row()))
+                    .limit(count)
                     .toList();
-            return choose.apply(TokenListItem.declared(declared, revoked).stream());
         }
         var name = cluster.view().settings().name();
-        var chosen = choose.apply(stored(copy.tokens(name)));
+        Function<StoreCopy, List<TokenRow>> choose = from -> from.indexedTokens().after(name, afterKey).stream()
+                .filter(wanted)
+                .limit(count)
+                .toList();
+        var chosen = choose.apply(copy);
         if (storeDependencies == null || view.age() != null) {
-            return chosen;
+            return stored(chosen);
         }
-        var ids = chosen.stream().map(token -> token.row().id()).toList();
-        // Another gateway may have made a change that this one has not heard of yet.
-        var rows = storeDependencies
-                .store()
-                .read(transaction -> copy.matches(transaction.changeCounters())
-                        ? transaction.tokensWithIds(ids)
-                        : transaction.tokens(name));
-        return choose.apply(stored(InventoryReader.awaitStore(rows)));
+        var copyCache = storeDependencies.copyCache();
+        return stored(InventoryReader.awaitStore(storeDependencies.store().read(transaction -> {
+            // Another gateway may have made a change that this one has not heard of yet.
+            var rows = copy.matches(transaction.changeCounters())
+                    ? chosen
+                    : choose.apply(copyCache.readAllRows(transaction));
+            return transaction.tokensWithIds(rows.stream().map(TokenRow::id).toList());
+        })));
     }
 
-    private static Stream<TokenListItem> stored(List<TokenRow> rows) {
-        return rows.stream().map(row -> new TokenListItem(row, false));
+    private static List<TokenListItem> stored(List<TokenRow> rows) {
+        return rows.stream()
+                .sorted(Comparator.comparing(TokenRow::name).thenComparing(TokenRow::id))
+                .map(row -> new TokenListItem(row, false))
+                .toList();
     }
 
     private ApiOperation.RequestHandler create() {

@@ -27,11 +27,12 @@ class TokensIT {
     /// Id of the declared token `old`: the first half of its digest.
     private static final String OLD = "ab".repeat(16);
 
+    private final TokenRowCounter rowsRead = new TokenRowCounter();
     private final StoredTestEstate estate;
     private final TestAdminServer server;
 
     TokensIT(@TempDir Path folder) throws Exception {
-        estate = new StoredTestEstate(folder).withSampleCluster();
+        estate = new StoredTestEstate(folder, rowsRead::wrap).withSampleCluster();
         server = new TestAdminServer(estate);
     }
 
@@ -148,6 +149,27 @@ class TokensIT {
 
         assertThat(get(MADE).getJsonArray("items").getJsonObject(0).getString("last_used_at"))
                 .startsWith("1970-01-01T00:00:01");
+    }
+
+    @Test
+    void aRequestReadsOnlyTheTokensThatItNeeds() throws Exception {
+        for (var name : List.of("a", "b", "c", "d")) {
+            create(name);
+        }
+        var id = create("e");
+        var stored = estate.storeDependencies();
+        stored.copyCache()
+                .updateFromStore(
+                        stored.store().read(stored.copyCache()::readAllRows).join());
+        rowsRead.take();
+
+        get(MADE + "?limit=2");
+        assertThat(rowsRead.take()).isLessThanOrEqualTo(3);
+        get(MADE + "/" + id);
+        assertThat(rowsRead.take()).isLessThanOrEqualTo(1);
+        assertThat(post(MADE + "?dry_run=true", "{\"name\": \"f\"}").statusCode())
+                .isEqualTo(200);
+        assertThat(rowsRead.take()).isZero();
     }
 
     @Test

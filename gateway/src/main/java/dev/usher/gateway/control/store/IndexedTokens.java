@@ -1,0 +1,100 @@
+package dev.usher.gateway.control.store;
+
+import dev.usher.gateway.core.model.ClusterName;
+import java.util.AbstractList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.RandomAccess;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// The tokens of a [StoreCopy], sorted by cluster, name and id, so that a page needs no walk through all of them.
+///
+/// Copies with the same tokens share it. *Thread-safe:* the rows never change.
+public final class IndexedTokens extends AbstractList<TokenRow> implements RandomAccess {
+
+    private static final Comparator<TokenRow> ORDER = Comparator.comparing(TokenRow::cluster)
+            .thenComparing(TokenRow::name)
+            .thenComparing(TokenRow::id);
+
+    private final List<TokenRow> rows;
+    private final List<TokenRow> declaredRevocations;
+    private volatile @Nullable FirstToExpire firstToExpire;
+
+    private record FirstToExpire(long sinceEpochMillis, List<TokenRow> tokens) {
+
+        boolean holdsAt(long now) {
+            return now >= sinceEpochMillis && tokens.stream().allMatch(token -> token.endEpochMillis() > now);
+        }
+    }
+
+    private IndexedTokens(List<TokenRow> rows) {
+        // After a change they are nearly in order, and so take one pass.
+        this.rows = rows.stream().sorted(ORDER).toList();
+        this.declaredRevocations =
+                rows.stream().filter(TokenRow::revokesDeclaredToken).toList();
+    }
+
+    static IndexedTokens of(List<TokenRow> rows) {
+        return rows instanceof IndexedTokens indexed ? indexed : new IndexedTokens(rows);
+    }
+
+    @Override
+    public TokenRow get(int index) {
+        return rows.get(index);
+    }
+
+    @Override
+    public int size() {
+        return rows.size();
+    }
+
+    /// See [TokenRow#revokesDeclaredToken].
+    public List<TokenRow> declaredRevocations() {
+        return declaredRevocations;
+    }
+
+    /// The tokens of a cluster whose [TokenRow#sortKey] follows `key`, in that order.
+    public List<TokenRow> after(ClusterName cluster, String key) {
+        var fromCluster = from(rows, row -> row.cluster().compareTo(cluster) >= 0);
+        int later = from(fromCluster, row -> !row.cluster().equals(cluster)).size();
+        return from(
+                fromCluster.subList(0, fromCluster.size() - later),
+                row -> row.sortKey().compareTo(key) > 0);
+    }
+
+    /// The rows from the first that has `reached`, which must hold for all later ones too.
+    private static List<TokenRow> from(List<TokenRow> rows, Predicate<TokenRow> reached) {
+        int low = 0;
+        int high = rows.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (reached.test(rows.get(middle))) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return rows.subList(low, rows.size());
+    }
+
+    /// Of each cluster, the token that expires first among those that are valid at `now`.
+    public List<TokenRow> firstToExpire(long now) {
+        var known = firstToExpire;
+        if (known == null || !known.holdsAt(now)) {
+            var first = new HashMap<ClusterName, TokenRow>();
+            var earlier = BinaryOperator.minBy(
+                    Comparator.comparingLong(TokenRow::endEpochMillis).thenComparing(TokenRow::id));
+            for (var row : rows) {
+                if (row.revokedEpochMillis() == null && row.endEpochMillis() > now) {
+                    first.merge(row.cluster(), row, earlier);
+                }
+            }
+            known = new FirstToExpire(now, List.copyOf(first.values()));
+            firstToExpire = known;
+        }
+        return known.tokens;
+    }
+}
