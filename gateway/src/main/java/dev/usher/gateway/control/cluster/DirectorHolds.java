@@ -141,8 +141,9 @@ public final class DirectorHolds implements SidecarDrainTargets {
         }
         var availability = store.availability();
         boolean drained = stored.deadlines().containsKey(director);
-        return availability.reachable()
-                        && (drained || ticker.nanos() - availability.sinceNanos() >= OUTAGE_GRACE.toNanos())
+        boolean othersHaveSaved =
+                availability.writable() && ticker.nanos() - availability.changedNanos() >= OUTAGE_GRACE.toNanos();
+        return availability.reachable() && (drained || othersHaveSaved)
                 ? new Target(drained, stored.commandTimes().getOrDefault(director, 0L))
                 : null;
     }

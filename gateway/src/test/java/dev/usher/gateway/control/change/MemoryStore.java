@@ -43,6 +43,7 @@ public final class MemoryStore implements Store {
     private Rows rows = new Rows();
     private CompletableFuture<?> changesAllowed = CompletableFuture.completedFuture(true);
     private long reachableSinceNanos;
+    private boolean writable = true;
     private boolean available = true;
 
     @Override
@@ -83,6 +84,10 @@ public final class MemoryStore implements Store {
         reachableSinceNanos = nanos;
     }
 
+    public synchronized void reportReadOnly() {
+        writable = false;
+    }
+
     /// While it is not available, changes fail.
     public synchronized void setAvailable(boolean next) {
         available = next;
@@ -119,7 +124,7 @@ public final class MemoryStore implements Store {
 
     @Override
     public synchronized Availability availability() {
-        return new Availability(true, reachableSinceNanos, 0, "");
+        return new Availability(true, reachableSinceNanos, 0, "", writable, reachableSinceNanos);
     }
 
     @Override

@@ -146,6 +146,17 @@ class DrainOrderTest {
         assertThat(first.holds.target(director(1))).isNotNull();
     }
 
+    @Test
+    void noSidecarIsUndrainedWhileAnotherGatewayCouldNotSaveItsDrain() {
+        store.setReachableSince(time.nanos());
+        first.command(false).join();
+        time.advance(Duration.ofMinutes(1));
+
+        store.reportReadOnly();
+
+        assertThat(first.holds.target(director(1))).isNull();
+    }
+
     private void reportStopping() {
         var entry = new DirectorRosterEntry(director(1), State.DRAINING, false, "2.5.0", 7, true, true, time.nanos());
         var roster = new LastReadClusterRoster(ClusterFixtures.CLUSTER, true, 3, 3, List.of(entry), time.nanos());
