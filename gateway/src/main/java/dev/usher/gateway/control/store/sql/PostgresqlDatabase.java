@@ -168,11 +168,6 @@ final class PostgresqlDatabase implements SqlDatabase {
     }
 
     @Override
-    public boolean hasWritten(Connection connection) throws SQLException {
-        return holds(connection, "txid_current_if_assigned() is not null");
-    }
-
-    @Override
     public int connectionGeneration() {
         return generation.get();
     }

@@ -6,7 +6,7 @@ import javax.sql.DataSource;
 /// Finds out whether a missing right has kept a gateway from its tables, and names the statement that grants it.
 final class PostgresqlRights {
 
-    private static final String DENIED = "42501";
+    static final String DENIED = "42501";
     private static final String NO_SCHEMA = "3F000";
 
     /// `current_schema` passes over a schema that the user may not use.

@@ -42,11 +42,6 @@ interface SqlDatabase extends AutoCloseable {
     /// Begins a transaction. One for writing takes the lock that excludes all other writers.
     void begin(Connection connection, ConnectionUse use) throws SQLException;
 
-    /// Whether the commit of the open transaction shows that the database takes writes.
-    default boolean hasWritten(Connection connection) throws SQLException {
-        return true;
-    }
-
     /// Why the disk takes no writes; empty if it does, or if it is not this machine's.
     default String diskProblem() {
         return "";

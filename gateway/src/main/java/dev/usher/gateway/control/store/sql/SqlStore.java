@@ -159,20 +159,21 @@ public final class SqlStore implements Store {
 
     private <T> CompletableFuture<T> write(BiFunction<SqlStatementRunner, ChangeCounterUpdater, T> work) {
         return writers.submit(pooled -> withRetries(pooled, () -> {
-            var endsOutage = new AtomicBoolean();
-            var outcome = pooled.transaction(connection -> {
-                var result = run(connection, work);
-                endsOutage.set(writeOutage.isActive() && database.hasWritten(connection));
-                return result;
-            });
-            if (endsOutage.get()) {
-                writeOutage.onWritten();
-            }
+            var outcome = pooled.transaction(connection -> run(connection, work));
             if (outcome.changed) {
+writeOutage.onWritten();
                 notifier.onOwnChange(outcome.changeCounters);
             }
             return outcome.value;
         }));
+    }
+
+    /// Makes the database write, and changes nothing.
+    private CompletableFuture<?> writeOnTrial() {
+        return write((sql, _) -> {
+            sql.update("update counter set value = value + 1 where kind = 'closures'");
+            return sql.update("update counter set value = value - 1 where kind = 'closures'");
+        });
     }
 
     private record Outcome<T>(T value, boolean changed, StoreChangeCounters changeCounters) {}
@@ -287,7 +288,7 @@ public final class SqlStore implements Store {
                 return pollFailed(new SQLException("a different store" + StoreIdentityCheck.EXPECTED_STORE));
             }
             backoff.reset();
-            writeOutage.onPolled();
+            writeOutage.onPolled(this::writeOnTrial);
             updateAvailability(true, ticker.nanos(), "");
             if (notifier.onPolled(counters, ownChanges)) {
                 restoredEpochMillis = ticker.epochMillis();

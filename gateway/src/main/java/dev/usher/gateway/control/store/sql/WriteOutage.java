@@ -2,20 +2,26 @@ package dev.usher.gateway.control.store.sql;
 
 import dev.usher.foundation.time.Ticker;
 import java.sql.SQLException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /// Knows whether a database that answers takes no writes, being read-only or full. *Thread-safe:* one monitor.
 final class WriteOutage {
 
     private static final System.Logger LOG = System.getLogger(WriteOutage.class.getName());
 
-    /// A gateway on SQLite may not write again for days. On PostgreSQL, its heartbeats renew a refusal.
-    private static final long REFUSAL_COUNTS_NANOS = TimeUnit.SECONDS.toNanos(30);
+    /// From a refusal to a write on trial: a gateway on SQLite may not write for days.
+    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /// The trial shows nothing of the rights on other tables.
+    private static final long PAUSE_AFTER_DENIAL_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final SqlDatabase database;
     private final Ticker ticker;
     private String refusal = "";
-    private long refusedNanos;
+    private long trialNanos;
+    private CompletableFuture<?> trial = CompletableFuture.completedFuture(true);
     private String diskProblem = "";
     private volatile boolean active;
     private volatile long changedNanos;
@@ -37,7 +43,8 @@ final class WriteOutage {
 
     synchronized void onRefused(SQLException problem) {
         refusal = DatabaseErrorText.of(problem);
-        refusedNanos = ticker.nanos();
+        boolean denied = PostgresqlRights.DENIED.equals(problem.getSQLState());
+        trialNanos = ticker.nanos() + (denied ? PAUSE_AFTER_DENIAL_NANOS : PAUSE_NANOS);
         update();
     }
 
@@ -46,10 +53,10 @@ final class WriteOutage {
         update();
     }
 
-    synchronized void onPolled() {
+    synchronized void onPolled(Supplier<CompletableFuture<?>> writeOnTrial) {
         diskProblem = database.diskProblem();
-        if (ticker.nanos() - refusedNanos > REFUSAL_COUNTS_NANOS) {
-            refusal = "";
+        if (!refusal.isEmpty() && trial.isDone() && ticker.nanos() - trialNanos >= 0) {
+            trial = writeOnTrial.get().thenRun(this::onWritten);
         }
         update();
     }

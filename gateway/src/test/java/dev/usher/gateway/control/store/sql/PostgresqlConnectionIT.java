@@ -383,7 +383,10 @@ class PostgresqlConnectionIT {
     }
 
     private static DatabaseLocation.Postgresql location(String url) {
-        var text = "{url: '" + url + "', secret_key: " + "5e".repeat(32) + "}";
+        // A busy machine must not look like a server that does not answer.
+        var patient =
+                url.contains("connect_timeout") ? url : url + (url.contains("?") ? "&" : "?") + "connect_timeout=50";
+        var text = "{url: '" + patient + "', secret_key: " + "5e".repeat(32) + "}";
         return (DatabaseLocation.Postgresql)
                 ConfigReader.parseYaml("gateway.yaml", text, folder, _ -> null, StoreSettings.KEYS::read)
                         .value()
