@@ -18,8 +18,9 @@ public final class OperatorAccounts {
 
     public OperatorAccounts(List<UserSettings> users) {
         users.forEach(user -> accounts.put(accountKey(user.email()), user));
+        // Without accounts there is none to hide, and a small heap may have no room for the usual cost.
         var costs = users.isEmpty()
-                ? Stream.of(PasswordHash.Cost.DEFAULT)
+                ? Stream.of(new PasswordHash.Cost(8, 1, 1))
                 : users.stream().map(user -> user.hash().cost());
         this.dummyHashes = costs.sorted(Comparator.comparingInt(cost -> cost.memoryKib() * cost.passes()))
                 .map(cost -> PasswordHash.of(cost, new byte[16], new byte[32]))

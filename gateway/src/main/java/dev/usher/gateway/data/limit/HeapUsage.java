@@ -19,15 +19,21 @@ public final class HeapUsage {
     private final Ticker ticker;
     private @Nullable List<MemoryPoolMXBean> oldGenerations;
     private long lastCollectedNanos;
+    private boolean exceeded;
 
     public HeapUsage(Ticker ticker) {
         this.ticker = ticker;
         this.lastCollectedNanos = ticker.nanos();
     }
 
-    /// May block for a garbage collection.
+    /// May block for a garbage collection. During a [HeapBurst] the last answer holds.
     public boolean exceeds(int percent) {
-        if (HeapBurst.isRunning() || !exceededAtLastCollection(percent)) {
+        exceeded = HeapBurst.isRunning() ? exceeded : exceedsNow(percent);
+        return exceeded;
+    }
+
+    private boolean exceedsNow(int percent) {
+        if (!exceededAtLastCollection(percent)) {
             lastCollectedNanos = ticker.nanos();
             return false;
         }
