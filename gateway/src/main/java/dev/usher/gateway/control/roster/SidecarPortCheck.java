@@ -6,6 +6,7 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
 import dev.usher.membership.protocol.RosterConstants;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /// Tells whether a cluster may have sidecars, by whether one of their ports accepts a connection. That needs no
 /// platform thread and no open socket, unlike a Hazelcast client and a mesh. *Confined to the watcher's thread;
@@ -24,6 +25,7 @@ final class SidecarPortCheck {
     private final Runnable onFound;
     private volatile long seenUntilNanos;
     private int position;
+    private @Nullable RosterWatchTarget lastTarget;
 
     /// @param onFound called on any thread when [#seenRecently] becomes true by an attempt
     SidecarPortCheck(Ticker ticker, Runnable onFound) {
@@ -40,10 +42,12 @@ final class SidecarPortCheck {
         seenUntilNanos = ticker.nanos() + SEEN_FOR.toNanos();
     }
 
-    /// Starts to try the ports whose turn it is.
+    /// Starts to try the ports whose turn it is, or all those of a new target.
     void startRound(RosterWatchTarget target) {
         var sidecars = target.sidecars();
-        for (int left = Math.ceilDiv(sidecars.size(), ROUNDS); left > 0; left--) {
+        int rounds = target.equals(lastTarget) ? ROUNDS : 1;
+        lastTarget = target;
+        for (int left = Math.ceilDiv(sidecars.size(), rounds); left > 0; left--) {
             position %= sidecars.size();
             var sidecar = sidecars.get(position++);
             int port = target.security() instanceof SidecarToSidecarEncryption.Plaintext
