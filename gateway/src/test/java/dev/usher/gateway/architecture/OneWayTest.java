@@ -33,7 +33,7 @@ class OneWayTest {
         assertThat(callers(TokenAuthenticationStage.class, "[a-z].*"))
                 .containsOnly("Authoriser.authenticate", "Authoriser.expiry");
         assertThat(callers(ListenerRateLimiters.class, ".*Request")).containsOnly("Authoriser.checkRate");
-        assertThat(callers(OverloadGuard.class, ".*Request")).containsOnly("Authoriser.isShed");
+        assertThat(callers(OverloadGuard.class, "requests")).containsOnly("Authoriser.isShed");
     }
 
     /// The status of a cluster shows who is in rotation, and picks nobody.
