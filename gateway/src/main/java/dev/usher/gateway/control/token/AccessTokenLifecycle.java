@@ -80,7 +80,9 @@ public record AccessTokenLifecycle(
             var violations = new RuleViolationCollector();
             var body = violations.read(json, AccessTokenRequestBody::read);
             if (body != null) {
-                AccessTokenRules.check(body, transaction, cluster, configuration.listeners(), violations);
+                boolean nameTaken = body.name() != null && transaction.hasUnrevokedToken(cluster, body.name());
+                int unrevoked = transaction.unrevokedTokenCount(cluster);
+                AccessTokenRules.check(body, unrevoked, nameTaken, configuration.listeners(), violations);
             }
             if (body == null || body.name() == null || !violations.hasNoErrors()) {
                 return ChangePlan.rejected(violations.errors());

@@ -2,10 +2,8 @@ package dev.usher.gateway.control.token;
 
 import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolationCollector;
-import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.control.token.AccessTokenRequestBody.Validity;
-import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -16,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Rules for new tokens: limits, unique names, listeners, expiry.
+/// Rules for new tokens: limits, unique names, listeners, expiry. Pure functions.
 public final class AccessTokenRules {
 
     /// Limit of a cluster's tokens that are not revoked.
@@ -56,22 +54,23 @@ public final class AccessTokenRules {
 
     /// Adds a violation for each rule that `body` breaks.
     ///
+    /// @param unrevoked how many tokens of the cluster are not revoked
+    /// @param nameTaken whether one of those has the name
     /// @param listeners all configured listeners
     static void check(
             AccessTokenRequestBody body,
-            ReadTransaction stored,
-            ClusterName cluster,
+            int unrevoked,
+            boolean nameTaken,
             Set<ListenerName> listeners,
             RuleViolationCollector violations) {
-        if (stored.unrevokedTokenCount(cluster) >= VALID_MAX) {
+        if (unrevoked >= VALID_MAX) {
             violations.add("", Code.LIMIT_REACHED, VALID_MAX + " tokens (expected: at most " + VALID_MAX + ")");
         }
-        var name = body.name();
-        if (name != null && stored.hasUnrevokedToken(cluster, name)) {
+        if (nameTaken) {
             violations.addAt(
                     "name",
                     Code.NAME_TAKEN,
-                    name + " (expected: a unique name; another token of the cluster has it and is not revoked)");
+                    body.name() + " (expected: a unique name; another token of the cluster has it and is not revoked)");
         }
         checkListeners(body.listeners(), listeners, violations);
     }

@@ -10,6 +10,7 @@ import dev.usher.gateway.core.status.TokenUsageProvider;
 import java.lang.System.Logger.Level;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -61,14 +62,19 @@ public final class TokenRevocationReporter {
         var revokedTokens = new HashMap<String, TokenDigest>();
         var clusters = now.clusters().stream().map(ClusterRow::name).collect(Collectors.toSet());
         var revokedBefore = new HashSet<String>();
-        for (var token : last.tokens()) {
+        // The ends that both lists share are nearly all of them.
+        int start = sharedStart(last.tokens(), now.tokens());
+        var before = last.tokens().subList(start, last.tokens().size());
+        var after = now.tokens().subList(start, now.tokens().size());
+        int end = sharedStart(before.reversed(), after.reversed());
+        for (var token : before.subList(0, before.size() - end)) {
             if (isRevoked(token)) {
                 revokedBefore.add(token.id());
             } else if (clusters.contains(token.cluster())) {
                 revokedTokens.put(token.id(), token.digest());
             }
         }
-        for (var token : now.tokens()) {
+        for (var token : after.subList(0, after.size() - end)) {
             if (!isRevoked(token)) {
                 revokedTokens.remove(token.id());
             } else if (!revokedBefore.contains(token.id())) {
@@ -76,6 +82,16 @@ public final class TokenRevocationReporter {
             }
         }
         return revokedTokens;
+    }
+
+    private static int sharedStart(List<TokenRow> one, List<TokenRow> other) {
+        int count = 0;
+        while (count < Math.min(one.size(), other.size())
+                && one.get(count).id().equals(other.get(count).id())
+                && isRevoked(one.get(count)) == isRevoked(other.get(count))) {
+            count++;
+        }
+        return count;
     }
 
     private static boolean isRevoked(TokenRow token) {

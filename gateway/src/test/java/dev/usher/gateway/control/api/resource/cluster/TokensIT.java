@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.control.api.StoredTestEstate;
 import dev.usher.gateway.control.api.server.TestAdminServer;
+import dev.usher.gateway.control.store.StoreCopyCache;
 import dev.usher.gateway.core.model.TokenValue;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -136,11 +137,9 @@ class TokensIT {
     @Test
     void aPageHasTheLastUseThatAnotherGatewayStored() throws Exception {
         var id = create("branch");
-        var stored = estate.storeDependencies();
-        stored.copyCache()
-                .updateFromStore(
-                        stored.store().read(stored.copyCache()::readAllRows).join());
-        stored.store()
+        refreshStoreCopy();
+        estate.storeDependencies()
+                .store()
                 .writeInternalState(transaction -> {
                     transaction.recordTokenUses(Map.of(id, 1000L));
                     return id;
@@ -157,16 +156,13 @@ class TokensIT {
             create(name);
         }
         var id = create("e");
-        var stored = estate.storeDependencies();
-        stored.copyCache()
-                .updateFromStore(
-                        stored.store().read(stored.copyCache()::readAllRows).join());
+        refreshStoreCopy();
         rowsRead.take();
 
         get(MADE + "?limit=2");
-        assertThat(rowsRead.take()).isLessThanOrEqualTo(3);
+        assertThat(rowsRead.take()).isEqualTo(3);
         get(MADE + "/" + id);
-        assertThat(rowsRead.take()).isLessThanOrEqualTo(1);
+        assertThat(rowsRead.take()).isEqualTo(1);
         assertThat(post(MADE + "?dry_run=true", "{\"name\": \"f\"}").statusCode())
                 .isEqualTo(200);
         assertThat(rowsRead.take()).isZero();
@@ -222,6 +218,14 @@ class TokensIT {
         create("branch");
 
         assertThat(post(MADE, "{\"name\": \"branch\"}").statusCode()).isEqualTo(409);
+    }
+
+    /// Dates the copy by the server's clock, or it would count as that of an unreachable store.
+    private void refreshStoreCopy() {
+        var stored = estate.storeDependencies();
+        var reader = new StoreCopyCache(stored.store(), server.time);
+        stored.copyCache()
+                .updateFromStore(stored.store().read(reader::readAllRows).join());
     }
 
     private String create(String name) throws Exception {
