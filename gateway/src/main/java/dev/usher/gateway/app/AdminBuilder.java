@@ -95,13 +95,12 @@ final class AdminBuilder {
         var address = context.configuration().admin().address();
         var files = context.configuration().admin().tls();
         var metrics = context.configuration().metricsAddress();
-        var tls = files == null ? null : new AdminServerBinding.Tls(files.certificate(), files.key());
         var server = new CompletableFuture<AdminServer>();
         if (certificates != null) {
             // Before the server reads the files, so that no change is missed. The reloader starts later.
             reloader.add("admin", certificates, () -> server.resultNow().reloadCertificate());
         }
-        var adminBinding = new AdminServerBinding(address.host(), address.port(), tls);
+        var adminBinding = new AdminServerBinding(address.host(), address.port(), files);
         var metricsBinding = metrics == null ? null : AdminServerBinding.plainHttp(metrics.host(), metrics.port());
         server.complete(
                 AdminServer.start(vertx, adminBinding, metricsBinding, api).await());

@@ -40,7 +40,7 @@ public final class Pem {
 
     private static final int CERTIFICATES_MAX = 10;
     private static final String CERTIFICATES_EXPECTED = " (expected: 1.." + CERTIFICATES_MAX + " certificates in PEM)";
-    private static final String KEY_EXPECTED = " (expected: PEM, BEGIN PRIVATE KEY, without a passphrase)";
+    private static final String KEY_EXPECTED = " (expected: PEM, BEGIN PRIVATE KEY)";
     private static final Pattern BLOCK = Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \\1-----");
 
     private Pem() {}
@@ -213,7 +213,8 @@ public final class Pem {
                         return info.getEncoded();
                     }
                     case PEMEncryptedKeyPair _, PKCS8EncryptedPrivateKeyInfo _ ->
-                        throw new InvalidKeyException("the key is encrypted" + KEY_EXPECTED);
+                        throw new InvalidKeyException(
+                                "the key is encrypted (expected: PEM, BEGIN PRIVATE KEY, without a passphrase)");
                     default -> {
                         // Certificates and curve parameters may stand before the key.
                     }

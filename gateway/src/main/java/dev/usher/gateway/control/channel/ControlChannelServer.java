@@ -3,6 +3,7 @@ package dev.usher.gateway.control.channel;
 import com.google.protobuf.Message;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.config.process.ControlChannelSettings;
+import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.membership.protocol.proto.Directive;
 import dev.usher.membership.protocol.proto.EnrolReply;
@@ -22,7 +23,6 @@ import io.vertx.grpc.server.GrpcProtocol;
 import io.vertx.grpc.server.GrpcServer;
 import io.vertx.grpc.server.GrpcServerOptions;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -124,9 +124,9 @@ public final class ControlChannelServer {
         return ServiceMethod.server(CONTROL, name, GrpcMessageEncoder.encoder(), GrpcMessageDecoder.decoder(request));
     }
 
-    /// The file with the certificate chain that sidecars verify.
-    public Path certificateFile() {
-        return httpServer.settings().tls().certificate();
+    /// The files with the certificate chain that sidecars verify.
+    public CertificateFileSettings certificateFiles() {
+        return httpServer.settings().tls();
     }
 
     public int port() {

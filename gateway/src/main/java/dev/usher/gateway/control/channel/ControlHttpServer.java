@@ -107,8 +107,7 @@ record ControlHttpServer(ControlChannelSettings settings, Buffer authorityPem, H
                 // Vert.x would let each connection send 16 MiB, also one without a certificate.
                 .setHttp2ConnectionWindowSize(Http2Settings.DEFAULT_INITIAL_WINDOW_SIZE)
                 .setInitialSettings(new Http2Settings().setMaxConcurrentStreams(STREAMS_PER_CONNECTION));
-        options.setKeyCertOptions(new CertificateFileOptions(
-                        settings.tls().certificate(), settings.tls().key()))
+        options.setKeyCertOptions(new CertificateFileOptions(settings.tls()))
                 .setTrustOptions(new PemTrustOptions().addCertValue(authorityPem))
                 .setEnabledSecureTransportProtocols(Set.of("TLSv1.2", "TLSv1.3"))
                 .setSslHandshakeTimeout(HANDSHAKE_TIMEOUT.toMillis())

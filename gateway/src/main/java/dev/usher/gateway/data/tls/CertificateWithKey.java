@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.tls;
 
 import dev.usher.foundation.crypto.Signatures;
-import dev.usher.foundation.pem.Pem;
+import dev.usher.foundation.pem.KeyFile;
 import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import java.security.PrivateKey;
 import java.security.cert.CertificateParsingException;
@@ -20,8 +20,8 @@ record CertificateWithKey(ServedCertificate served, List<X509Certificate> chain,
     private static final int DNS_NAME = 2;
 
     static CertificateWithKey load(CertificateFileSettings files) throws CertificateLoadException {
-        var chain = Pem.inChainOrder(TlsFiles.readCertificates(files.certificate()));
-        var key = TlsFiles.readPrivateKey(files.key());
+        var chain = TlsFiles.read(files.certificate(), files.revealPassword(), KeyFile::chain);
+        var key = TlsFiles.read(files.key(), files.revealPassword(), KeyFile::privateKey);
         checkPair(files, chain, key);
         checkChain(files, chain);
         var leaf = chain.getFirst();

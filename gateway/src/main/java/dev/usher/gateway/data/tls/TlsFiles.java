@@ -1,15 +1,11 @@
 package dev.usher.gateway.data.tls;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
-import dev.usher.foundation.pem.Pem;
+import dev.usher.foundation.pem.KeyFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.InvalidKeyException;
-import java.security.PrivateKey;
-import java.security.cert.CertificateException;
+import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
@@ -23,28 +19,19 @@ final class TlsFiles {
 
     /// All certificates, in the order of the file.
     static List<X509Certificate> readCertificates(Path file) throws CertificateLoadException {
-        var text = read(file);
-        if (!text.contains("-----BEGIN CERTIFICATE-----")) {
-            throw new CertificateLoadException(file + ": no certificate in it (expected: PEM, BEGIN CERTIFICATE)");
-        }
-        try {
-            return Pem.certificatesAmongOtherBlocks(text);
-        } catch (CertificateException e) {
-            throw new CertificateLoadException(file + ": " + e.getMessage() + " (expected: a valid certificate)");
-        }
+        return read(file, "", KeyFile::pemCertificates);
     }
 
-    /// The first private key.
-    static PrivateKey readPrivateKey(Path file) throws CertificateLoadException {
+    interface Part<T> {
+        T of(KeyFile file) throws GeneralSecurityException;
+    }
+
+    static <T> T read(Path file, String password, Part<T> part) throws CertificateLoadException {
         try {
-            return Pem.privateKey(read(file));
-        } catch (InvalidKeyException e) {
+            return part.of(new KeyFile(readBytes(file, BYTES_MAX, "PEM"), password));
+        } catch (GeneralSecurityException e) {
             throw new CertificateLoadException(file + ": " + e.getMessage());
         }
-    }
-
-    private static String read(Path file) throws CertificateLoadException {
-        return new String(readBytes(file, BYTES_MAX, "PEM"), US_ASCII);
     }
 
     /// @param format names the kind of file in errors

@@ -95,8 +95,7 @@ class ReloadableCertificatesTest {
         assertThat(problems.get(3)).isEqualTo(large + ": more than 1048576 bytes (expected: a PEM file)");
         assertThat(problems.get(4)).startsWith(directory + ": ").endsWith("(expected: a readable PEM file)");
         assertThat(problems.get(5)).startsWith(missing + ": does not exist");
-        assertThat(problems.get(6))
-                .isEqualTo(empty + ": no key in it (expected: PEM, BEGIN PRIVATE KEY, without a passphrase)");
+        assertThat(problems.get(6)).isEqualTo(empty + ": no key in it (expected: PEM, BEGIN PRIVATE KEY)");
         assertThat(problems.get(7)).startsWith(cut + ": the key cannot be read");
     }
 
@@ -133,7 +132,7 @@ class ReloadableCertificatesTest {
     }
 
     @Test
-    void anEncryptedKeyIsRejected() throws Exception {
+    void anEncryptedKeyNeedsItsPassword() throws Exception {
         var one = authority.issue(directory, "one", "one.example");
         var encryptor = new JcePEMEncryptorBuilder("AES-128-CBC")
                 .setProvider(new BouncyCastleProvider())
@@ -141,8 +140,7 @@ class ReloadableCertificatesTest {
         TestCertificates.write(one.key(), TestCertificates.pem(new JcaMiscPEMGenerator(key(one, "EC"), encryptor)));
 
         assertThat(problems(files(one)))
-                .containsExactly(
-                        one.key() + ": the key is encrypted (expected: PEM, BEGIN PRIVATE KEY, without a passphrase)");
+                .containsExactly(one.key() + ": the key is encrypted (expected: its password in `password`)");
     }
 
     @Test

@@ -163,9 +163,7 @@ public final class AdminServer {
                 .setHttp2RstFloodWindowDurationTimeUnit(TimeUnit.SECONDS);
         var tls = binding.tls();
         if (tls != null) {
-            options.setSsl(true)
-                    .setUseAlpn(true)
-                    .setKeyCertOptions(new CertificateFileOptions(tls.certificate(), tls.key()));
+            options.setSsl(true).setUseAlpn(true).setKeyCertOptions(new CertificateFileOptions(tls));
         }
         return options;
     }

@@ -1,6 +1,6 @@
 package dev.usher.gateway.control.api.server;
 
-import java.nio.file.Path;
+import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import org.jspecify.annotations.Nullable;
 
 /// Address and TLS files of a listener of the admin server.
@@ -8,10 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// @param port 0 lets the system choose
 /// @param tls null for plain HTTP
 public record AdminServerBinding(
-        String host, int port, @Nullable Tls tls) {
-
-    /// A certificate chain and its private key, both PEM.
-    public record Tls(Path certificate, Path key) {}
+        String host, int port, @Nullable CertificateFileSettings tls) {
 
     public static AdminServerBinding plainHttp(String host, int port) {
         return new AdminServerBinding(host, port, null);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.gateway.control.api.events.EventBroadcaster;
 import dev.usher.gateway.control.api.resource.session.LoginRequestBody;
 import dev.usher.gateway.control.authentication.TestOperators;
+import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import dev.usher.gateway.testkit.Http2Windows;
 import dev.usher.gateway.testkit.RawHttp2Connection;
 import dev.usher.gateway.testkit.TestCertificates;
@@ -41,7 +42,7 @@ class AdminHttp2IT {
     AdminHttp2IT(@TempDir Path folder) throws Exception {
         this.folder = folder;
         var issued = authority.issue(folder, "admin", "127.0.0.1");
-        server = new TestAdminServer(null, new AdminServerBinding.Tls(issued.certificate(), issued.key()));
+        server = new TestAdminServer(null, new CertificateFileSettings(issued.certificate(), issued.key()));
         client = RawHttp2Connection.connect(handshake("h2"));
     }
 

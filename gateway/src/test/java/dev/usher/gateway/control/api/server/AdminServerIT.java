@@ -16,6 +16,7 @@ import dev.usher.gateway.control.authentication.NoOperators;
 import dev.usher.gateway.control.authentication.TestOperators;
 import dev.usher.gateway.control.cluster.ClusterFixtures;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
+import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import dev.usher.gateway.core.model.Permission;
 import dev.usher.gateway.core.net.IpAllowList;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
@@ -388,7 +389,7 @@ class AdminServerIT {
         var certificates = new TestCertificates();
         var issued = certificates.issue(folder, "admin", "localhost");
         var binding =
-                new AdminServerBinding("127.0.0.1", 0, new AdminServerBinding.Tls(issued.certificate(), issued.key()));
+                new AdminServerBinding("127.0.0.1", 0, new CertificateFileSettings(issued.certificate(), issued.key()));
         var secure = AdminServer.start(vertx, binding, null, dependencies()).await(10, TimeUnit.SECONDS);
 
         try (var trusting =

@@ -19,6 +19,7 @@ import dev.usher.gateway.control.cluster.ClusterFixtures;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.core.config.process.ApiTokenSettings;
 import dev.usher.gateway.core.config.process.LoginSessionSettings;
+import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import dev.usher.gateway.core.model.Permission;
 import dev.usher.gateway.core.net.IpAllowList;
 import dev.usher.gateway.core.net.IpRange;
@@ -61,7 +62,7 @@ public final class TestAdminServer {
     }
 
     /// @param tls null for plain HTTP, which the requests of this class use
-    public TestAdminServer(@Nullable StoredTestEstate estate, AdminServerBinding.@Nullable Tls tls) throws Exception {
+    public TestAdminServer(@Nullable StoredTestEstate estate, @Nullable CertificateFileSettings tls) throws Exception {
         var timeouts = new LoginSessionSettings(Duration.ofMinutes(30), Duration.ofHours(12));
         logins = new LoginAuthenticator(TestOperators.accounts(), new InMemoryLoginSessions(timeouts, time));
         var trustedProxies = IpAllowList.of(List.of(IpRange.parse("127.0.0.1")));

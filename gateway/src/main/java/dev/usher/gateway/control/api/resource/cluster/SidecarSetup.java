@@ -6,12 +6,13 @@ import dev.usher.foundation.configreader.TypedText;
 import dev.usher.foundation.pem.Pem;
 import dev.usher.gateway.control.api.AdminApiDependencies;
 import dev.usher.gateway.control.api.json.RecordEncoder.Flattened;
+import dev.usher.gateway.control.certificate.CertificateFileOptions;
 import dev.usher.gateway.control.store.ReadTransaction;
+import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import io.vertx.core.json.Json;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -51,7 +52,7 @@ record SidecarSetup(
                     .copy()
                     .orTimeout(STORE_SECONDS, TimeUnit.SECONDS)
                     .join();
-            return of(store.advertisedAddress(), known, channel.certificateFile());
+            return of(store.advertisedAddress(), known, channel.certificateFiles());
         } catch (CompletionException _) {
             return failed("The store did not list the gateways. Create a new enrolment key when it is back.");
         }
@@ -59,18 +60,14 @@ record SidecarSetup(
 
     /// @param own where sidecars reach this gateway
     /// @param known the same of all gateways that the store knows
-    static SidecarSetup of(String own, List<String> known, Path certificateFile) {
+    static SidecarSetup of(String own, List<String> known, CertificateFileSettings files) {
         var gateways = Stream.concat(Stream.of(own), known.stream())
                 .map(TypedText::withoutOctalOctets)
                 .distinct()
                 .limit(GATEWAYS_MAX)
                 .toList();
         try {
-            // The file may also have the private key.
-            var found = Pem.parse(Pem.decodeAll(Pem.CERTIFICATE, Files.readString(certificateFile)).stream()
-                    .map(block -> Pem.encode(Pem.CERTIFICATE, block))
-                    .collect(Collectors.joining()));
-            var chain = Pem.inChainOrder(found);
+            var chain = new CertificateFileOptions(files).chain();
             var last = chain.getLast();
             if (last.getBasicConstraints() < 0
                     && !last.getIssuerX500Principal().equals(last.getSubjectX500Principal())) {
@@ -85,7 +82,7 @@ record SidecarSetup(
                     ? null
                     : "control.advertise: " + host + " (expected: a host that control.tls.cert_file is for)";
             return new SidecarSetup(gateways, Pem.format(List.of(last)), problem);
-        } catch (IOException | CertificateException | IllegalArgumentException _) {
+        } catch (IOException | GeneralSecurityException | IllegalArgumentException _) {
             return new SidecarSetup(
                     gateways, null, "control.tls.cert_file: unreadable (expected: certificates in PEM)");
         }

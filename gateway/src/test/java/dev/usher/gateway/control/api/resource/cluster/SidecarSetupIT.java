@@ -6,6 +6,7 @@ import dev.usher.foundation.pem.Pem;
 import dev.usher.gateway.control.api.json.RecordEncoder;
 import dev.usher.gateway.control.certificate.CertificateGenerator;
 import dev.usher.gateway.control.certificate.CertificateGenerator.KeyAndChain;
+import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.membership.channel.ControlChannelClientSettings.GatewayAddress;
 import dev.usher.membership.config.SidecarSettings;
@@ -93,7 +94,8 @@ class SidecarSetupIT {
     }
 
     private SidecarSetup setup(String own, String pem, String... known) throws IOException {
-        return SidecarSetup.of(own, List.of(known), Files.writeString(folder.resolve("control.crt"), pem));
+        var file = Files.writeString(folder.resolve("control.crt"), pem);
+        return SidecarSetup.of(own, List.of(known), new CertificateFileSettings(file, file));
     }
 
     private Path file(String name) {

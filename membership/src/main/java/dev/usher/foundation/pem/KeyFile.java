@@ -1,0 +1,116 @@
+package dev.usher.foundation.pem;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.KeyStoreException;
+import java.security.PrivateKey;
+import java.security.UnrecoverableKeyException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The content of a file with certificates, a private key or both, in PEM or PKCS #12. Messages say what was found and
+/// expected, and have no part of a key or password. *Immutable.*
+public final class KeyFile {
+
+    private static final String WRONG_PASSWORD = "wrong password, or damaged (expected: its password in `password`)";
+    private static final String NO_PASSWORD = "the key is encrypted (expected: its password in `password`)";
+
+    /// One character for each byte.
+    private final String content;
+
+    private final String password;
+
+    /// @param password empty for none
+    public KeyFile(byte[] content, String password) {
+        this.content = new String(content, ISO_8859_1);
+        this.password = password;
+    }
+
+    /// At least one certificate, as [Pem#inChainOrder] sorts them.
+    public List<X509Certificate> chain() throws GeneralSecurityException {
+        if (isDer()) {
+            return Stream.of(pkcs12Entry().getCertificateChain())
+                    .map(X509Certificate.class::cast)
+                    .toList();
+        }
+        return Pem.inChainOrder(pemCertificates());
+    }
+
+    /// At least one certificate, in the order of the file.
+    public List<X509Certificate> pemCertificates() throws CertificateException {
+        if (!content.contains("-----BEGIN CERTIFICATE-----")) {
+            throw new CertificateException("no certificate in it (expected: PEM, BEGIN CERTIFICATE)");
+        }
+        try {
+            return Pem.certificatesAmongOtherBlocks(content);
+        } catch (CertificateException e) {
+            throw new CertificateException(e.getMessage() + " (expected: a valid certificate)", e);
+        }
+    }
+
+    public PrivateKey privateKey() throws GeneralSecurityException {
+        if (isDer()) {
+            return Pem.privateKey(pkcs12Entry().getPrivateKey().getEncoded());
+        }
+        if (!content.contains("-----BEGIN ENCRYPTED PRIVATE KEY-----") && !content.contains("Proc-Type: 4,ENCRYPTED")
+                || content.contains("-----BEGIN PRIVATE KEY-----")) {
+            return Pem.privateKey(content);
+        }
+        try {
+            return Pem.privateKey(EncryptedPem.decrypt(content, password));
+        } catch (IOException _) {
+            throw passwordProblem();
+        }
+    }
+
+    /// DER begins with the tag of a sequence, which a text may also begin with.
+    private boolean isDer() {
+        return content.startsWith("0") && !content.contains("-----BEGIN ");
+    }
+
+    private KeyStore.PrivateKeyEntry pkcs12Entry() throws GeneralSecurityException {
+        try {
+            return onlyEntry(KeyStore.getInstance("PKCS12"));
+        } catch (UnrecoverableKeyException refusal) {
+            try {
+                // With the older ciphers, the JDK refuses a right password that is not ASCII.
+                return onlyEntry(KeyStore.getInstance("PKCS12", EncryptedPem.CIPHERS));
+            } catch (GeneralSecurityException _) {
+                throw refusal;
+            }
+        }
+    }
+
+    private KeyStore.PrivateKeyEntry onlyEntry(KeyStore store) throws GeneralSecurityException {
+        var entries = new ArrayList<KeyStore.Entry>();
+        try {
+            store.load(new ByteArrayInputStream(content.getBytes(ISO_8859_1)), password.toCharArray());
+            for (var alias : Collections.list(store.aliases())) {
+                if (store.getCertificateChain(alias) != null) {
+                    entries.add(store.getEntry(alias, new KeyStore.PasswordProtection(password.toCharArray())));
+                }
+            }
+        } catch (IOException | GeneralSecurityException | RuntimeException e) {
+            throw e instanceof UnrecoverableKeyException || e.getCause() instanceof UnrecoverableKeyException
+                    ? passwordProblem()
+                    : new KeyStoreException("unreadable (expected: PEM or PKCS #12)");
+        }
+        if (entries.size() != 1) {
+            throw new KeyStoreException(
+                    entries.size() + " encrypted keys with a certificate (expected: 1 in PKCS #12)");
+        }
+        return (KeyStore.PrivateKeyEntry) entries.getFirst();
+    }
+
+    private UnrecoverableKeyException passwordProblem() {
+        return new UnrecoverableKeyException(password.isEmpty() ? NO_PASSWORD : WRONG_PASSWORD);
+    }
+}
