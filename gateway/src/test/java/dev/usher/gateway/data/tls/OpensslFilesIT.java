@@ -200,8 +200,8 @@ class OpensslFilesIT {
                 gateway: {name: it, client_certificate: {cert_file: p12.ascii, password: "${file:ascii}"}}
                 admin: {tls: {cert_file: rsa, key_file: rsa.key, password: open sesame}}
                 store: {url: "sqlite:usher.db"}
-                listeners: [{name: agents, address: "127.0.0.1:8443", target: {cluster: one, service: http}}]
-                """);
+                listeners: [{name: agents, address: "127.0.0.1:%d", target: {cluster: one, service: http}}]
+                """.formatted(new LocalPorts().findFree()));
         var configuration = GatewayConfiguration.load(file).value();
 
         assertThat(configuration.gateway().clientCertificate()).isEqualTo(files("p12.ascii", "open sesame"));
