@@ -400,7 +400,7 @@ tests:
               summary: "1 of the gateways do not understand settings that a newer version has stored."
               runbook_url: docs/operate/runbooks.md#usherstorerowsnotunderstood
 
-  - name: a certificate nears its end at one of two gateways
+  - name: a certificate nears its end at one of two older gateways, which do not tell its lifetime
     interval: 1m
     input_series:
       - {series: 'usher_tls_certificate_not_after_seconds{instance="a", certificate="/etc/usher/a.crt"}', values: 2592000x9 1728000x9 86400x9 31536000x9}
@@ -424,6 +424,89 @@ tests:
               runbook_url: docs/operate/runbooks.md#ushercertificateabouttoexpire
       - {eval_time: 29m, alertname: UsherCertificateExpiring, exp_alerts: []}
       - {eval_time: 39m, alertname: UsherCertificateAboutToExpire, exp_alerts: []}
+
+  - name: certificates with just over a quarter of their lifetime or three weeks left are quiet
+    interval: 1m
+    input_series:
+      - {series: 'usher_tls_certificate_not_after_seconds{instance="a", certificate="6-days"}', values: 138240x9}
+      - {series: 'usher_tls_certificate_not_before_seconds{instance="a", certificate="6-days"}', values: -380160x9}
+      - {series: 'usher_tls_certificate_not_after_seconds{instance="a", certificate="45-days"}', values: 993600x9}
+      - {series: 'usher_tls_certificate_not_before_seconds{instance="a", certificate="45-days"}', values: -2894400x9}
+      - {series: 'usher_tls_certificate_not_after_seconds{instance="a", certificate="10-years"}', values: 1900800x9}
+      - {series: 'usher_tls_certificate_not_before_seconds{instance="a", certificate="10-years"}', values: -313632000x9}
+    alert_rule_test:
+      - {eval_time: 9m, alertname: UsherCertificateExpiring, exp_alerts: []}
+      - {eval_time: 9m, alertname: UsherCertificateAboutToExpire, exp_alerts: []}
+
+  - name: certificates with just under a quarter of their lifetime or three weeks left warn
+    interval: 1m
+    input_series:
+      - {series: 'usher_tls_certificate_not_after_seconds{instance="a", certificate="6-days"}', values: 120960x9}
+      - {series: 'usher_tls_certificate_not_before_seconds{instance="a", certificate="6-days"}', values: -397440x9}
+      - {series: 'usher_tls_certificate_not_after_seconds{instance="a", certificate="45-days"}', values: 950400x9}
+      - {series: 'usher_tls_certificate_not_before_seconds{instance="a", certificate="45-days"}', values: -2937600x9}
+      - {series: 'usher_tls_certificate_not_after_seconds{instance="a", certificate="10-years"}', values: 1728000x9}
+      - {series: 'usher_tls_certificate_not_before_seconds{instance="a", certificate="10-years"}', values: -313804800x9}
+    alert_rule_test:
+      - eval_time: 9m
+        alertname: UsherCertificateExpiring
+        exp_alerts:
+          - exp_labels: {severity: warning, certificate: 6-days}
+            exp_annotations:
+              summary: "The certificate 6-days expires in 1.4 days."
+              runbook_url: docs/operate/runbooks.md#ushercertificateexpiring
+          - exp_labels: {severity: warning, certificate: 45-days}
+            exp_annotations:
+              summary: "The certificate 45-days expires in 11 days."
+              runbook_url: docs/operate/runbooks.md#ushercertificateexpiring
+          - exp_labels: {severity: warning, certificate: 10-years}
+            exp_annotations:
+              summary: "The certificate 10-years expires in 20 days."
+              runbook_url: docs/operate/runbooks.md#ushercertificateexpiring
+      - {eval_time: 9m, alertname: UsherCertificateAboutToExpire, exp_alerts: []}
+
+  - name: certificates with under a tenth of their lifetime or three days left are critical
+    interval: 1m
+    input_series:
+      - {series: 'usher_tls_certificate_not_after_seconds{instance="a", certificate="6-days"}', values: 43200x9}
+      - {series: 'usher_tls_certificate_not_before_seconds{instance="a", certificate="6-days"}', values: -475200x9}
+      - {series: 'usher_tls_certificate_not_after_seconds{instance="a", certificate="45-days"}', values: 250560x9}
+      - {series: 'usher_tls_certificate_not_before_seconds{instance="a", certificate="45-days"}', values: -3637440x9}
+      - {series: 'usher_tls_certificate_not_after_seconds{instance="a", certificate="10-years"}', values: -86400x9}
+      - {series: 'usher_tls_certificate_not_before_seconds{instance="a", certificate="10-years"}', values: -315619200x9}
+    alert_rule_test:
+      - {eval_time: 9m, alertname: UsherCertificateExpiring, exp_alerts: []}
+      - eval_time: 9m
+        alertname: UsherCertificateAboutToExpire
+        exp_alerts:
+          - exp_labels: {severity: critical, certificate: 6-days}
+            exp_annotations:
+              summary: "The certificate 6-days has 0.5 days left."
+              runbook_url: docs/operate/runbooks.md#ushercertificateabouttoexpire
+          - exp_labels: {severity: critical, certificate: 45-days}
+            exp_annotations:
+              summary: "The certificate 45-days has 2.9 days left."
+              runbook_url: docs/operate/runbooks.md#ushercertificateabouttoexpire
+          - exp_labels: {severity: critical, certificate: 10-years}
+            exp_annotations:
+              summary: "The certificate 10-years has -1.0 days left."
+              runbook_url: docs/operate/runbooks.md#ushercertificateabouttoexpire
+
+  - name: each gateway is judged by its own certificate, an older gateway by days alone
+    interval: 1m
+    input_series:
+      - {series: 'usher_tls_certificate_not_after_seconds{instance="a", certificate="mixed"}', values: 172800x9}
+      - {series: 'usher_tls_certificate_not_before_seconds{instance="a", certificate="mixed"}', values: -345600x9}
+      - {series: 'usher_tls_certificate_not_after_seconds{instance="b", certificate="mixed"}', values: 1728000x9}
+    alert_rule_test:
+      - eval_time: 9m
+        alertname: UsherCertificateExpiring
+        exp_alerts:
+          - exp_labels: {severity: warning, certificate: mixed}
+            exp_annotations:
+              summary: "The certificate mixed expires in 20 days."
+              runbook_url: docs/operate/runbooks.md#ushercertificateexpiring
+      - {eval_time: 9m, alertname: UsherCertificateAboutToExpire, exp_alerts: []}
 
   - name: a sidecar renews late, at one gateway
     interval: 1m

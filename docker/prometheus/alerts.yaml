@@ -297,19 +297,36 @@ groups:
 
   - name: usher-4-what-expires
     rules:
-      # Three weeks, as ACME clients renew with 30 days left.
+      # The last quarter of the lifetime, at most three weeks: ACME clients renew with a third or 30 days left.
+      # An older gateway has no `not_before`, so `unless` takes nothing away and the days alone decide.
       - alert: UsherCertificateExpiring
-        expr: (min by (certificate) (usher_tls_certificate_not_after_seconds) - time()) / 86400 < 21 >= 3
+        expr: |
+          min by (certificate) (
+            (usher_tls_certificate_not_after_seconds - time()) / 86400 < 21
+            unless usher_tls_certificate_not_after_seconds - time()
+              >= (usher_tls_certificate_not_after_seconds - usher_tls_certificate_not_before_seconds) / 4
+          )
+          unless min by (certificate) (
+            (usher_tls_certificate_not_after_seconds - time()) / 86400 < 3
+            unless usher_tls_certificate_not_after_seconds - time()
+              >= (usher_tls_certificate_not_after_seconds - usher_tls_certificate_not_before_seconds) / 10
+          )
         for: 5m
         keep_firing_for: 3m
         labels: {severity: warning}
         annotations:
           summary: >-
-            The certificate {{ $labels.certificate }} expires in {{ $value | printf "%.0f" }} days.
+            The certificate {{ $labels.certificate }} expires in {{ $value | printf "%.2g" }} days.
           runbook_url: docs/operate/runbooks.md#ushercertificateexpiring
 
+      # The last tenth of the lifetime, at most three days.
       - alert: UsherCertificateAboutToExpire
-        expr: (min by (certificate) (usher_tls_certificate_not_after_seconds) - time()) / 86400 < 3
+        expr: |
+          min by (certificate) (
+            (usher_tls_certificate_not_after_seconds - time()) / 86400 < 3
+            unless usher_tls_certificate_not_after_seconds - time()
+              >= (usher_tls_certificate_not_after_seconds - usher_tls_certificate_not_before_seconds) / 10
+          )
         for: 1m
         keep_firing_for: 3m
         labels: {severity: critical}
@@ -318,7 +335,7 @@ groups:
             The certificate {{ $labels.certificate }} has {{ $value | printf "%.1f" }} days left.
           runbook_url: docs/operate/runbooks.md#ushercertificateabouttoexpire
 
-      # Sidecars renew with 121 days left, at one gateway; the others know only the old date.
+      # These last a year. Sidecars renew with a third left, at one gateway; the others know only the old date.
       - alert: UsherSidecarCertificateExpiring
         expr: (max by (director) (usher_sidecar_certificate_not_after_seconds) - time()) / 86400 < 60
         for: 1h

@@ -91,6 +91,7 @@ metrics:
   usher_store_reachable: This gauge is 1 if the store answers and takes writes, and otherwise 0.
   usher_stream_imbalance_ratio: The long-lived streams of the most loaded Director in rotation, divided by its fair share; 1 means that they are spread evenly.
   usher_tls_certificate_not_after_seconds: The time at which a certificate expires, in seconds since the epoch.
+  usher_tls_certificate_not_before_seconds: The time from which a certificate is valid, in seconds since the epoch.
   usher_tls_handshakes_total: The number of TLS handshakes with clients that have ended, by their result.
   usher_token_last_used_seconds: The time at which a valid token was last used, in seconds since the epoch, or 0 if it never was. At most 50 tokens of a cluster have a series.
   usher_token_not_after_seconds: The time at which a valid token expires, in seconds since the epoch. The 50 tokens of a cluster that expire first have a series.

@@ -17,7 +17,6 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashSet;
@@ -73,12 +72,10 @@ public final class Pem {
         }
     }
 
-    /// When each certificate expires. A damaged text has none, so that one stored row does not fail a view of all.
-    public static List<Instant> expiries(String text) {
+    /// When each certificate is valid. A damaged text has none, so that one stored row does not fail a view of all.
+    public static List<ValidityPeriod> validities(String text) {
         try {
-            return certificates(text).stream()
-                    .map(each -> each.getNotAfter().toInstant())
-                    .toList();
+            return certificates(text).stream().map(ValidityPeriod::of).toList();
         } catch (CertificateException _) {
             return List.of();
         }

@@ -1,5 +1,6 @@
 package dev.usher.membership.mesh;
 
+import dev.usher.foundation.pem.ValidityPeriod;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
 import java.io.IOException;
@@ -30,7 +31,7 @@ public final class SidecarMeshNode implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(SidecarMeshNode.class.getName());
     private static final Duration EXPIRY_CHECK = Duration.ofHours(12);
-    private static final Duration EXPIRY_WARNING = Duration.ofDays(14);
+
     private static final int REMOVED_MAX = 30;
 
     private final Ticker ticker;
@@ -253,9 +254,10 @@ public final class SidecarMeshNode implements AutoCloseable {
 
     /// Peers reject an expired certificate, and this node would learn nothing but that.
     private synchronized void warnOfExpiry() {
-        var expiry = options.keys.chain().getFirst().getNotAfter().toInstant();
+        var validity = ValidityPeriod.of(options.keys.chain().getFirst());
+        var expiry = validity.notAfter();
         var now = Instant.ofEpochMilli(ticker.epochMillis());
-        if (expiry.isBefore(now.plus(EXPIRY_WARNING))) {
+        if (validity.isExpiring(now)) {
             LOG.log(
                     Level.WARNING,
                     expiry.isBefore(now)

@@ -32,6 +32,6 @@ class PemTest {
         var text = Pem.format(Signatures.generateKeys().getPrivate());
 
         assertThatThrownBy(() -> Pem.parseChain(text)).hasMessage("unreadable (expected: certificates in PEM)");
-        assertThat(Pem.expiries(text)).isEmpty();
+        assertThat(Pem.validities(text)).isEmpty();
     }
 }

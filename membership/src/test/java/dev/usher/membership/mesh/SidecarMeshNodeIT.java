@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.text.MessageFormat;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -192,6 +193,10 @@ class SidecarMeshNodeIT extends MeshTestCase {
                 sidecar("director-1", ca.issue(PAST, end, "usher://x/director/director-1"))
                         .close();
             }
+            // With a third of six days left, there is nothing to warn of.
+            var start = Instant.now().minus(Duration.ofDays(4));
+            sidecar("director-1", ca.issue(start, start.plus(Duration.ofDays(6)), "usher://x/director/director-1"))
+                    .close();
         } finally {
             logger.setFilter(null);
         }

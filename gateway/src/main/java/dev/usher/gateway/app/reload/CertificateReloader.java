@@ -1,6 +1,7 @@
 package dev.usher.gateway.app.reload;
 
 import dev.usher.foundation.log.ProblemMemory;
+import dev.usher.foundation.pem.ValidityPeriod;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.app.process.SystemInstantSource;
 import dev.usher.gateway.core.config.listener.ListenerTlsSettings;
@@ -13,7 +14,6 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -128,12 +128,15 @@ public final class CertificateReloader implements AutoCloseable {
     }
 
     private void publishExpiry() {
-        var expiry = new HashMap<String, Instant>();
+        var expiry = new HashMap<String, ValidityPeriod>();
         watched.keySet().stream()
                 .flatMap(entry -> entry.certificates.served().stream())
-                .forEach(served -> expiry.put(served.file().toString(), served.notAfter()));
+                .forEach(served -> expiry.put(
+                        served.file().toString(), new ValidityPeriod(served.notBefore(), served.notAfter())));
         for (var entry : watched.keySet()) {
-            entry.certificates.authorityExpiry().forEach((file, end) -> expiry.putIfAbsent(file.toString(), end));
+            entry.certificates
+                    .authorityValidity()
+                    .forEach((file, validity) -> expiry.putIfAbsent(file.toString(), validity));
         }
         meters.certificates(expiry);
     }

@@ -1,6 +1,6 @@
 package dev.usher.gateway.control.api;
 
-import java.time.Instant;
+import dev.usher.foundation.pem.ValidityPeriod;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -10,13 +10,13 @@ import java.util.function.Supplier;
 /// @param version of the software
 /// @param startedEpochMillis by the wall clock
 /// @param configuration gives the current load status
-/// @param certificates gives when the certificate in each of the gateway's files expires
+/// @param certificates gives when the certificate in each of the gateway's files is valid
 public record GatewayInfo(
         String name,
         String version,
         long startedEpochMillis,
         Supplier<ConfigurationLoadStatus> configuration,
-        Supplier<Map<String, Instant>> certificates) {
+        Supplier<Map<String, ValidityPeriod>> certificates) {
 
     /// For a gateway that never reloads its configuration.
     public GatewayInfo(String name, String version, long startedEpochMillis) {

@@ -1,11 +1,13 @@
 package dev.usher.gateway.control.condition;
 
+import dev.usher.foundation.pem.ValidityPeriod;
 import dev.usher.gateway.control.condition.Condition.Severity;
 import dev.usher.gateway.control.condition.Condition.State;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.RolloutProgress;
 import dev.usher.membership.protocol.DirectorQuorum;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -28,7 +30,6 @@ public record ClusterConditionRules(
         @Nullable RolloutProgress rollout,
         CredentialExpiry expiry) {
     private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
-    private static final long CERTIFICATE_WARNING_MILLIS = 30 * DAY_MILLIS;
     private static final long TOKEN_WARNING_MILLIS = 7 * DAY_MILLIS;
     private static final long ROLLOUT_STALLED_MILLIS = Duration.ofMinutes(10).toMillis();
 
@@ -174,15 +175,18 @@ public record ClusterConditionRules(
     }
 
     private Condition byCertificate(long now) {
-        long left = expiry.certificate() - now;
-        if (left <= 0) {
-            return State.CERTIFICATE_EXPIRING
-                    .error("Its certificate has expired.")
-                    .since(expiry.certificate());
+        var first = expiry.certificates().stream()
+                .filter(validity -> validity.isExpiring(Instant.ofEpochMilli(now)))
+                .min(ValidityPeriod.BY_END);
+        if (first.isEmpty()) {
+            return Condition.HEALTHY;
         }
-        return left > CERTIFICATE_WARNING_MILLIS
-                ? Condition.HEALTHY
-                : State.CERTIFICATE_EXPIRING.warning("Its certificate" + expiresIn(left));
+        long end = first.get().notAfter().toEpochMilli();
+        return end <= now
+                ? State.CERTIFICATE_EXPIRING
+                        .error("Its certificate has expired.")
+                        .since(end)
+                : State.CERTIFICATE_EXPIRING.warning("Its certificate" + expiresIn(end - now));
     }
 
     private Condition byTokens(long now) {

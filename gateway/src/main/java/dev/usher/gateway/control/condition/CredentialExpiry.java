@@ -1,24 +1,29 @@
 package dev.usher.gateway.control.condition;
 
 import dev.usher.foundation.pem.Pem;
+import dev.usher.foundation.pem.ValidityPeriod;
 import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// When a cluster's credentials expire, in milliseconds since the epoch; [Long#MAX_VALUE] for never. *Immutable.*
+/// When a cluster's credentials expire. *Immutable.*
 ///
+/// @param certificates of the cluster and its authority, as far as its settings have them
 /// @param token the valid one that expires first; null if none is valid
 record CredentialExpiry(
-        long certificate, boolean tokensRequired, @Nullable ValidToken token) {
+        List<ValidityPeriod> certificates,
+        boolean tokensRequired,
+        @Nullable ValidToken token) {
+    /// @param expires in milliseconds since the epoch; [Long#MAX_VALUE] for never
     record ValidToken(TokenName name, long expires) {
         ValidToken earlierOf(ValidToken other) {
             return other.expires < expires ? other : this;
@@ -27,9 +32,10 @@ record CredentialExpiry(
 
     static CredentialExpiry of(ClusterSettings cluster, List<ListenerSettings> listeners, @Nullable ValidToken token) {
         var tls = cluster.tls();
-        long certificate = tls.enabled()
-                ? Math.min(notAfter(tls.certificate()), notAfter(tls.authorityCertificate()))
-                : Long.MAX_VALUE;
+        var certificates = Stream.of(tls.certificate(), tls.authorityCertificate())
+                .filter(pem -> tls.enabled() && !pem.isEmpty())
+                .flatMap(pem -> Pem.validities(pem).stream().limit(1))
+                .toList();
         var requirements = listeners.stream()
                 .filter(listener -> listener.routes().stream()
                         .anyMatch(route -> route.cluster().equals(cluster.name())))
@@ -39,7 +45,7 @@ record CredentialExpiry(
                 requirements.isEmpty() || requirements.contains(ListenerSettings.TokenRequirement.AS_CLUSTER);
         boolean required = requirements.contains(ListenerSettings.TokenRequirement.REQUIRED)
                 || (clusterDecides && cluster.access().tokens().enabled());
-        return new CredentialExpiry(certificate, required, token);
+        return new CredentialExpiry(certificates, required, token);
     }
 
     /// The valid token of each cluster that expires first. Not from the snapshot, which follows a change later.
@@ -68,10 +74,5 @@ record CredentialExpiry(
             }
         }
         return first;
-    }
-
-    private static long notAfter(String pem) {
-        var expiries = pem.isEmpty() ? List.<Instant>of() : Pem.expiries(pem);
-        return expiries.isEmpty() ? Long.MAX_VALUE : expiries.getFirst().toEpochMilli();
     }
 }

@@ -1,19 +1,17 @@
 package dev.usher.gateway.control.monitoring;
 
 import dev.usher.foundation.pem.Pem;
+import dev.usher.foundation.pem.ValidityPeriod;
 import dev.usher.gateway.control.certificate.CertificateAuthority;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.GaugeWriter;
-import java.security.cert.X509Certificate;
-import java.time.Instant;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Writes when the certificates expire that are in the store or in the settings of clusters. Those in the gateway's
-/// own files are written by the data plane, to the same gauge.
+/// own files are written by the data plane, to the same gauges.
 public final class CertificateGauges {
     private CertificateGauges() {}
 
@@ -27,12 +25,13 @@ public final class CertificateGauges {
         if (authority == null) {
             return;
         }
-        add(out, "estate/authority", notAfter(authority.authorityCertificate()));
+        add(out, "estate/authority", ValidityPeriod.of(authority.authorityCertificate()));
         for (var cluster : clusters) {
             if (cluster.usesIssuedCertificates()) {
                 authority
                         .loadedAuthorityCertificate(cluster.name())
-                        .ifPresent(loaded -> add(out, "cluster/" + cluster.name() + "/authority", notAfter(loaded)));
+                        .ifPresent(loaded ->
+                                add(out, "cluster/" + cluster.name() + "/authority", ValidityPeriod.of(loaded)));
             }
         }
         // A gauge of its own: only the gateway that renews a certificate knows the new date, so the latest one counts.
@@ -50,29 +49,28 @@ public final class CertificateGauges {
         var prefix = "cluster/" + cluster.name();
         if (cluster.tls().enabled()) {
             // A chain ends with its first expiry, a list of authorities with its last.
-            Pem.expiries(cluster.tls().certificate()).stream()
-                    .min(Comparator.naturalOrder())
-                    .ifPresent(end -> add(out, prefix + "/certificate", end));
-            lastExpiry(cluster.tls().authorityCertificate()).ifPresent(end -> add(out, prefix + "/ca", end));
+            Pem.validities(cluster.tls().certificate()).stream()
+                    .min(ValidityPeriod.BY_END)
+                    .ifPresent(validity -> add(out, prefix + "/certificate", validity));
+            lastToExpire(cluster.tls().authorityCertificate())
+                    .ifPresent(validity -> add(out, prefix + "/ca", validity));
         }
         cluster.policies().services().forEach((name, service) -> {
             if (service.tls() != null) {
-                lastExpiry(service.tls().authorities())
-                        .ifPresent(end -> add(out, prefix + "/service/" + name + "/ca", end));
+                lastToExpire(service.tls().authorities())
+                        .ifPresent(validity -> add(out, prefix + "/service/" + name + "/ca", validity));
             }
         });
     }
 
-    private static void add(GaugeWriter out, String certificate, Instant notAfter) {
+    private static void add(GaugeWriter out, String certificate, ValidityPeriod validity) {
         out.gauge(GaugeWriter.CERTIFICATES, GaugeWriter.CERTIFICATES_HELP)
-                .add(notAfter.getEpochSecond(), "certificate", certificate);
+                .add(validity.notAfter().getEpochSecond(), "certificate", certificate);
+        out.gauge(GaugeWriter.CERTIFICATE_STARTS, GaugeWriter.CERTIFICATE_STARTS_HELP)
+                .add(validity.notBefore().getEpochSecond(), "certificate", certificate);
     }
 
-    private static Optional<Instant> lastExpiry(String pem) {
-        return Pem.expiries(pem).stream().max(Comparator.naturalOrder());
-    }
-
-    private static Instant notAfter(X509Certificate certificate) {
-        return certificate.getNotAfter().toInstant();
+    private static Optional<ValidityPeriod> lastToExpire(String pem) {
+        return Pem.validities(pem).stream().max(ValidityPeriod.BY_END);
     }
 }

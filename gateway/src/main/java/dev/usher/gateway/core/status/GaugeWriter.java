@@ -7,6 +7,11 @@ public interface GaugeWriter {
 
     String CERTIFICATES_HELP = "When a certificate expires, in seconds since the epoch.";
 
+    /// Has the same series as [#CERTIFICATES].
+    String CERTIFICATE_STARTS = "usher_tls_certificate_not_before_seconds";
+
+    String CERTIFICATE_STARTS_HELP = "From when a certificate is valid, in seconds since the epoch.";
+
     /// The gauge of that name; the first call adds it to the scrape.
     Series gauge(String name, String help);
 

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.observability;
 
+import dev.usher.foundation.pem.ValidityPeriod;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.ServiceName;
@@ -20,7 +21,6 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +47,7 @@ public final class GatewayMeters {
     private final DeviceAccounts deviceAccounts;
     final LongAdder reloadsApplied = new LongAdder();
     final LongAdder reloadsRejected = new LongAdder();
-    volatile Map<String, Instant> certificates = Map.of();
+    volatile Map<String, ValidityPeriod> certificates = Map.of();
     volatile Supplier<Map<ClusterName, Map<String, Long>>> rosterRejections = Map::of;
     volatile List<StreamImbalance> streamImbalances = List.of();
     volatile Supplier<List<DirectorStatus>> directorStatuses = List::of;
@@ -95,13 +95,13 @@ public final class GatewayMeters {
         (applied ? reloadsApplied : reloadsRejected).increment();
     }
 
-    /// Sets when each certificate in use expires, by a name that operators know.
-    public void certificates(Map<String, Instant> notAfter) {
-        certificates = Map.copyOf(notAfter);
+    /// Sets when each certificate in use is valid, by a name that operators know.
+    public void certificates(Map<String, ValidityPeriod> validities) {
+        certificates = Map.copyOf(validities);
     }
 
     /// What [#certificates(Map)] has set.
-    public Map<String, Instant> certificates() {
+    public Map<String, ValidityPeriod> certificates() {
         return certificates;
     }
 

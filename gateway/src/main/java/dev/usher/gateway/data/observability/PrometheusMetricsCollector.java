@@ -67,9 +67,13 @@ final class PrometheusMetricsCollector {
                 .name("usher_build")
                 .help("Version of the gateway and of its Java runtime.")
                 .dataPoint(InfoDataPointSnapshot.builder().labels(build).build()));
-        var certificates = gauge(GaugeWriter.CERTIFICATES, GaugeWriter.CERTIFICATES_HELP);
-        meters.certificates.forEach(
-                (name, notAfter) -> certificates.add(notAfter.getEpochSecond(), Labels.of("certificate", name)));
+        var ends = gauge(GaugeWriter.CERTIFICATES, GaugeWriter.CERTIFICATES_HELP);
+        var starts = gauge(GaugeWriter.CERTIFICATE_STARTS, GaugeWriter.CERTIFICATE_STARTS_HELP);
+        meters.certificates.forEach((name, validity) -> {
+            var labels = Labels.of("certificate", name);
+            ends.add(validity.notAfter().getEpochSecond(), labels);
+            starts.add(validity.notBefore().getEpochSecond(), labels);
+        });
         var reloads = counter("usher_config_reloads", "Configuration reloads, by result.");
         reloads.add(meters.reloadsApplied.sum(), Labels.of("result", "applied"));
         reloads.add(meters.reloadsRejected.sum(), Labels.of("result", "refused"));

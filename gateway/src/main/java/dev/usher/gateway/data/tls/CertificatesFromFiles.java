@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.tls;
 
+import dev.usher.foundation.pem.ValidityPeriod;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
@@ -14,8 +14,8 @@ public interface CertificatesFromFiles {
     /// The certificates in use.
     List<ServedCertificate> served();
 
-    /// For the file of authorities that clients are verified with, if there is one: when the last of them expires.
-    default Map<Path, Instant> authorityExpiry() {
+    /// For the file of authorities that clients are verified with, if there is one: that of the last to expire.
+    default Map<Path, ValidityPeriod> authorityValidity() {
         return Map.of();
     }
 

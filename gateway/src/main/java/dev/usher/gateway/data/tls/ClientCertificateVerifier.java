@@ -2,6 +2,7 @@ package dev.usher.gateway.data.tls;
 
 import dev.usher.foundation.crypto.JdkTls;
 import dev.usher.foundation.pem.Pem;
+import dev.usher.foundation.pem.ValidityPeriod;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -117,11 +118,11 @@ public final class ClientCertificateVerifier implements X509TrustManager {
         }
     }
 
-    /// When the last of the authorities expires.
-    Instant notAfter() {
+    /// That of the authority that expires last.
+    ValidityPeriod validity() {
         return authorities.stream()
-                .map(authority -> authority.getNotAfter().toInstant())
-                .max(Comparator.naturalOrder())
+                .map(ValidityPeriod::of)
+                .max(ValidityPeriod.BY_END)
                 .orElseThrow();
     }
 

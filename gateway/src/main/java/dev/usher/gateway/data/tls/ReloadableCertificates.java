@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.tls;
 
+import dev.usher.foundation.pem.ValidityPeriod;
 import dev.usher.gateway.core.config.listener.ListenerTlsSettings;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelHandler;
@@ -117,10 +118,10 @@ public final class ReloadableCertificates implements CertificatesFromFiles, Auto
     }
 
     @Override
-    public Map<Path, Instant> authorityExpiry() {
+    public Map<Path, ValidityPeriod> authorityValidity() {
         var file = options.clientAuthorities();
         var verifier = loaded().clientVerifier();
-        return file == null || verifier == null ? Map.of() : Map.of(file, verifier.notAfter());
+        return file == null || verifier == null ? Map.of() : Map.of(file, verifier.validity());
     }
 
     /// Creates the first handler in the pipeline of a new connection. Add it before the channel is active

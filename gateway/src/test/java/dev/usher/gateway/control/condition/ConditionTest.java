@@ -2,6 +2,7 @@ package dev.usher.gateway.control.condition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.pem.ValidityPeriod;
 import dev.usher.gateway.control.cluster.ClusterFixtures;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.TokenName;
@@ -11,6 +12,8 @@ import dev.usher.gateway.core.status.DirectorRosterEntry;
 import dev.usher.gateway.core.status.DirectorRotationStatus;
 import dev.usher.gateway.core.status.DirectorStatus;
 import dev.usher.gateway.core.status.RolloutProgress;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ConditionTest {
     private static final long NOW = 1_800_000_000_000L;
-    private static final CredentialExpiry NEVER = new CredentialExpiry(Long.MAX_VALUE, false, null);
+    private static final CredentialExpiry NEVER = new CredentialExpiry(List.of(), false, null);
 
     /// Since 1: the sidecar's time; 2: the health checks'; 3: the step's.
     @ParameterizedTest
@@ -114,19 +117,45 @@ class ConditionTest {
 
     @ParameterizedTest
     @CsvSource({
-        "31, true, 8, healthy ok",
-        "30, true, 8, certificate_expiring warning",
+        "21, true, 8, healthy ok",
+        "20, true, 8, certificate_expiring warning",
         "0, true, 8, certificate_expiring error",
-        "31, true, 7, token_expiring warning",
-        "30, true, 0, no_valid_token error",
-        "31, false, 0, healthy ok"
+        "21, true, 7, token_expiring warning",
+        "20, true, 0, no_valid_token error",
+        "21, false, 0, healthy ok"
     })
     void ofAClusterByItsCredentials(long certificateDays, boolean required, long tokenDays, String expected) {
         var token = new CredentialExpiry.ValidToken(new TokenName("agents"), NOW + tokenDays * 86_400_000);
-        var expiry = new CredentialExpiry(NOW + certificateDays * 86_400_000, required, token);
+        var expiry = new CredentialExpiry(List.of(validity(365, certificateDays)), required, token);
 
         assertThat(text(cluster("up", ClusterConditionRules.Quorum.REACHED, null, expiry)))
                 .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"6, 2, 1", "45, 12, 11", "90, 21, 20", "3652, 21, 20"})
+    void aCertificateWarnsByItsLifetime(long days, long quietWith, long warnsWith) {
+        assertThat(text(withCertificates(validity(days, quietWith)))).isEqualTo("healthy ok");
+        assertThat(text(withCertificates(validity(days, warnsWith)))).isEqualTo("certificate_expiring warning");
+    }
+
+    @Test
+    void aFreshShortCertificateDoesNotHideTheEndOfItsAuthority() {
+        assertThat(withCertificates(validity(6, 5), validity(3652, 10)).reason())
+                .isEqualTo("Its certificate expires within 10 days.");
+    }
+
+    private static Condition withCertificates(ValidityPeriod... certificates) {
+        return cluster(
+                "up",
+                ClusterConditionRules.Quorum.REACHED,
+                null,
+                new CredentialExpiry(List.of(certificates), false, null));
+    }
+
+    private static ValidityPeriod validity(long days, long daysLeft) {
+        var end = Instant.ofEpochMilli(NOW).plus(Duration.ofDays(daysLeft));
+        return new ValidityPeriod(end.minus(Duration.ofDays(days)), end);
     }
 
     private static Condition cluster(

@@ -201,11 +201,22 @@ class ControlPlaneGaugesTest {
         CertificateGauges.write(List.of(cluster), List.of(), null, out);
 
         var series = GaugeWriter.CERTIFICATES + " certificate cluster/west/";
+        var starts = GaugeWriter.CERTIFICATE_STARTS + " certificate cluster/west/";
+        long start = TestCertificates.NOT_BEFORE.getEpochSecond();
         assertThat(written)
                 .isEqualTo(Map.of(
-                        series + "certificate", end.getEpochSecond(),
-                        series + "ca", TestCertificates.NOT_AFTER.getEpochSecond(),
-                        series + "service/http/ca", TestCertificates.NOT_AFTER.getEpochSecond()));
+                        starts + "certificate",
+                        start,
+                        starts + "ca",
+                        start,
+                        starts + "service/http/ca",
+                        start,
+                        series + "certificate",
+                        end.getEpochSecond(),
+                        series + "ca",
+                        TestCertificates.NOT_AFTER.getEpochSecond(),
+                        series + "service/http/ca",
+                        TestCertificates.NOT_AFTER.getEpochSecond()));
     }
 
     private static Token token(int number, long expires) {

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.observability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.pem.ValidityPeriod;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.cluster.BalancingPolicy;
 import dev.usher.gateway.core.config.process.GatewayProcessSettings;
@@ -158,6 +159,7 @@ class GatewayMetersTest {
                         "usher_config_reloads_total{result=\"applied\"} 1.0",
                         "usher_config_reloads_total{result=\"refused\"} 1.0",
                         "usher_tls_certificate_not_after_seconds{certificate=\"agents: gateway.crt\"} 1.8E9",
+                        "usher_tls_certificate_not_before_seconds{certificate=\"agents: gateway.crt\"} 1.7E9",
                         "usher_roster_refused_total{cluster=\"eu-west\",reason=\"untrusted\"} 2.0",
                         "usher_roster_refused_total{cluster=\"eu-west\",reason=\"word_replayed\"} 5.0",
                         "usher_access_log_dropped_total 7.0")
@@ -186,7 +188,9 @@ class GatewayMetersTest {
     private void setValuesOfOtherComponents() {
         meters.configReloaded(true);
         meters.configReloaded(false);
-        meters.certificates(Map.of("agents: gateway.crt", Instant.ofEpochSecond(1_800_000_000)));
+        meters.certificates(Map.of(
+                "agents: gateway.crt",
+                new ValidityPeriod(Instant.ofEpochSecond(1_700_000_000), Instant.ofEpochSecond(1_800_000_000))));
         meters.rosterRejections(() -> Map.of(SampleClusters.EU_WEST, Map.of("untrusted", 2L, "word_replayed", 5L)));
         meters.accessLogDropped(() -> 7);
     }

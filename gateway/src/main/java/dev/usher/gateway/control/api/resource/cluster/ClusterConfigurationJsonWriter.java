@@ -70,6 +70,6 @@ final class ClusterConfigurationJsonWriter {
     }
 
     private static @Nullable String notAfter(String pem) {
-        return pem.isEmpty() ? null : Pem.expiries(pem).getFirst().toString();
+        return pem.isEmpty() ? null : Pem.validities(pem).getFirst().notAfter().toString();
     }
 }

@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.api.resource.diagnostics;
 
+import dev.usher.foundation.pem.ValidityPeriod;
 import dev.usher.gateway.control.api.AdminApiDependencies;
 import dev.usher.gateway.control.api.ConfigurationLoadStatus;
 import dev.usher.gateway.control.api.operation.ApiOperation;
@@ -123,10 +124,13 @@ public record StatusApiHandler(Vertx vertx, InventoryReader reader, AdminApiDepe
     }
 
     /// The one that expires first comes first.
-    private List<CertificateFile> certificates(Map<String, Instant> notAfter) {
+    private List<CertificateFile> certificates(Map<String, ValidityPeriod> validities) {
         var now = Instant.ofEpochMilli(dependencies.ticker().epochMillis());
-        return notAfter.entrySet().stream()
-                .map(each -> new CertificateFile(each.getKey(), each.getValue(), !now.isBefore(each.getValue())))
+        return validities.entrySet().stream()
+                .map(each -> new CertificateFile(
+                        each.getKey(),
+                        each.getValue().notAfter(),
+                        !now.isBefore(each.getValue().notAfter())))
                 .sorted(Comparator.comparing(CertificateFile::notAfter).thenComparing(CertificateFile::file))
                 .toList();
     }
