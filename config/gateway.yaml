@@ -45,9 +45,9 @@ gateway:
   # What the gateway presents to Directors that ask for a certificate, also in health checks. Loaded again when its files
   # change. Default: none.
   client_certificate:
-    # PEM certificate chain, the gateway's certificate first. Required.
+    # The certificate and its chain: PEM in any order, or PKCS #12. Required.
     cert_file: certs/gateway.crt
-    # Its private key, PEM. Required.
+    # Its private key. Leave it out if cert_file holds the key.
     key_file: certs/gateway.key
 
 # The management API, /livez, /readyz and /metrics.
@@ -56,9 +56,9 @@ admin:
   address: 127.0.0.1:8480
   # With it, HTTP/2 is offered beside HTTP/1.1. Default: none.
   tls:
-    # PEM certificate chain, the server's certificate first. Required.
+    # The certificate and its chain: PEM in any order, or PKCS #12. Required.
     cert_file: certs/gateway.crt
-    # Its private key, PEM. Required.
+    # Its private key. Leave it out if cert_file holds the key.
     key_file: certs/gateway.key
   # Proxies whose X-Forwarded-For and Host are trusted: IP addresses, ranges or CIDR blocks. Default: none.
   trusted_proxies: []
@@ -105,9 +105,9 @@ control:
   # The gateway's certificate. Sidecars verify it with `ca_file` in their `gateways`; a new Director's setup
   # commands take that from the end of cert_file, where `usher certificate server` puts the authority. Required.
   tls:
-    # PEM certificate chain, the server's certificate first. Required.
+    # The certificate and its chain: PEM in any order, or PKCS #12. Required.
     cert_file: certs/gateway.crt
-    # Its private key, PEM. Required.
+    # Its private key. Leave it out if cert_file holds the key.
     key_file: certs/gateway.key
 
 # Database for what is created through the API (Directors, clusters, tokens), the activity log, the certificate authorities,
@@ -164,8 +164,10 @@ listeners:
       certificates:
           # Required.
         - cert_file: certs/gateway.crt
-          # Required.
+          # Leave it out if cert_file holds the key.
           key_file: certs/gateway.key
+          # Opens an encrypted key or a PKCS #12 file. Default: none.
+          password:
           # An OCSP response in DER, stapled to handshakes until its next update. Default: none.
           ocsp_file:
       # The oldest TLS version accepted: "1.2" or "1.3". Default: 1.2.
