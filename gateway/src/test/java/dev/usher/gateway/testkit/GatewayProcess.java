@@ -23,9 +23,11 @@ public final class GatewayProcess implements AutoCloseable {
     private final Path folder;
     private final AdminApi adminApi;
     private final TokenValue token;
-    private final JavaProcess process;
+    private final Map<String, String> environment;
+private final JavaProcess process;
 
-    private GatewayProcess(Path folder, AdminApi adminApi, TokenValue token, String... options) {
+    private GatewayProcess(Path folder, AdminApi adminApi, TokenValue token, Map<String, String> environment, String... options) {
+this.environment = environment;
         this.folder = folder;
         this.adminApi = adminApi;
         this.token = token;
@@ -33,7 +35,7 @@ public final class GatewayProcess implements AutoCloseable {
                 List.of("gateway", folder.resolve("gateway.yaml").toString()));
         arguments.addAll(List.of(options));
         this.process = JavaProcess.start(
-                folder.resolve("gateway.log"), JVM_FLAGS, Usher.class, arguments.toArray(String[]::new));
+                folder.resolve("gateway.log"), JVM_FLAGS, environment, Usher.class, arguments.toArray(String[]::new));
     }
 
     /// Starts a gateway without waiting until it is ready.
@@ -46,6 +48,11 @@ public final class GatewayProcess implements AutoCloseable {
 
     /// The same with a given gateway name, for tests with several gateways.
     public static GatewayProcess startNamed(String name, Path folder, LocalPorts ports, String shutdown, String yaml) {
+return startNamed(name, folder, ports, shutdown, yaml, Map.of());
+}
+
+/// The same with additional environment variables.
+public static GatewayProcess startNamed(String name, Path folder, LocalPorts ports, String shutdown, String yaml, Map<String, String> environment) {
         var token = TokenValue.generate(new SecureRandom());
         int port = ports.findFree();
         TestCertificates.write(folder.resolve("gateway.yaml"), """
@@ -63,7 +70,7 @@ public final class GatewayProcess implements AutoCloseable {
                         token.digest(),
                         Stream.of(Permission.values()).map(Enum::name).collect(Collectors.joining(", ")),
                         yaml));
-        return new GatewayProcess(folder, new AdminApi(port, token.reveal()), token);
+        return new GatewayProcess(folder, new AdminApi(port, token.reveal()), token, environment);
     }
 
     /// Waits until the gateway is ready.
@@ -84,7 +91,7 @@ public final class GatewayProcess implements AutoCloseable {
 
     /// Starts a process with the same file and the same [#adminApi], and waits until it has taken over.
     public GatewayProcess takeOver() {
-        var successor = new GatewayProcess(folder, adminApi, token, "--takeover");
+        var successor = new GatewayProcess(folder, adminApi, token, environment, "--takeover");
         var message = "took over from process " + process.pid();
         Eventually.holds(message, START_TIMEOUT, () -> process.output().contains(message));
         return successor;
@@ -111,10 +118,10 @@ public final class GatewayProcess implements AutoCloseable {
     ///
     /// @return the exit code
     public int runCommand(String... arguments) {
-        var environment = commandEnvironment();
+        
         var output = folder.resolve("usher.log");
         try (var command =
-                JavaProcess.start(output, JavaProcess.SMALL_JVM_FLAGS, environment, Usher.class, arguments)) {
+                JavaProcess.start(output, JavaProcess.SMALL_JVM_FLAGS, commandEnvironment(), Usher.class, arguments)) {
             return command.exitCode(30);
         }
     }

@@ -71,7 +71,10 @@ public final class TestCertificates {
         this.certificate = parent.sign(name, keys, notAfter, true);
     }
 
-    public X509Certificate certificate() {
+    /// A certificate with the name and key of `other`, signed by this authority.
+public X509Certificate crossSign(TestCertificates other) { return sign(other.name, other.keys, NOT_AFTER, true); }
+
+public X509Certificate certificate() {
         return certificate;
     }
 

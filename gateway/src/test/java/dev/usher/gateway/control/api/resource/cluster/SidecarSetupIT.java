@@ -7,6 +7,7 @@ import dev.usher.gateway.control.api.json.RecordEncoder;
 import dev.usher.gateway.control.certificate.CertificateGenerator;
 import dev.usher.gateway.control.certificate.CertificateGenerator.KeyAndChain;
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.membership.channel.ControlChannelClientSettings.GatewayAddress;
 import dev.usher.membership.config.SidecarSettings;
 import java.io.IOException;
@@ -92,7 +93,17 @@ class SidecarSetupIT {
         assertThat(setup("[::1]:8482", "").problem()).contains("unreadable");
     }
 
-    private SidecarSetup setup(String own, String pem, String... known) throws IOException {
+    @Test
+void anIntermediateWithoutAKnownRootGivesAProblem() throws Exception {
+var root = new TestCertificates();
+var issued = new TestCertificates("E5", root, TestCertificates.NOT_AFTER).issue(folder, "acme", "::1");
+var chain = Files.readString(issued.certificate());
+
+assertThat(setup("[::1]:8482", chain).problem()).contains("no authority", "CN=Usher Test Authority");
+assertThat(setup("[::1]:8482", root.caPem() + chain).ca()).isEqualTo(root.caPem());
+}
+
+private SidecarSetup setup(String own, String pem, String... known) throws IOException {
         return SidecarSetup.of(own, List.of(known), Files.writeString(folder.resolve("control.crt"), pem));
     }
 
