@@ -7,6 +7,8 @@ import dev.usher.gateway.app.process.EventLoopFactory;
 import dev.usher.gateway.app.process.StartupSockets;
 import dev.usher.gateway.app.reload.CertificateReloader;
 import dev.usher.gateway.control.certificate.CertificateAuthority;
+import dev.usher.gateway.control.certificate.CertificateFileOptions;
+import dev.usher.gateway.control.certificate.ServerChain;
 import dev.usher.gateway.control.channel.ControlChannelDependencies;
 import dev.usher.gateway.control.channel.ControlChannelServer;
 import dev.usher.gateway.control.channel.DirectorTrafficForSidecar;
@@ -55,6 +57,7 @@ final class ControlChannelLifecycle implements AutoCloseable {
     private final @Nullable ReloadableCertificates certificates;
     private volatile @Nullable CertificateAuthority authority;
     private volatile @Nullable ControlChannelServer channel;
+    private volatile @Nullable ServerChain chain;
     private ServedClusters servedClusters;
     private final ProblemMemory problems = new ProblemMemory();
     private boolean closed;
@@ -79,6 +82,7 @@ final class ControlChannelLifecycle implements AutoCloseable {
         this.certificates = CertificateReloader.load(settings == null ? null : settings.tls());
         this.servedClusters = ServedClusters.declared(configuration.clusters(), Set.of());
         if (settings != null) {
+            warnOfNewAuthorities();
             loadAuthority();
         }
     }
@@ -231,6 +235,28 @@ final class ControlChannelLifecycle implements AutoCloseable {
         var current = channel();
         if (current != null) {
             current.reloadCertificate();
+        }
+        warnOfNewAuthorities();
+    }
+
+    /// Open streams outlive a renewal, so a sidecar that refuses the new chain may notice only weeks later.
+    private void warnOfNewAuthorities() {
+        var files = Objects.requireNonNull(configuration.control()).tls();
+        try {
+            var previous = chain;
+            var next = new ServerChain(new CertificateFileOptions(files.certificate(), files.key()).chain());
+            chain = next;
+            if (previous != null && !next.keepsAuthoritiesOf(previous)) {
+                LOG.log(
+                        Level.WARNING,
+                        "control.tls.cert_file has other authorities: issued by {0}, before by {1}. A sidecar whose"
+                                + " ca_file has only an old one is cut off when it next connects: add the root of the new"
+                                + " chain to that file. Sidecars that have this root need nothing.",
+                        next.issuer(),
+                        previous.issuer());
+            }
+        } catch (IOException | GeneralSecurityException _) {
+            // The file has changed again since it was loaded, and the next reload reports on it.
         }
     }
 

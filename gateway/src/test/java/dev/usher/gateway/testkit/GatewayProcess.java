@@ -24,10 +24,11 @@ public final class GatewayProcess implements AutoCloseable {
     private final AdminApi adminApi;
     private final TokenValue token;
     private final Map<String, String> environment;
-private final JavaProcess process;
+    private final JavaProcess process;
 
-    private GatewayProcess(Path folder, AdminApi adminApi, TokenValue token, Map<String, String> environment, String... options) {
-this.environment = environment;
+    private GatewayProcess(
+            Path folder, AdminApi adminApi, TokenValue token, Map<String, String> environment, String... options) {
+        this.environment = environment;
         this.folder = folder;
         this.adminApi = adminApi;
         this.token = token;
@@ -48,11 +49,12 @@ this.environment = environment;
 
     /// The same with a given gateway name, for tests with several gateways.
     public static GatewayProcess startNamed(String name, Path folder, LocalPorts ports, String shutdown, String yaml) {
-return startNamed(name, folder, ports, shutdown, yaml, Map.of());
-}
+        return startNamed(name, folder, ports, shutdown, yaml, Map.of());
+    }
 
-/// The same with additional environment variables.
-public static GatewayProcess startNamed(String name, Path folder, LocalPorts ports, String shutdown, String yaml, Map<String, String> environment) {
+    /// The same with additional environment variables.
+    public static GatewayProcess startNamed(
+            String name, Path folder, LocalPorts ports, String shutdown, String yaml, Map<String, String> environment) {
         var token = TokenValue.generate(new SecureRandom());
         int port = ports.findFree();
         TestCertificates.write(folder.resolve("gateway.yaml"), """
@@ -118,7 +120,7 @@ public static GatewayProcess startNamed(String name, Path folder, LocalPorts por
     ///
     /// @return the exit code
     public int runCommand(String... arguments) {
-        
+
         var output = folder.resolve("usher.log");
         try (var command =
                 JavaProcess.start(output, JavaProcess.SMALL_JVM_FLAGS, commandEnvironment(), Usher.class, arguments)) {

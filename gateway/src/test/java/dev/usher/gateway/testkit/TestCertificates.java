@@ -72,9 +72,11 @@ public final class TestCertificates {
     }
 
     /// A certificate with the name and key of `other`, signed by this authority.
-public X509Certificate crossSign(TestCertificates other) { return sign(other.name, other.keys, NOT_AFTER, true); }
+    public X509Certificate crossSign(TestCertificates other) {
+        return sign(other.name, other.keys, NOT_AFTER, true);
+    }
 
-public X509Certificate certificate() {
+    public X509Certificate certificate() {
         return certificate;
     }
 

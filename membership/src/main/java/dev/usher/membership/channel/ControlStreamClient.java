@@ -23,6 +23,10 @@ import io.vertx.grpc.client.GrpcClientResponse;
 import io.vertx.grpc.common.GrpcStatus;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertPathValidatorException;
+import java.security.cert.CertPathValidatorException.BasicReason;
+import java.security.cert.PKIXReason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -352,7 +356,17 @@ final class ControlStreamClient {
         LOG.log(level, "gateway {0}: {1}; trying again", address(), problem);
     }
 
-    private static String describe(Throwable failure) {
+    private String describe(Throwable failure) {
+        for (var reason = failure; reason != null; reason = reason.getCause()) {
+            if (reason instanceof CertPathBuilderException
+                    || (reason instanceof CertPathValidatorException invalid
+                            && (invalid.getReason() == PKIXReason.NO_TRUST_ANCHOR
+                                    || invalid.getReason() == BasicReason.INVALID_SIGNATURE))) {
+                return "its certificate is from no authority in ca_file " + gateway.caFile()
+                        + " (expected: the root of the gateway's control.tls.cert_file, since a renewal can change the"
+                        + " intermediate; adding it needs no restart)";
+            }
+        }
         var cause = failure.getCause();
         var text = failure.getMessage() == null ? failure.getClass().getSimpleName() : failure.getMessage();
         return cause == null || cause.getMessage() == null ? text : text + " (" + cause.getMessage() + ")";

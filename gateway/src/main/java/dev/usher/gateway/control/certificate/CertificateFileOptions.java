@@ -7,8 +7,13 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.PemKeyCertOptions;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.function.Function;
 import javax.net.ssl.KeyManagerFactory;
 
@@ -30,10 +35,18 @@ public record CertificateFileOptions(Path certificate, Path key) implements KeyC
         return read().keyManagerFactoryMapper(vertx);
     }
 
-    private PemKeyCertOptions read() throws Exception {
+    /// Blocks.
+    public List<X509Certificate> chain() throws IOException, GeneralSecurityException {
         var found = Pem.certificatesAmongOtherBlocks(Files.readString(certificate, ISO_8859_1));
+        if (found.isEmpty()) {
+            throw new CertificateException("no certificate in it (expected: PEM, BEGIN CERTIFICATE)");
+        }
+        return Pem.inChainOrder(found);
+    }
+
+    private PemKeyCertOptions read() throws Exception {
         return new PemKeyCertOptions()
-                .setCertValue(Buffer.buffer(Pem.format(Pem.inChainOrder(found))))
+                .setCertValue(Buffer.buffer(Pem.format(chain())))
                 .setKeyPath(key.toString());
     }
 }

@@ -1672,7 +1672,7 @@ components:
             write the folder `sidecars/NAME`, where an existing `sidecar.yaml` is kept, and start or restart the sidecar
             in the background.
         gateways: {type: array, items: {type: string}, description: "Where sidecars connect, as host:port."}
-        ca: {type: [string, "null"], description: "PEM: the last certificate in `control.tls.cert_file`."}
+        ca: {type: [string, "null"], description: "PEM: the roots that `control.tls.cert_file` leads to."}
         problem: {type: [string, "null"], description: Why there are no commands.}
     DirectorUpdate:
       type: object

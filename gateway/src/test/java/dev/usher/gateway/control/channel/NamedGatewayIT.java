@@ -5,7 +5,10 @@ import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.membership.channel.ControlChannelClientSettings.GatewayAddress;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -40,6 +43,29 @@ class NamedGatewayIT {
             }
         } finally {
             logger.removeHandler(handler);
+        }
+    }
+
+    @Test
+    void aSidecarWithAnotherIntermediateNamesItsFileAndConnectsOnceThatHasTheRoot(@TempDir Path folder)
+            throws IOException {
+        var name = new TestHostName("127.0.0.1");
+        var root = new TestCertificates();
+        var trusted = Files.writeString(
+                folder.resolve("ca.crt"), new TestCertificates("E5", root, TestCertificates.NOT_AFTER).caPem());
+        try (var warnings = CapturedWarnings.of("dev.usher.membership.channel");
+                var control = TestControlChannel.open(folder, "edge-1")) {
+            control.stop();
+            new TestCertificates("E6", root, TestCertificates.NOT_AFTER).issue(folder, "edge-1", name.toString());
+            control.start();
+            var gateways = List.of(new GatewayAddress(name.toString(), control.port(), trusted));
+            try (var sidecar = RecordingSidecar.withGateways(
+                    "director-1", folder, control.newEnrolmentKey("director-1"), gateways)) {
+                warnings.await("is from no authority in ca_file " + trusted);
+
+                Files.writeString(trusted, root.caPem(), StandardOpenOption.APPEND);
+                Eventually.holds("connected", Duration.ofSeconds(30), () -> sidecar.welcomes.get() > 0);
+            }
         }
     }
 

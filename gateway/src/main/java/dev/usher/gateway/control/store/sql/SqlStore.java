@@ -161,7 +161,7 @@ public final class SqlStore implements Store {
         return writers.submit(pooled -> withRetries(pooled, () -> {
             var outcome = pooled.transaction(connection -> run(connection, work));
             if (outcome.changed) {
-writeOutage.onWritten();
+                writeOutage.onWritten();
                 notifier.onOwnChange(outcome.changeCounters);
             }
             return outcome.value;

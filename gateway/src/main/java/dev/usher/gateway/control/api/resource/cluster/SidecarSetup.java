@@ -3,9 +3,11 @@ package dev.usher.gateway.control.api.resource.cluster;
 import dev.usher.foundation.address.HostAndPort;
 import dev.usher.foundation.address.HostSyntax;
 import dev.usher.foundation.configreader.TypedText;
+import dev.usher.foundation.crypto.SystemAuthorities;
 import dev.usher.foundation.pem.Pem;
 import dev.usher.gateway.control.api.AdminApiDependencies;
 import dev.usher.gateway.control.api.json.RecordEncoder.Flattened;
+import dev.usher.gateway.control.certificate.ServerChain;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.core.model.DirectorName;
 import io.vertx.core.json.Json;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// operator's own settings or a self-managed cluster. *Immutable.*
 ///
 /// @param gateways as in `gateway-1:8482`
-/// @param ca in PEM, what sidecars verify the gateways with
+/// @param ca in PEM, the roots that sidecars verify the gateways with
 /// @param problem why no sidecar could connect; null if it can
 record SidecarSetup(
         List<String> gateways,
@@ -71,20 +73,21 @@ record SidecarSetup(
                     .map(block -> Pem.encode(Pem.CERTIFICATE, block))
                     .collect(Collectors.joining()));
             var chain = Pem.inChainOrder(found);
-            var last = chain.getLast();
-            if (last.getBasicConstraints() < 0
-                    && !last.getIssuerX500Principal().equals(last.getSubjectX500Principal())) {
-                // Sidecars that trust only this certificate would be cut off when it is renewed.
+            var roots = new ServerChain(chain).roots(SystemAuthorities.read());
+            if (roots.isEmpty()) {
+                // Sidecars that trust an intermediate would be cut off by a renewal under another one.
                 return new SidecarSetup(
                         gateways,
                         null,
-                        "control.tls.cert_file: no authority (expected: its certificate at the end of the file)");
+                        "control.tls.cert_file: no authority found for the issuer "
+                                + chain.getLast().getIssuerX500Principal()
+                                + " (expected: the whole chain in the file, and its root there or among the system's authorities)");
             }
             var host = HostAndPort.parse(own).host();
             var problem = isFor(chain.getFirst(), host)
                     ? null
                     : "control.advertise: " + host + " (expected: a host that control.tls.cert_file is for)";
-            return new SidecarSetup(gateways, Pem.format(List.of(last)), problem);
+            return new SidecarSetup(gateways, Pem.format(roots), problem);
         } catch (IOException | CertificateException | IllegalArgumentException _) {
             return new SidecarSetup(
                     gateways, null, "control.tls.cert_file: unreadable (expected: certificates in PEM)");

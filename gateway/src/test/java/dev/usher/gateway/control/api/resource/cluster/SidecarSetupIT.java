@@ -94,16 +94,16 @@ class SidecarSetupIT {
     }
 
     @Test
-void anIntermediateWithoutAKnownRootGivesAProblem() throws Exception {
-var root = new TestCertificates();
-var issued = new TestCertificates("E5", root, TestCertificates.NOT_AFTER).issue(folder, "acme", "::1");
-var chain = Files.readString(issued.certificate());
+    void anIntermediateWithoutAKnownRootGivesAProblem() throws Exception {
+        var root = new TestCertificates();
+        var issued = new TestCertificates("E5", root, TestCertificates.NOT_AFTER).issue(folder, "acme", "::1");
+        var chain = Files.readString(issued.certificate());
 
-assertThat(setup("[::1]:8482", chain).problem()).contains("no authority", "CN=Usher Test Authority");
-assertThat(setup("[::1]:8482", root.caPem() + chain).ca()).isEqualTo(root.caPem());
-}
+        assertThat(setup("[::1]:8482", chain).problem()).contains("no authority", "CN=Usher Test Authority");
+        assertThat(setup("[::1]:8482", root.caPem() + chain).ca()).isEqualTo(root.caPem());
+    }
 
-private SidecarSetup setup(String own, String pem, String... known) throws IOException {
+    private SidecarSetup setup(String own, String pem, String... known) throws IOException {
         return SidecarSetup.of(own, List.of(known), Files.writeString(folder.resolve("control.crt"), pem));
     }
 
