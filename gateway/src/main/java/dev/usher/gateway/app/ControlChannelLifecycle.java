@@ -244,7 +244,7 @@ final class ControlChannelLifecycle implements AutoCloseable {
         var files = Objects.requireNonNull(configuration.control()).tls();
         try {
             var previous = chain;
-            var next = new ServerChain(new CertificateFileOptions(files.certificate(), files.key()).chain());
+            var next = new ServerChain(new CertificateFileOptions(files).chain());
             chain = next;
             if (previous != null && !next.keepsAuthoritiesOf(previous)) {
                 LOG.log(

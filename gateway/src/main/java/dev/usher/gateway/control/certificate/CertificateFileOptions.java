@@ -1,8 +1,8 @@
 package dev.usher.gateway.control.certificate;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
+import dev.usher.foundation.pem.KeyFile;
 import dev.usher.foundation.pem.Pem;
+import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.KeyCertOptions;
@@ -11,14 +11,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.function.Function;
 import javax.net.ssl.KeyManagerFactory;
 
-/// Gives a Vert.x server its chain in order, since Vert.x would take the order of the file. *Immutable.*
-public record CertificateFileOptions(Path certificate, Path key) implements KeyCertOptions {
+/// Gives a Vert.x server its key and its chain in order, from all forms that listeners read. *Immutable.*
+public record CertificateFileOptions(CertificateFileSettings files) implements KeyCertOptions {
 
     @Override
     public KeyCertOptions copy() {
@@ -37,16 +36,16 @@ public record CertificateFileOptions(Path certificate, Path key) implements KeyC
 
     /// Blocks.
     public List<X509Certificate> chain() throws IOException, GeneralSecurityException {
-        var found = Pem.certificatesAmongOtherBlocks(Files.readString(certificate, ISO_8859_1));
-        if (found.isEmpty()) {
-            throw new CertificateException("no certificate in it (expected: PEM, BEGIN CERTIFICATE)");
-        }
-        return Pem.inChainOrder(found);
+        return open(files.certificate()).chain();
     }
 
-    private PemKeyCertOptions read() throws Exception {
+    private PemKeyCertOptions read() throws IOException, GeneralSecurityException {
         return new PemKeyCertOptions()
                 .setCertValue(Buffer.buffer(Pem.format(chain())))
-                .setKeyPath(key.toString());
+                .setKeyValue(Buffer.buffer(Pem.format(open(files.key()).privateKey())));
+    }
+
+    private KeyFile open(Path file) throws IOException {
+        return new KeyFile(Files.readAllBytes(file), files.revealPassword());
     }
 }
