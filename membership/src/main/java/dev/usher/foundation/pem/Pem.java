@@ -17,7 +17,6 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashSet;
@@ -40,7 +39,7 @@ public final class Pem {
 
     private static final int CERTIFICATES_MAX = 10;
     private static final String CERTIFICATES_EXPECTED = " (expected: 1.." + CERTIFICATES_MAX + " certificates in PEM)";
-    private static final String KEY_EXPECTED = " (expected: PEM, BEGIN PRIVATE KEY, without a passphrase)";
+    private static final String KEY_EXPECTED = " (expected: PEM, BEGIN PRIVATE KEY)";
     private static final Pattern BLOCK = Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \\1-----");
 
     private Pem() {}
@@ -73,12 +72,10 @@ public final class Pem {
         }
     }
 
-    /// When each certificate expires. A damaged text has none, so that one stored row does not fail a view of all.
-    public static List<Instant> expiries(String text) {
+    /// When each certificate is valid. A damaged text has none, so that one stored row does not fail a view of all.
+    public static List<ValidityPeriod> validities(String text) {
         try {
-            return certificates(text).stream()
-                    .map(each -> each.getNotAfter().toInstant())
-                    .toList();
+            return certificates(text).stream().map(ValidityPeriod::of).toList();
         } catch (CertificateException _) {
             return List.of();
         }
@@ -213,7 +210,8 @@ public final class Pem {
                         return info.getEncoded();
                     }
                     case PEMEncryptedKeyPair _, PKCS8EncryptedPrivateKeyInfo _ ->
-                        throw new InvalidKeyException("the key is encrypted" + KEY_EXPECTED);
+                        throw new InvalidKeyException(
+                                "the key is encrypted (expected: PEM, BEGIN PRIVATE KEY, without a passphrase)");
                     default -> {
                         // Certificates and curve parameters may stand before the key.
                     }
