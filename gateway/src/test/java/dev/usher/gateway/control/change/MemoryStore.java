@@ -25,7 +25,6 @@ import dev.usher.gateway.control.store.TokenSilence;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.TokenDigest;
-import dev.usher.gateway.core.model.TokenName;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -131,7 +130,7 @@ public final class MemoryStore implements Store {
     @Override
     public void close() {}
 
-    private static final class Rows implements ChangeTransaction {
+    private static final class Rows implements ChangeTransaction, DerivedTokenQueries {
 
         private final Map<DirectorName, DirectorRow> directors =
                 new TreeMap<>(Comparator.comparing(DirectorName::value));
@@ -373,25 +372,6 @@ public final class MemoryStore implements Store {
         @Override
         public List<TokenRow> tokensReusing(List<TokenRow> known) {
             return List.copyOf(tokens.values());
-        }
-
-        @Override
-        public int unrevokedTokenCount(ClusterName cluster) {
-            return (int) tokens().stream()
-                    .filter(token -> token.cluster().equals(cluster))
-                    .count();
-        }
-
-        @Override
-        public boolean hasUnrevokedToken(ClusterName cluster, TokenName name) {
-            return tokens().stream()
-                    .anyMatch(token ->
-                            token.cluster().equals(cluster) && token.name().equals(name));
-        }
-
-        @Override
-        public List<TokenRow> tokensWithIds(List<String> ids) {
-            return ids.stream().flatMap(id -> token(id).stream()).toList();
         }
 
         @Override

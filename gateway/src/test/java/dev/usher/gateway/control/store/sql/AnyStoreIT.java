@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usher.foundation.time.Eventually;
-import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.store.ActivityLogEntry;
 import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows;
 import dev.usher.gateway.control.store.ChangeTransaction;
@@ -21,21 +20,17 @@ import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.SidecarAssignmentRow;
 import dev.usher.gateway.control.store.StoreChangeCounters;
 import dev.usher.gateway.control.store.StoreConstraintViolationException;
-import dev.usher.gateway.control.store.StoreCopyCache;
 import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.control.store.TokenSilence;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.EncryptedSecret;
-import dev.usher.gateway.core.model.ListenerName;
-import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -45,44 +40,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Tests of the store that must pass with every database.
-abstract class AnyStoreIT extends AnyStoreActivityLogIT {
+abstract class AnyStoreIT extends AnyStoreCopyIT {
 
     // ---- Reading and writing rows.
-
-    @Test
-    void aNewCopyDecodesOnlyTheTokensThatChanged() throws Exception {
-        var kept = new TokenRow(
-                "b",
-                new ClusterName("west"),
-                new TokenName("kept"),
-                new TokenDigest(-1, 2, 3, 4),
-                1,
-                null,
-                null,
-                Set.of(new ListenerName("x"), new ListenerName("y")),
-                List.of("::1", "10.0.0.0/8"),
-                null);
-        var used = token("c", "west", "used", 2);
-        var leaked = token("d", "west", "leaked", 3);
-        var added = token("a", "west", "added", 4);
-        change(records ->
-                List.of(kept, used, leaked, token("e", "west", "gone", 5)).forEach(records::put));
-        var copies = new StoreCopyCache(store(), Ticker.system());
-        var before = read(copies::readAllRows);
-        copies.updateFromStore(before);
-
-        change(records -> {
-            List.of(added, used.withLastUse(7L), revoked(leaked, 9)).forEach(records::put);
-            records.removeToken("e");
-        });
-
-        var after = read(copies::readAllRows).tokens();
-        assertThat(after).containsExactly(added, kept, revoked(leaked, 9), used.withLastUse(7L));
-        assertThat(after.get(1)).isSameAs(before.tokens().get(1));
-        assertThat(after.get(3).digest()).isSameAs(before.tokens().get(3).digest());
-        int unrevoked = read(records -> records.unrevokedTokenCount(kept.cluster()));
-        assertThat(unrevoked).isEqualTo(3);
-    }
 
     @Test
     void rowsComeBackAsTheyWerePut() throws Exception {

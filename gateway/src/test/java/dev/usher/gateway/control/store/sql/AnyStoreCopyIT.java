@@ -1,0 +1,55 @@
+package dev.usher.gateway.control.store.sql;
+
+import static dev.usher.gateway.control.store.sql.SampleRows.revoked;
+import static dev.usher.gateway.control.store.sql.SampleRows.token;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.control.store.StoreCopyCache;
+import dev.usher.gateway.control.store.TokenRow;
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.gateway.core.model.TokenName;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/// How a copy follows the store, with each kind of database.
+abstract class AnyStoreCopyIT extends AnyStoreActivityLogIT {
+
+    @Test
+    void aNewCopyDecodesOnlyTheTokensThatChanged() throws Exception {
+        var kept = new TokenRow(
+                "b",
+                new ClusterName("west"),
+                new TokenName("kept"),
+                new TokenDigest(-1, 2, 3, 4),
+                1,
+                null,
+                null,
+                Set.of(new ListenerName("x"), new ListenerName("y")),
+                List.of("::1", "10.0.0.0/8"),
+                null);
+        var used = token("c", "west", "used", 2);
+        var leaked = token("d", "west", "leaked", 3);
+        var added = token("a", "west", "added", 4);
+        change(records ->
+                List.of(kept, used, leaked, token("e", "west", "gone", 5)).forEach(records::put));
+        var copies = new StoreCopyCache(store(), Ticker.system());
+        var before = read(copies::readAllRows);
+        copies.updateFromStore(before);
+
+        change(records -> {
+            List.of(added, used.withLastUse(7L), revoked(leaked, 9)).forEach(records::put);
+            records.removeToken("e");
+        });
+
+        var after = read(copies::readAllRows).tokens();
+        assertThat(after).containsExactly(added, kept, revoked(leaked, 9), used.withLastUse(7L));
+        assertThat(after.get(1)).isSameAs(before.tokens().get(1));
+        assertThat(after.get(3).digest()).isSameAs(before.tokens().get(3).digest());
+        int unrevoked = read(records -> records.unrevokedTokenCount(kept.cluster()));
+        assertThat(unrevoked).isEqualTo(3);
+    }
+}
