@@ -74,7 +74,7 @@ final class ReplaceableGateway implements AutoCloseable {
                 control: {address: "127.0.0.1:%d", tls: {cert_file: "%s", key_file: "%s"}}
                 log: {access: {format: json, file: access.json}}
                 listeners:
-                  - {name: http, address: "0.0.0.0:%d", routes: [{target: {cluster: main, service: http}}]}
+                  - {name: http, address: "0.0.0.0:%d", timeouts: {response: 5m}, routes: [{target: {cluster: main, service: http}}]}
                   - name: syslog
                     protocol: tcp
                     address: 127.0.0.1:%d
