@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
+import java.security.InvalidKeyException;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
 import java.security.PrivateKey;
@@ -16,8 +17,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The content of a file with certificates, a private key or both, in PEM or PKCS #12. Messages say what was found and
-/// expected, and have no part of a key or password. *Immutable.*
+/// The content of a file with certificates, a private key or both, in PEM, DER, PKCS #7 or PKCS #12. Messages say
+/// what was found and expected, and have no part of a key or password. *Immutable.*
 public final class KeyFile {
 
     private static final String WRONG_PASSWORD = "wrong password, or damaged (expected: its password in `password`)";
@@ -36,7 +37,7 @@ public final class KeyFile {
 
     /// At least one certificate, as [Pem#inChainOrder] sorts them.
     public List<X509Certificate> chain() throws GeneralSecurityException {
-        if (isDer()) {
+        if (isDer() && bareCertificates().isEmpty()) {
             return Stream.of(pkcs12Entry().getCertificateChain())
                     .map(X509Certificate.class::cast)
                     .toList();
@@ -47,6 +48,10 @@ public final class KeyFile {
     /// At least one certificate, in the order of the file.
     public List<X509Certificate> pemCertificates() throws CertificateException {
         if (!content.contains("-----BEGIN CERTIFICATE-----")) {
+            var bare = bareCertificates();
+            if (!bare.isEmpty()) {
+                return bare;
+            }
             throw new CertificateException("no certificate in it (expected: PEM, BEGIN CERTIFICATE)");
         }
         try {
@@ -56,9 +61,24 @@ public final class KeyFile {
         }
     }
 
+    /// Those of a file in DER or PKCS #7; none for any other file.
+    private List<X509Certificate> bareCertificates() {
+        try {
+            return isDer() || content.contains("-----BEGIN PKCS7-----")
+                    ? Pem.certificates(new ByteArrayInputStream(content.getBytes(ISO_8859_1)))
+                    : List.of();
+        } catch (CertificateException _) {
+            return List.of();
+        }
+    }
+
     public PrivateKey privateKey() throws GeneralSecurityException {
         if (isDer()) {
-            return Pem.privateKey(pkcs12Entry().getPrivateKey().getEncoded());
+            try {
+                return Pem.privateKey(content.getBytes(ISO_8859_1));
+            } catch (InvalidKeyException _) {
+                return Pem.privateKey(pkcs12Entry().getPrivateKey().getEncoded());
+            }
         }
         if (!content.contains("-----BEGIN ENCRYPTED PRIVATE KEY-----") && !content.contains("Proc-Type: 4,ENCRYPTED")
                 || content.contains("-----BEGIN PRIVATE KEY-----")) {
@@ -101,7 +121,7 @@ public final class KeyFile {
         } catch (IOException | GeneralSecurityException | RuntimeException e) {
             throw e instanceof UnrecoverableKeyException || e.getCause() instanceof UnrecoverableKeyException
                     ? passwordProblem()
-                    : new KeyStoreException("unreadable (expected: PEM or PKCS #12)");
+                    : new KeyStoreException("unknown format, or damaged (expected: PEM or PKCS #12)");
         }
         if (entries.size() != 1) {
             throw new KeyStoreException(

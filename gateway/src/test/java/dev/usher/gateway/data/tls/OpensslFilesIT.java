@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("full")
@@ -62,6 +63,9 @@ class OpensslFilesIT {
             done
             openssl genrsa -traditional -des3 -passout file:ascii -out rsa.key
             openssl req -x509 -key rsa.key -passin file:ascii -subj /CN=rsa -out rsa
+            openssl x509 -in leaf -outform der -out leaf.der
+            openssl pkcs8 -topk8 -nocrypt -in leaf.key -outform der -out key.der
+            for form in pem der; do openssl crl2pkcs7 -nocrl -certfile reversed -outform $form -out p7b.$form; done
             p12 keyless -nokeys -passout pass:
             head -c 500 p12.empty > cut.p12
             """;
@@ -132,10 +136,19 @@ class OpensslFilesIT {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"leaf.der, 1", "p7b.pem, 3", "p7b.der, 3"})
+    void derAndPkcs7AreRead(String name, int certificates) throws Exception {
+        var files = new CertificateFileSettings(directory.resolve(name), directory.resolve("key.der"), null, null);
+
+        assertThat(CertificateWithKey.load(files).chain())
+                .isEqualTo(load(directory.resolve("key-last")).chain().subList(0, certificates));
+    }
+
     @Test
     void pkcs12MustBeWholeAndHaveAKey() {
         assertThatThrownBy(() -> load(directory.resolve("cut.p12")))
-                .hasMessageEndingWith("unreadable (expected: PEM or PKCS #12)");
+                .hasMessageEndingWith("unknown format, or damaged (expected: PEM or PKCS #12)");
         assertThatThrownBy(() -> load(directory.resolve("keyless")))
                 .hasMessageContaining("0 encrypted keys with a certificate");
     }
