@@ -60,8 +60,8 @@ public final class ConfigurationReconciler implements AutoCloseable {
     /// last clusters, or a configuration was applied while the store was unreachable.
     private volatile boolean retryNeeded;
 
-    /// What a store copy that is too old to be used still forbids; null without such a copy.
-    private @Nullable StoreCopy expiredCopyRestrictions;
+    /// What a store copy that is too old, or from another URL, still forbids; null without such a copy.
+    private @Nullable StoreCopy unusedCopyRestrictions;
     private final ProblemMemory problems = new ProblemMemory();
     private Set<RowProblem> loggedRowProblems = Set.of();
 
@@ -108,10 +108,11 @@ public final class ConfigurationReconciler implements AutoCloseable {
     private synchronized void applySavedCopy(StoreComponents components) {
         var lastCopy = components.copyWriter().readSavedCopy();
         if (lastCopy == null) {
-            applyToTargets(null);
+            unusedCopyRestrictions = components.copyWriter().readSavedRevocations();
+            applyToTargets(unusedCopyRestrictions);
         } else if (isExpired(components.copyCache().age(lastCopy))) {
-            expiredCopyRestrictions = lastCopy.copy().restrictionsOnly();
-            applyToTargets(expiredCopyRestrictions);
+            unusedCopyRestrictions = lastCopy.copy().restrictionsOnly();
+            applyToTargets(unusedCopyRestrictions);
         } else {
             components.copyCache().updateFromFile(lastCopy);
             applyToTargets(lastCopy.copy());
@@ -162,7 +163,7 @@ public final class ConfigurationReconciler implements AutoCloseable {
         configuration = next;
         if (!reconcile() && storeComponents != null) {
             var lastCopy = storeComponents.copyCache().current();
-            applyToTargets(lastCopy == null ? expiredCopyRestrictions : lastCopy.copy());
+            applyToTargets(lastCopy == null ? unusedCopyRestrictions : lastCopy.copy());
             retryNeeded = true;
         }
     }

@@ -2,6 +2,7 @@ package dev.usher.gateway.control.reconcile;
 
 import dev.usher.foundation.log.ProblemMemory;
 import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.control.store.StoreCopy;
 import dev.usher.gateway.control.store.StoreCopyCache;
 import dev.usher.gateway.control.store.StoreCopyFile;
 import java.io.IOException;
@@ -65,6 +66,16 @@ public final class StoreCopyWriter implements AutoCloseable {
             LOG.log(Level.WARNING, "the store is unreachable, and its copy cannot be used: {0}", problem.getMessage());
             return null;
         }
+    }
+
+    /// What still holds if [#readSavedCopy] gives null; null if nothing is known.
+    @Nullable
+    StoreCopy readSavedRevocations() {
+        var revocations = file.readRevocations();
+        if (revocations == null) {
+            LOG.log(Level.WARNING, "without the store or its copy, no token of the file is known to be revoked");
+        }
+        return revocations;
     }
 
     /// Writes the current copy soon, if it changed.

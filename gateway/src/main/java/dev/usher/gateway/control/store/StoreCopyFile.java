@@ -214,6 +214,26 @@ public final class StoreCopyFile {
     /// @throws IOException if the file is unreadable, damaged, or of another format or store; its message
     /// is for the operator
     public StoreCopyCache.@Nullable ConfirmedCopy read() throws IOException {
+        return read(false);
+    }
+
+    /// Only the revoked tokens of the configuration file, whichever store was copied: it may be the same one under
+    /// another URL. Null if there is no readable copy.
+    public @Nullable StoreCopy readRevocations() {
+        try {
+            var confirmed = read(true);
+            if (confirmed == null) {
+                return null;
+            }
+            var revoked = confirmed.copy().indexedTokens().declaredRevocations();
+            return new StoreCopy(List.of(), List.of(), List.of(), revoked, List.of(), StoreChangeCounters.NONE, 0);
+        } catch (IOException _) {
+            // Logged where the copy itself is read.
+            return null;
+        }
+    }
+
+    private StoreCopyCache.@Nullable ConfirmedCopy read(boolean ofAnyStore) throws IOException {
         var bytes = file.read();
         if (bytes == null) {
             return null;
@@ -224,10 +244,12 @@ public final class StoreCopyFile {
             requireEqual("format", FORMAT, isOld ? FORMAT : json.getValue("format"));
             // Format 1 does not name the schema.
             boolean withoutSchema = Integer.valueOf(1).equals(json.getValue("format"));
-            requireEqual(
-                    "store",
-                    withoutSchema ? storeUrl.split("\\?currentSchema=", 2)[0] : storeUrl,
-                    json.getValue("store"));
+            if (!ofAnyStore) {
+                requireEqual(
+                        "store",
+                        withoutSchema ? storeUrl.split("\\?currentSchema=", 2)[0] : storeUrl,
+                        json.getValue("store"));
+            }
             return new StoreCopyCache.ConfirmedCopy(
                     copy(isOld ? upgrade(json.getJsonObject("copy")) : json), json.getLong("true_until"));
         } catch (RuntimeException malformed) {

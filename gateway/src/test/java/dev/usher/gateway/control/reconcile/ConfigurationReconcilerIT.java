@@ -71,6 +71,7 @@ class ConfigurationReconcilerIT {
     private volatile boolean rejects;
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
     private final InterruptibleStore interruptible;
+    private final Path copyFile;
     private final Store store;
     private final StoreComponents storeComponents;
     private final StoreCopyCache copyCache;
@@ -81,15 +82,12 @@ class ConfigurationReconcilerIT {
 
     ConfigurationReconcilerIT(@TempDir Path folder) {
         this.configuration = declaring("declared");
+        this.copyFile = folder.resolve("data/it.store-copy.json");
         var database = new Sqlite(folder.resolve("usher.db"));
         this.interruptible = new InterruptibleStore(database.file());
         this.store = interruptible.store;
-        this.storeComponents = StoreComponents.open(
-                store,
-                encryptor,
-                new StoreCopyFile(folder.resolve("data/it.store-copy.json"), database),
-                false,
-                ticker);
+        this.storeComponents =
+                StoreComponents.open(store, encryptor, new StoreCopyFile(copyFile, database), false, ticker);
         this.copyCache = storeComponents.copyCache();
         var declarations = DeclaredClustersAndListeners.of(configuration);
         this.directors = new DirectorEditor(store, () -> declarations, _ -> true, ticker, new SecureRandom());
@@ -256,6 +254,23 @@ class ConfigurationReconcilerIT {
 
         assertThat(Objects.requireNonNull(served(DECLARED)).enabled()).isFalse();
         assertThat(declaredToken()).isNull();
+    }
+
+    @Test
+    void aRevocationHoldsWhileTheStoreIsUnreachableUnderANewUrl() throws IOException {
+        createStoredCluster();
+        done(tokens.revoke(AUTHOR, DECLARED, AccessTokenLifecycle.id(tokenSettings()), false));
+        var rows = store.read(copyCache::readAllRows).join();
+        new StoreCopyFile(copyFile, new Sqlite(Path.of("former.db")))
+                .write(new StoreCopyCache.ConfirmedCopy(rows, ticker.epochMillis()));
+        interruptible.setAvailable(false);
+
+        reconciler.start(Timers.on(scheduler));
+        assertThat(declaredToken()).isNull();
+        reconciler.applyConfiguration(configuration);
+
+        assertThat(declaredToken()).isNull();
+        assertThat(served(STORED)).isNull();
     }
 
     private AccessTokenSettings tokenSettings() {
