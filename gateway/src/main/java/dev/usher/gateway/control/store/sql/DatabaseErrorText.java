@@ -17,6 +17,10 @@ final class DatabaseErrorText {
         if (line.equals("The connection attempt failed") && problem.getCause() != null) {
             line += ": " + of(problem.getCause());
         }
+        if (line.contains("PKIX path building failed")) {
+            return "the server's certificate is from an unknown authority"
+                    + " (expected: that authority's certificate as sslrootcert in store.url)";
+        }
         return line.length() <= CHARACTERS_MAX ? line : line.substring(0, CHARACTERS_MAX);
     }
 }

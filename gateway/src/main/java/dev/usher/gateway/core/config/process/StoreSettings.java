@@ -131,12 +131,21 @@ public record StoreSettings(
         }
     }
 
+    /// Only warns, as a gateway starts without its store, and each connection reads the file again.
+    private static Path tlsFile(ConfigSection section, String text) {
+        var file = section.resolvePath(text);
+        if (!Files.isReadable(file)) {
+            section.addWarning("url", "a file cannot be read (expected: readable sslrootcert, sslcert and sslkey)");
+        }
+        return file;
+    }
+
     private static @Nullable DatabaseLocation parseLocation(
             ConfigSection section, String url, @Nullable SecretText password) {
         try {
             return url.toLowerCase(Locale.ROOT).startsWith(SQLITE_PREFIX)
                     ? parseSqlite(section, url.substring(SQLITE_PREFIX.length()).strip())
-                    : PostgresqlUrl.parse(url, password, section::resolvePath);
+                    : PostgresqlUrl.parse(url, password, text -> tlsFile(section, text));
         } catch (PostgresqlUrl.RefusedPart refused) {
             section.addMistake("url", String.valueOf(refused.getMessage()));
             return null;

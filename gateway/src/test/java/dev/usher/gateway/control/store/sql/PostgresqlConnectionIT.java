@@ -235,7 +235,7 @@ class PostgresqlConnectionIT {
     void aServerThatCannotBeVerifiedIsRefused() {
         var url = url(shared());
         assertThat(problem(url + "?sslmode=verify-full&sslrootcert=ca.crt")).contains("could not be verified");
-        assertThat(problem(url + "?sslrootcert=system")).contains("PKIX");
+        assertThat(problem(url + "?sslrootcert=system")).contains("unknown authority", "sslrootcert");
         assertThat(problem(url + "?sslmode=verify-ca")).contains("sslrootcert", "root.crt");
         assertThat(problem(url + "?sslmode=require&channel_binding=require")).containsIgnoringCase("channel binding");
     }

@@ -107,6 +107,15 @@ class StoreSettingsTest {
                 .contains("store.secret_key: missing (expected: 32 random bytes");
     }
 
+    @Test
+    void aMissingTlsFileGivesAWarning() {
+        var text = "{url: 'postgresql://ada@db/estate?sslrootcert=rot.crt', secret_key: " + KEY + "}";
+
+        var loaded = ConfigReader.parseYaml("gateway.yaml", text, folder, _ -> null, StoreSettings.KEYS::read);
+
+        assertThat(loaded.warnings()).singleElement().asString().contains("readable sslrootcert");
+    }
+
     private StoreSettings read(String text) {
         return ConfigReader.parseYaml("gateway.yaml", "store: " + text, folder, _ -> null, root -> {
                     var store = root.section("store", StoreSettings.KEYS::read);
