@@ -20,7 +20,7 @@ class JvmFlagsIT {
     @ParameterizedTest
     @CsvSource({
         "reload, JAVA_TOOL_OPTIONS=-Xms2g -Xmx2g -XX:+UseG1GC, Serial, 1024",
-        "get, JDK_JAVA_OPTIONS=-Xmn512m -XX:SoftMaxHeapSize=1g -XX:+UseZGC, Serial, 128",
+        "drain, JDK_JAVA_OPTIONS=-Xmn512m -XX:SoftMaxHeapSize=1g -XX:+UseZGC, Serial, 128",
         "sidecar, JAVA_TOOL_OPTIONS=-Xms96m -Xmx96m -XX:+UseParallelGC, Parallel, 96",
         "sidecar, JAVA_TOOL_OPTIONS=-XX:ActiveProcessorCount=128 -XX:MaxRAM=256g, Serial, 48",
         "gateway, JDK_JAVA_OPTIONS=-Xms16m -Xmx1g -XX:+UseG1GC, G1, 1024",

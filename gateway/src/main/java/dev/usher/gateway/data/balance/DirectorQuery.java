@@ -2,7 +2,6 @@ package dev.usher.gateway.data.balance;
 
 import dev.usher.gateway.core.config.listener.ListenerProtocol;
 import dev.usher.gateway.core.config.listener.TcpListenerSettings;
-import dev.usher.gateway.core.exchange.HashKeys;
 
 /// What [DirectorPicker#choose] needs to know of an exchange. Sets of Directors are bit sets of their indexes.
 ///
