@@ -29,7 +29,7 @@ record RolloutResponse(
         String startedBy,
         long startedEpochMillis,
         @Nullable Long endedEpochMillis,
-        Map<String, Object> settings,
+        Map<String, @Nullable Object> settings,
         Set<DirectorName> skipped,
         Ledger ledger,
         List<Step> steps) {
