@@ -12,15 +12,20 @@ import java.util.stream.Stream;
 /// What Linux offers for processes beyond [ProcessHandle]. Without `/proc` the answers are those of the JDK.
 public final class ProcessTable {
 
-    /// Index in `/proc/PID/stat`, counted from the field after the program's name.
+    /// Indexes in `/proc/PID/stat`, counted from the field after the program's name.
     private static final int START_TIME_FIELD = 19;
+
+    private static final int THREADS_FIELD = 17;
 
     private ProcessTable() {}
 
     /// False also for a zombie, which stays for good in a container without an init process.
     static boolean isRunning(ProcessHandle process) {
         var fields = statFields(process);
-        return process.isAlive() && !(fields.getFirst().equals("Z") && hasOneThread(process));
+        // The other threads of a zombie keep its ports open until they have ended too. One reading gives both facts,
+        // as the process may be gone before a second one.
+        boolean ended = fields.getFirst().matches("[ZX]") && Integer.parseInt(fields.get(THREADS_FIELD)) <= 1;
+        return !ended && process.isAlive();
     }
 
     /// Tells a process from a later one with its PID. Counted from the boot, as the JDK's start time changes
@@ -37,11 +42,6 @@ public final class ProcessTable {
         return ProcessHandle.allProcesses()
                 .filter(process -> read(process.pid() + "/environ").contains(variable + '\0'))
                 .toList();
-    }
-
-    /// The other threads of a zombie keep its ports open until they have ended too.
-    private static boolean hasOneThread(ProcessHandle process) {
-        return read(process.pid() + "/status").contains("\nThreads:\t1\n");
     }
 
     private static List<String> statFields(ProcessHandle process) {
