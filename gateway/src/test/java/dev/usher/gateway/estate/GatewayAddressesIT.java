@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Tests that the sidecar configuration of a self-managed cluster lists all gateways with addresses that
 /// sidecars can connect to.
-@Tag("full")
+@Tag("soak")
 class GatewayAddressesIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

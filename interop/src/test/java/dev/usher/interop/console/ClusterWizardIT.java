@@ -54,6 +54,7 @@ class ClusterWizardIT extends BrowserTestCase {
     }
 
     @Test
+    @Tag("soak")
     void directorsThatCannotBeSelectedSayWhy() {
         fleet().selfManaged("why-1", "why-2", "why-3");
         api().post("/clusters", """

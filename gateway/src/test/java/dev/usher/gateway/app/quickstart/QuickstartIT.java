@@ -172,6 +172,7 @@ class QuickstartIT {
     }
 
     @Test
+    @Tag("soak")
     void aSignalDuringTheStartExitsWithCode0(@TempDir Path data) throws Exception {
         var supervisor = new ProcessBuilder(
                         launcher.toString(),
