@@ -22,10 +22,12 @@ import java.util.stream.Collectors;
 import javax.net.SocketFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests that a gateway loses no request when it is shut down by SIGTERM.
+@Tag("full")
 class SidecarShutdownIT {
 
     private static final int AGENT_COUNT = 8;

@@ -42,6 +42,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /// Managed sidecars in the test process, with real Hazelcast members, a Director, and fake gateways without
 /// a network.
 @Isolated("asserts that closed ports are free at once, which the start of a process delays")
+@Tag("full")
 class ManagedSidecarIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -137,7 +138,6 @@ class ManagedSidecarIT {
 
     /// Two of three Directors are lost for good: there is no majority until a configuration names other
     /// ones.
-    @Tag("full")
     @Test
     void aClusterWithoutMajorityIsRepairedByANewConfiguration() throws Exception {
         var survivor = new InProcessGateway("estate-a");

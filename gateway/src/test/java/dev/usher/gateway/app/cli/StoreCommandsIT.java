@@ -9,10 +9,12 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Commands for clusters, Devices and tokens in the store, against a management API with a store.
+@Tag("full")
 class StoreCommandsIT extends CommandFixture {
 
     private final StringWriter out = new StringWriter();

@@ -25,6 +25,7 @@ import java.util.logging.SimpleFormatter;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// nothing, and be rejected or matched literally.
 @Isolated("captures the log of the whole JVM")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("full")
 class HostileInputIT {
 
     private static final ActivityLogEntry.Query NEWEST = new ActivityLogEntry.Query(

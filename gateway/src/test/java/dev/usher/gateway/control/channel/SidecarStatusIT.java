@@ -19,11 +19,13 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 @Isolated("asserts time limits")
+@Tag("full")
 class SidecarStatusIT {
 
     private static final String LOGGER = "dev.usher.gateway.control.channel";

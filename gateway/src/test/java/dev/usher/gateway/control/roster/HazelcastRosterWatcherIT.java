@@ -37,6 +37,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class HazelcastRosterWatcherIT {
 
     private static final DirectorName FIRST = new DirectorName("director-1");
@@ -85,7 +86,6 @@ class HazelcastRosterWatcherIT {
                 roster -> roster.presentDirectors() == 1 && hasState(roster, THIRD, State.DRAINING));
     }
 
-    @Tag("full")
     @Test
     void keepsTheLastEntriesWhileTheClusterIsDown() throws InterruptedException {
         sidecars.joinAll();
@@ -106,7 +106,6 @@ class HazelcastRosterWatcherIT {
                 .isTrue();
     }
 
-    @Tag("full")
     @Test
     void keepsEntriesWhenDirectorsAreReplaced() throws InterruptedException {
         sidecars.joinAll();
@@ -130,7 +129,6 @@ class HazelcastRosterWatcherIT {
         assertThat(entry(next, THIRD).ageKnown()).isTrue();
     }
 
-    @Tag("full")
     @Test
     void connectsToSidecarsAtTheirNewAddresses() throws InterruptedException {
         var before = sidecars.target().sidecars().stream()
@@ -149,7 +147,6 @@ class HazelcastRosterWatcherIT {
         }
     }
 
-    @Tag("full")
     @Test
     void aClosedWatcherLeavesNoClientThreads() throws InterruptedException {
         sidecars.joinAll();

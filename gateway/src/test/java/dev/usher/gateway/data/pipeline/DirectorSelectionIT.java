@@ -15,6 +15,7 @@ import dev.usher.gateway.testkit.TestGatewayOptions;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// snapshots.
 @Isolated("asserts durations")
 @Timeout(20)
+@Tag("full")
 class DirectorSelectionIT {
 
     private static final String GET = "GET / HTTP/1.1\r\nHost: a\r\n\r\n";

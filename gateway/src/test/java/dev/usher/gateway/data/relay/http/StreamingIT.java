@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Back-pressure: bodies larger than any buffer, and readers slower than their senders.
 @Timeout(120)
+@Tag("full")
 class StreamingIT {
 
     private static final List<String> EVENTS = List.of("data: 1\n\n", "data: 2\n\n", "data: 3\n\n");
