@@ -13,6 +13,11 @@ import dev.usher.gateway.control.api.events.EventStreamDependencies;
 import dev.usher.gateway.control.api.server.AdminServer;
 import dev.usher.gateway.control.api.server.AdminServerBinding;
 import dev.usher.gateway.control.monitoring.ControlPlaneMetrics;
+import dev.usher.gateway.control.reconcile.SharedStoreHeartbeat;
+import dev.usher.gateway.control.report.GatewayReport;
+import dev.usher.gateway.control.report.GatewayReportWriter;
+import dev.usher.gateway.control.report.LocalGateway;
+import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.control.token.TokenUseRecorder;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
@@ -58,13 +63,14 @@ final class AdminBuilder {
             Supplier<String> scrape) {
 
         var events = startEvents(data, control);
+        var info = new GatewayInfo(
+                context.configuration().gateway().name(),
+                ProgramFingerprint.version(),
+                context.ticker().epochMillis(),
+                () -> reloader.status().orProblems(data.certificates().problems()),
+                data.meters()::certificates);
         var api = new AdminApiDependencies(
-                new GatewayInfo(
-                        context.configuration().gateway().name(),
-                        ProgramFingerprint.version(),
-                        context.ticker().epochMillis(),
-                        () -> reloader.status().orProblems(data.certificates().problems()),
-                        data.meters()::certificates),
+                info,
                 control.clusterStates(),
                 control.holds(),
                 context.snapshots(),
@@ -74,7 +80,7 @@ final class AdminBuilder {
                 context::declarations,
                 control.controlChannel()::channel,
                 data.dataPlane().rebalancer()::request,
-                data.dataPlane().trafficRecorder()::history,
+                startReports(info, data, control.heartbeat()),
                 data.deviceAccounts()::read,
                 data.dataPlane().explainer(),
                 scrape,
@@ -89,6 +95,28 @@ final class AdminBuilder {
         // Ends the event streams before their connections close.
         context.onStop(events::close);
         return new Components(server, events);
+    }
+
+    private LocalGateway startReports(
+            GatewayInfo info, DataPlaneBuilder.Components data, @Nullable SharedStoreHeartbeat heartbeat) {
+        var checks = readiness(data);
+        Supplier<GatewayReport> report = () -> new GatewayReport(
+                info.version(),
+                info.startedEpochMillis(),
+                checks.stream()
+                        .filter(check -> !check.condition().getAsBoolean())
+                        .map(ReadinessCondition::name)
+                        .toList(),
+                info.configuration().get().reloadProblem(),
+                data.dataPlane().listenerStatuses());
+        var store = heartbeat != null && heartbeat.sharedStore() ? heartbeat.store() : null;
+        var instance = heartbeat == null ? GatewayInstance.parse(info.name()) : heartbeat.self();
+        var local = new LocalGateway(
+                instance, store, report, data.dataPlane().trafficRecorder()::history, context.ticker());
+        if (store != null) {
+            new GatewayReportWriter(local, store).start(context.timers());
+        }
+        return local;
     }
 
     private AdminServer startServer(AdminApiDependencies api, CertificateReloader reloader) {

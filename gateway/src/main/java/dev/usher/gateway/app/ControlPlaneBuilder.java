@@ -39,6 +39,7 @@ final class ControlPlaneBuilder {
     private final ControlChannelLifecycle channel;
 
     /// @param rosterWatchers not started yet
+    /// @param heartbeat null without a store
     /// @param storeApi null without a store
     record Components(
             ClusterStateTracker clusterStates,
@@ -46,6 +47,7 @@ final class ControlPlaneBuilder {
             ControlChannelLifecycle controlChannel,
             RosterWatcherRegistry rosterWatchers,
             ConfigurationReconciler reconciler,
+            @Nullable SharedStoreHeartbeat heartbeat,
             @Nullable StoreApiDependencies storeApi) {}
 
     /// Loads the certificate of the control channel, and the estate's authority.
@@ -100,7 +102,7 @@ final class ControlPlaneBuilder {
 
         data.meters().rosterRejections(rosterWatchers::rejectionCounts);
         channel.registerCertificates(data.certificates());
-        return new Components(clusterStates, holds, channel, rosterWatchers, reconciler, storeApi);
+        return new Components(clusterStates, holds, channel, rosterWatchers, reconciler, heartbeat, storeApi);
     }
 
     private RolloutRepository startRollouts(SharedStoreHeartbeat heartbeat, DataPlaneBuilder.Components data) {

@@ -193,6 +193,9 @@ record PackageRules(String root) {
                             "gateway.control.authentication",
                             "gateway.control.change",
                             "gateway.control.store")),
+            Map.entry(
+                    "gateway.control.report",
+                    List.of("gateway.core", "gateway.control.api.json", "gateway.control.store", "foundation.time")),
             Map.entry("gateway.control.console", List.of("membership.protocol")),
             Map.entry("gateway.app", List.of("gateway", "membership", "foundation")),
             Map.entry(

@@ -50,7 +50,7 @@ final class DeleteCommand extends NamedObjectsCommand {
         var consequence = switch (kind) {
             case CLUSTER -> "Its traffic and its tokens end; its Directors remain. ";
             case TOKEN -> "Agents that use it are disconnected. ";
-            case DIRECTOR, DEVICE, ACTIVITY, STATUS -> "";
+            case DIRECTOR, DEVICE, ACTIVITY, STATUS, GATEWAY, LISTENER -> "";
         };
         return "Delete " + objects.stream().map(kind::label).collect(Collectors.joining(", ")) + " at "
                 + target(SavedContexts.read(context().environment())).url() + "? " + consequence + "[y/N] ";

@@ -20,7 +20,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `usher get KIND [NAME...]`: prints what the management API returns, once or whenever it changes.
-@Command(name = "get", description = "Shows Directors, clusters, Devices, tokens, the activity log or the gateway.")
+@Command(
+        name = "get",
+        description = "Shows Directors, clusters, Devices, tokens, the activity log, gateways or listeners.")
 final class GetCommand extends ApiCommand {
 
     private static final int ACTIVITY_DEFAULT = 100;
@@ -31,11 +33,14 @@ final class GetCommand extends ApiCommand {
             index = "0",
             paramLabel = "KIND",
             converter = ResourceKind.Converter.class,
-            description =
-                    "directors, clusters, devices, tokens, activity or gateway (also: status); singular or plural.")
+            description = "directors, clusters, devices, tokens, activity, listeners or gateways; singular or plural."
+                    + " gateway alone (also: status) is the status of the gateway that answers.")
     private ResourceKind kind = ResourceKind.STATUS;
 
-    @Parameters(index = "1..*", paramLabel = "NAME", description = "Only these.")
+    @Parameters(
+            index = "1..*",
+            paramLabel = "NAME",
+            description = "Only these; gateways and listeners with routes, certificates and refusals.")
     private List<String> names = new ArrayList<>();
 
     @Option(
@@ -54,8 +59,11 @@ final class GetCommand extends ApiCommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        if (kind == ResourceKind.STATUS && !names.isEmpty()) {
+            kind = ResourceKind.GATEWAY;
+        }
         for (var name : names) {
-            boolean named = ResourceKind.OBJECTS.contains(kind);
+            boolean named = kind.hasNames();
             if (!named || !NameSyntax.isValid(name)) {
                 throw wrongUsage(name + " (expected: " + (named ? NameSyntax.EXPECTED : "nothing after " + kind) + ")");
             }
@@ -81,6 +89,9 @@ final class GetCommand extends ApiCommand {
     private JsonObject read(ResourceReader reader, String query) throws IOException {
         int count =
                 Objects.requireNonNullElse(limit, kind == ResourceKind.ACTIVITY ? ACTIVITY_DEFAULT : Integer.MAX_VALUE);
+        if (kind.isReported()) {
+            return GatewayPrinter.read(reader.client(), kind, names, count);
+        }
         if (kind == ResourceKind.DEVICE && names.isEmpty()) {
             return reader.client().getList(DeviceAccountPrinter.PATH + query, count);
         }
@@ -89,6 +100,13 @@ final class GetCommand extends ApiCommand {
 
     private int printOnce(ResourceReader reader, JsonObject page, boolean filtered) throws IOException {
         var items = AdminApiClient.items(page);
+        if (kind.isReported()) {
+            GatewayPrinter.notes(page).forEach(this::note);
+            return print(
+                    page,
+                    _ -> ResourceTable.format(kind, items)
+                            + (names.isEmpty() ? "" : GatewayPrinter.details(kind, items)));
+        }
         if (format == Format.TABLE) {
             reader.addTraffic(kind, items);
             DeviceAccountPrinter.notes(page).forEach(this::note);

@@ -111,7 +111,7 @@ final class ListFilterOptions {
             case DEVICE -> List.of("--search", "--state", "--listener", "--cluster", "--director");
             case TOKEN -> List.of("--search", "--cluster");
             case ACTIVITY -> List.of("--search", "--user", "--object", "--action", "--since");
-            case STATUS -> List.of();
+            case STATUS, GATEWAY, LISTENER -> List.of();
         };
     }
 }

@@ -17,17 +17,19 @@ enum ResourceKind {
     DEVICE,
     TOKEN,
     ACTIVITY,
-    STATUS;
+    STATUS,
+    GATEWAY,
+    LISTENER;
 
     static final List<ResourceKind> OBJECTS = List.of(DIRECTOR, CLUSTER, DEVICE, TOKEN);
 
-    /// Parses the singular or the plural.
+    /// Parses the singular or the plural. Only `gateway` differs from its plural: it is the gateway that answers.
     static final class Converter implements ITypeConverter<ResourceKind> {
         @Override
         public ResourceKind convert(String value) {
             return parse(value.equalsIgnoreCase("gateway") ? "status" : value)
                     .orElseThrow(() -> new TypeConversionException(
-                            value + " (expected: director, cluster, device, token, activity or gateway)"));
+                            value + " (expected: director, cluster, device, token, activity, gateway or listener)"));
         }
     }
 
@@ -49,7 +51,16 @@ enum ResourceKind {
     }
 
     String plural() {
-        return this + (OBJECTS.contains(this) ? "s" : "");
+        return this + (hasNames() ? "s" : "");
+    }
+
+    boolean hasNames() {
+        return OBJECTS.contains(this) || isReported();
+    }
+
+    /// Whether it is part of what gateways report about themselves.
+    boolean isReported() {
+        return this == GATEWAY || this == LISTENER;
     }
 
     boolean hasTraffic() {

@@ -54,7 +54,8 @@ final class ResourceSettings {
                 pick(object, "name", "cluster")
                         .mergeIn(pick(object, AccessTokenRequestBody.KEYS))
                         .put("expires", validity(object));
-            case ACTIVITY, STATUS -> throw new IllegalArgumentException("kind: " + kind + " (expected: an object)");
+            case ACTIVITY, STATUS, GATEWAY, LISTENER ->
+                throw new IllegalArgumentException("kind: " + kind + " (expected: an object)");
         };
     }
 

@@ -55,6 +55,8 @@ final class ResourceTable {
                         .put("WHAT", object.getValue("action"))
                         .mergeIn(cells(object, "object", "description"));
             case STATUS -> object;
+            case GATEWAY -> GatewayPrinter.gatewayRow(object);
+            case LISTENER -> GatewayPrinter.listenerRow(object);
         };
     }
 

@@ -7,6 +7,7 @@ import dev.usher.gateway.control.channel.ControlChannelServer;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.DirectorHolds;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
+import dev.usher.gateway.control.report.LocalGateway;
 import dev.usher.gateway.core.explain.ExchangeExplainer;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
@@ -39,7 +40,7 @@ public record AdminApiDependencies(
         Supplier<DeclaredClustersAndListeners> declarations,
         Supplier<@Nullable ControlChannelServer> controlChannel,
         Consumer<ClusterName> rebalance,
-        Supplier<TrafficHistory> traffic,
+        LocalGateway localGateway,
         Supplier<List<ListenerDevices>> devices,
         ExchangeExplainer explainer,
         Supplier<String> metrics,
@@ -49,5 +50,9 @@ public record AdminApiDependencies(
 
     public AdminApiDependencies {
         readinessChecks = List.copyOf(readinessChecks);
+    }
+
+    public Supplier<TrafficHistory> traffic() {
+        return localGateway.traffic();
     }
 }

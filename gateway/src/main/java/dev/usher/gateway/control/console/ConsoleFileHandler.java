@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 public final class ConsoleFileHandler implements Handler<RoutingContext> {
 
     /// Regular expression for the paths of files and views. All views are one page, whose script reads the path.
-    public static final String PATHS = "/(?:login|activity|(?:clusters|directors|devices)(?:/.*)?|assets/.*)?";
+    public static final String PATHS =
+            "/(?:login|activity|explain|(?:clusters|directors|devices|gateways)(?:/.*)?|assets/.*)?";
 
     private static final String CONTENT_POLICY =
             "default-src 'self'; object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";

@@ -17,6 +17,9 @@ public interface InternalStateTransaction extends ReadTransaction {
     @Override
     RolloutRowWriter rollouts();
 
+    @Override
+    GatewayReportRows.Writer gatewayReports();
+
     void put(LoginSessionRow session);
 
     void removeSession(String digest);

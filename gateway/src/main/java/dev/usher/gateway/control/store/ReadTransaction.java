@@ -117,6 +117,8 @@ public interface ReadTransaction {
     /// Gateways with a heartbeat in the last five seconds, sorted.
     List<String> activeGateways();
 
+    GatewayReportRows gatewayReports();
+
     /// Gateways with a heartbeat in the last 30 s, sorted by name, without processes that another one has replaced.
     List<RunningGateway> runningGateways();
 

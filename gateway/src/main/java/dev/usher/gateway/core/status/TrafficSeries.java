@@ -1,6 +1,7 @@
 package dev.usher.gateway.core.status;
 
 import java.time.Duration;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /// The last 15 minutes of one cluster's or Director's traffic. Idle steps share one object. *Immutable.*
@@ -13,6 +14,15 @@ public final class TrafficSeries {
 
     private TrafficSeries(@Nullable TrafficStep[] steps) {
         this.steps = steps;
+    }
+
+    /// @param stepAt gives what [#step] is to return
+    public static TrafficSeries of(IntFunction<@Nullable TrafficStep> stepAt) {
+        @Nullable TrafficStep[] steps = new TrafficStep[STEPS];
+        for (int i = 0; i < STEPS; i++) {
+            steps[i] = stepAt.apply(i);
+        }
+        return new TrafficSeries(steps);
     }
 
     /// The oldest step has index 0. Null if it was not measured.

@@ -1,6 +1,6 @@
 package dev.usher.gateway.core.status;
 
-/// What this gateway relayed to a cluster or Director in one step of a [TrafficSeries]. *Immutable.*
+/// What was relayed to a cluster or Director in one step of a [TrafficSeries]. *Immutable.*
 ///
 /// @param requests exchanges that began; for a Director, attempts
 /// @param failures those that ended with an error of gateway or Director, whenever they began
@@ -8,7 +8,26 @@ package dev.usher.gateway.core.status;
 /// there was no response
 /// @param connections to Directors, at the end of the step
 /// @param inFlight exchanges at the end of the step
+/// @param messages syslog messages and datagrams that were written to a Director for the first time
 public record TrafficStep(
-        long requests, long failures, int latencyP50Micros, int latencyP99Micros, int connections, int inFlight) {
-    public static final TrafficStep IDLE = new TrafficStep(0, 0, 0, 0, 0, 0);
+        long requests,
+        long failures,
+        int latencyP50Micros,
+        int latencyP99Micros,
+        int connections,
+        int inFlight,
+        long messages) {
+    public static final TrafficStep IDLE = new TrafficStep(0, 0, 0, 0, 0, 0, 0);
+
+    /// The traffic of two gateways together. Percentiles cannot be added, so each is the higher one.
+    public TrafficStep plus(TrafficStep other) {
+        return new TrafficStep(
+                requests + other.requests,
+                failures + other.failures,
+                Math.max(latencyP50Micros, other.latencyP50Micros),
+                Math.max(latencyP99Micros, other.latencyP99Micros),
+                connections + other.connections,
+                inFlight + other.inFlight,
+                messages + other.messages);
+    }
 }

@@ -4,9 +4,11 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.data.state.DatagramCounters;
 import dev.usher.gateway.data.state.MessageCounters;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Counts connections, TLS handshakes and rejections of one listener, and its exchanges by cluster.
@@ -75,6 +77,28 @@ public final class ListenerMeters {
     public void rejected(RejectionCause cause, int number) {
         var count = rejections.get(cause);
         (count == null ? rejections.computeIfAbsent(cause, _ -> new LongAdder()) : count).add(number);
+    }
+
+    public long openConnections() {
+        return Math.max(0, opened.sum() - closed.sum());
+    }
+
+    /// The number of exchanges that have ended.
+    public long requests() {
+        return byCluster.values().stream()
+                .flatMap(meters -> Stream.of(meters.requests))
+                .mapToLong(LongAdder::sum)
+                .sum();
+    }
+
+    /// The most frequent cause comes first.
+    public Map<String, Long> rejectionsByCode() {
+        var sorted = new LinkedHashMap<String, Long>();
+        rejections.entrySet().stream()
+                .map(each -> Map.entry(each.getKey().code(), each.getValue().sum()))
+                .sorted(Map.Entry.<String, Long>comparingByValue().reversed().thenComparing(Map.Entry.comparingByKey()))
+                .forEachOrdered(each -> sorted.put(each.getKey(), each.getValue()));
+        return sorted;
     }
 
     public void handshakeFinished(boolean succeeded) {

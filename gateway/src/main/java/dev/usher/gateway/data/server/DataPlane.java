@@ -8,6 +8,7 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.explain.ExchangeExplainer;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.status.ListenerStatus;
 import dev.usher.gateway.core.status.TokenUsageProvider;
 import dev.usher.gateway.core.status.TrafficLedger;
 import dev.usher.gateway.data.admit.ConnectionAdmission;
@@ -32,6 +33,8 @@ import dev.usher.gateway.data.traffic.TrafficHistoryRecorder;
 import dev.usher.gateway.data.traffic.TrafficSample;
 import dev.usher.gateway.data.upstream.ReconnectTargets;
 import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -117,6 +120,15 @@ public final class DataPlane {
         return listener.settings().protocol() instanceof UdpListenerSettings
                 ? UdpListenerSocket.bind(listener, new UdpListenerSocket.Resources(netty, loops.states(), openFiles))
                 : TcpListenerSocket.bind(listener, netty, http, tcp);
+    }
+
+    /// The listeners that listen now, sorted by name.
+    public List<ListenerStatus> listenerStatuses() {
+        var snapshot = shared.snapshots().current();
+        return listeners.values().stream()
+                .sorted(Comparator.comparing(listener -> listener.name.value()))
+                .map(listener -> ListenerStatusReader.read(listener, snapshot))
+                .toList();
     }
 
     public ExchangeExplainer explainer() {

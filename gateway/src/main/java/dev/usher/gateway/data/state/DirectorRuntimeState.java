@@ -23,6 +23,8 @@ public final class DirectorRuntimeState {
 
     final LongAdder successes = new LongAdder();
     final LongAdder failures = new LongAdder();
+
+    private final LongAdder messages = new LongAdder();
     private final ConcurrentHashMap<EndpointHealth.Address, EndpointHealth> endpoints = new ConcurrentHashMap<>();
     private volatile HealthStatus healthCheckStatus = HealthStatus.NOT_CHECKED;
     private volatile boolean trafficAnswered;
@@ -58,6 +60,15 @@ public final class DirectorRuntimeState {
     /// Exchanges that it failed: no connection, broken off, no answer in time, or a refusal; never decreases.
     public long failures() {
         return failures.sum();
+    }
+
+    /// Counts syslog messages or datagrams that no Director had before.
+    public void countMessages(int count) {
+        messages.add(count);
+    }
+
+    public long messages() {
+        return messages.sum();
     }
 
     /// Notes that it has answered live traffic, whatever the answer was.

@@ -30,8 +30,8 @@ public final class TrafficHistoryRecorder {
     private long endNanos;
     private volatile TrafficHistory history;
 
-    private record Totals(long requests, long failures) {
-        static final Totals ZERO = new Totals(0, 0);
+    private record Totals(long requests, long failures, long messages) {
+        static final Totals ZERO = new Totals(0, 0, 0);
     }
 
     public TrafficHistoryRecorder(
@@ -89,11 +89,12 @@ public final class TrafficHistoryRecorder {
     private TrafficSample.Measurements measure(DirectorRuntimeState director, TrafficSample sample) {
         var before = counted.getOrDefault(director, Totals.ZERO);
         // The sum of requests misses an exchange that is just ending.
-        var now = new Totals(Math.max(before.requests, director.requests()), director.failures());
+        var now = new Totals(Math.max(before.requests, director.requests()), director.failures(), director.messages());
         counted.put(director, now);
         var measured = sample.of(director);
         measured.requests = now.requests - before.requests;
         measured.failures = now.failures - before.failures;
+        measured.messages = now.messages - before.messages;
         measured.inFlight = director.inFlight();
         return measured;
     }

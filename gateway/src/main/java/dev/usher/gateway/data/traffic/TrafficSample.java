@@ -17,10 +17,11 @@ public final class TrafficSample {
         public final LatencyHistogram latency = new LatencyHistogram();
         public long requests;
         public long failures;
+        public long messages;
         public int connections;
         int inFlight;
 
-        /// Takes over all but requests and failures: those of a cluster are not the sum of its Directors' attempts.
+        /// Takes over all but the counts: those of a cluster are not the sum of its Directors' attempts.
         void takeLoadFrom(Measurements other) {
             other.latency.moveTo(latency);
             connections += other.connections;
@@ -31,6 +32,7 @@ public final class TrafficSample {
             takeLoadFrom(other);
             requests += other.requests;
             failures += other.failures;
+            messages += other.messages;
         }
 
         public TrafficStep toStep() {
@@ -40,7 +42,8 @@ public final class TrafficSample {
                     latency.percentileMicros(50),
                     latency.percentileMicros(99),
                     connections,
-                    inFlight);
+                    inFlight,
+                    messages);
         }
     }
 

@@ -96,6 +96,7 @@ public final class EventLoopClusters {
             long lostMessages = cluster.traffic.sample(Count.MESSAGES_FAILED);
             measured.requests += lostMessages;
             measured.failures += lostMessages;
+            measured.messages = cluster.traffic.sample(Count.MESSAGES_HANDED_OVER);
         });
         pools.addTo(sample);
         return sample;

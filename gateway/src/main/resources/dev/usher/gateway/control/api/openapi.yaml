@@ -47,6 +47,32 @@ paths:
               schema: {$ref: "#/components/schemas/Status"}
         "400": {$ref: "#/components/responses/BadRequest"}
         "401": {$ref: "#/components/responses/Unauthorized"}
+  /gateways:
+    get:
+      operationId: listGateways
+      summary: The gateways on the store, with their listeners
+      description: What other gateways report is about 5 s old. A silent gateway is listed for 15 minutes, with its last report.
+      tags: [Gateway]
+      x-permissions: [CLUSTER_READ]
+      parameters:
+        - {$ref: "#/components/parameters/Cursor"}
+        - {$ref: "#/components/parameters/Limit"}
+      responses:
+        "200":
+          description: One page, sorted by name
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [items, next_cursor, total, store_unavailable]
+                properties:
+                  items: {type: array, items: {$ref: "#/components/schemas/Gateway"}}
+                  next_cursor: {type: [string, "null"]}
+                  total: {type: integer}
+                  store_unavailable: {type: boolean, description: Then only this gateway is listed}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
   /explain:
     get:
       operationId: explain
@@ -690,6 +716,8 @@ paths:
       summary: What this gateway relayed to a cluster in the last 15 minutes
       tags: [Clusters]
       x-permissions: [CLUSTER_READ]
+      parameters:
+        - {$ref: "#/components/parameters/TrafficGateways"}
       responses:
         "200":
           description: The total counts each authorised request once, also if it was retried or reached no Director
@@ -708,6 +736,7 @@ paths:
       x-permissions: [CLUSTER_READ]
       parameters:
         - {$ref: "#/components/parameters/Names"}
+        - {$ref: "#/components/parameters/TrafficGateways"}
       responses:
         "200":
           description: In the order of the names; unknown ones are left out
@@ -725,6 +754,8 @@ paths:
       summary: What this gateway relayed to a Director in the last 15 minutes
       tags: [Directors]
       x-permissions: [DIRECTOR_READ]
+      parameters:
+        - {$ref: "#/components/parameters/TrafficGateways"}
       responses:
         "200":
           description: Every attempt counts, also if another Director then served the request. Nothing is measured outside a cluster
@@ -743,6 +774,7 @@ paths:
       x-permissions: [DIRECTOR_READ]
       parameters:
         - {$ref: "#/components/parameters/Names"}
+        - {$ref: "#/components/parameters/TrafficGateways"}
       responses:
         "200":
           description: In the order of the names; unknown ones are left out
@@ -1362,6 +1394,11 @@ components:
     ETag: {description: "The revision, as in \"7\"", schema: {type: string}}
     Location: {description: Path of the new object, schema: {type: string}}
   parameters:
+    TrafficGateways:
+      name: gateways
+      in: query
+      description: "`all` gives the sum of all gateways on the store, which is about 10 s behind; its latencies are the highest of any gateway"
+      schema: {enum: [this, all], default: this}
     ExplainScope: {name: scope, in: query, description: "recent is live and ended ones; refused is those that ended with a cause", schema: {enum: [hypothetical, live, recent, refused]}}
     ExplainRequestId: {name: request_id, in: query, description: As in X-Request-Id and the access log, schema: {type: string}}
     ExplainListener: {name: listener, in: query, description: Required for a hypothetical exchange if there are several, schema: {type: string}}
@@ -1887,6 +1924,56 @@ components:
       properties:
         connections_closed: {type: integer}
         gateways_unreachable: {type: array, items: {type: string}}
+    Gateway:
+      type: object
+      description: A gateway that is starting, or of a release that writes no reports, has only the required fields
+      required: [id, name, self, state, last_seen_at]
+      properties:
+        id: {type: string, description: Tells two processes with one name apart}
+        name: {type: string}
+        self: {type: boolean, description: Whether it is the one that answers}
+        state: {enum: [running, silent], description: Silent after 10 s without a heartbeat in the store}
+        last_seen_at: {$ref: "#/components/schemas/Time"}
+        version: {type: string}
+        started_at: {$ref: "#/components/schemas/Time"}
+        failed_checks: {type: array, items: {type: string}, description: The readiness checks that do not pass}
+        reload_problem: {type: [string, "null"], description: Why a changed file is not in use}
+        listeners: {type: array, items: {$ref: "#/components/schemas/GatewayListener"}}
+    GatewayListener:
+      type: object
+      description: Counts are since the start of its gateway
+      required: [name, protocol, address, routes, route_count, certificates, connections, requests, messages, refusals]
+      properties:
+        name: {$ref: "#/components/schemas/Name"}
+        protocol: {enum: [http, tcp, udp]}
+        address: {type: string, description: As configured}
+        routes:
+          description: The first 1000, in their order
+          type: array
+          items:
+            type: object
+            required: [match, cluster, service, cluster_exists]
+            properties:
+              match: {type: array, items: {type: string}, description: "Its conditions for people, without the values of headers; empty if it matches everything"}
+              cluster: {type: string}
+              service: {type: string}
+              cluster_exists: {type: boolean}
+        route_count: {type: integer}
+        certificates:
+          type: array
+          items:
+            type: object
+            required: [file, names, not_after, expired]
+            properties:
+              file: {type: string}
+              names: {type: array, items: {type: string}}
+              not_after: {$ref: "#/components/schemas/Time"}
+              expiring: {type: boolean, description: Less than three weeks and less than a quarter of its lifetime are left}
+              expired: {type: boolean}
+        connections: {type: integer, description: "Open connections, or UDP sessions"}
+        requests: {type: [integer, "null"], description: Those that have ended; null unless the protocol is http}
+        messages: {type: [integer, "null"], description: Syslog messages or datagrams received; null for other traffic}
+        refusals: {type: object, additionalProperties: {type: integer}, description: "What was refused or cut, by cause; the most frequent first"}
     TrafficValues: {type: array, minItems: 180, maxItems: 180, items: {type: [number, "null"]}, description: "One for each step, oldest first; null if not measured"}
     TrafficSeries:
       type: object
@@ -1899,11 +1986,15 @@ components:
         latency_p99_ms: {$ref: "#/components/schemas/TrafficValues", description: "The 99th percentile of the same"}
         connections: {$ref: "#/components/schemas/TrafficValues", description: "Connections to Directors at the end of the step"}
         in_flight: {$ref: "#/components/schemas/TrafficValues", description: "Requests and streams at the end of the step"}
+        messages: {$ref: "#/components/schemas/TrafficValues", description: "Syslog messages and datagrams that were written to a Director for the first time"}
     Traffic:
       type: object
       required: [gateway, step_seconds, end, total]
       properties:
         gateway: {type: string}
+        gateways: {type: array, items: {type: string}, description: Those whose traffic is counted now}
+        missing_gateways: {type: array, items: {type: string}, description: "With gateways=all, those that are silent or report no traffic"}
+        store_unavailable: {type: boolean, description: Whether gateways=all could count only this gateway}
         step_seconds: {type: integer}
         end: {$ref: "#/components/schemas/Time", description: When the last step ended}
         total: {$ref: "#/components/schemas/TrafficSeries"}
@@ -1913,6 +2004,9 @@ components:
       required: [gateway, items]
       properties:
         gateway: {type: string}
+        gateways: {type: array, items: {type: string}, description: Those whose traffic is counted now}
+        missing_gateways: {type: array, items: {type: string}, description: "With gateways=all, those that are silent or report no traffic"}
+        store_unavailable: {type: boolean, description: Whether gateways=all could count only this gateway}
         items:
           type: array
           items:
@@ -1923,6 +2017,8 @@ components:
               requests_per_second: {type: [number, "null"], description: In the last step; null if not measured}
               failures: {type: integer, description: In 15 minutes}
               trend: {type: array, minItems: 30, maxItems: 30, items: {type: [number, "null"]}, description: "Requests a second for each 30 s, oldest first; null if not measured"}
+              messages_per_second: {type: [number, "null"], description: In the last step; null if not measured}
+              message_trend: {type: array, minItems: 30, maxItems: 30, items: {type: [number, "null"]}, description: "As trend, for messages"}
     RolloutStart:
       type: object
       additionalProperties: false

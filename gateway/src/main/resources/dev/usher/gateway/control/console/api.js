@@ -16,6 +16,10 @@ export const can = (permission) => session.user?.permissions.includes(permission
 
 /** A problem document of the API; `status` is 0 if there was no response. */
 export class ApiError extends Error {
+  /**
+   * @param {number} status
+   * @param {{code?: string, detail?: string, errors?: {pointer: string, detail: string}[]}} problem
+   */
   constructor(status, { code, detail, errors = [] }) {
     super(detail ?? `The gateway answered with status ${status}.`);
     Object.assign(this, { status, code, errors });

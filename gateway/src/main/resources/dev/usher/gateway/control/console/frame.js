@@ -16,6 +16,8 @@ const SECTIONS = [
   ['clusters', 'Clusters', 'CLUSTER_READ'],
   ['directors', 'Directors', 'DIRECTOR_READ'],
   ['devices', 'Devices', 'DEVICE_READ'],
+  ['gateways', 'Gateways', 'CLUSTER_READ'],
+  ['explain', 'Explain', 'DEVICE_READ'],
   ['activity', 'Activity'],
 ];
 

@@ -16,6 +16,8 @@ import { deviceList } from './views/device-list.js';
 import { directorDetails } from './views/director-details.js';
 import { directorList } from './views/director-list.js';
 import { directorNew } from './views/director-new.js';
+import { explain } from './views/explain.js';
+import { gatewayDetails, gatewayList } from './views/gateways.js';
 import { loginPage } from './views/login.js';
 
 // Path, permission, view. An object that is called "new" is at "…/new/details".
@@ -30,6 +32,9 @@ const ROUTES = [
   ['/directors/new', 'DIRECTOR_CREATE', directorNew],
   ['/directors/NAME(?:/details)?', 'DIRECTOR_READ', directorDetails],
   ['/devices', 'DEVICE_READ', deviceList],
+  ['/gateways', 'CLUSTER_READ', gatewayList],
+  ['/gateways/NAME(?:/details)?', 'CLUSTER_READ', gatewayDetails],
+  ['/explain', 'DEVICE_READ', explain],
   ['/activity', null, activity],
 ];
 

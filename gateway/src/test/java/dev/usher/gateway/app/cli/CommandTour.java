@@ -33,6 +33,8 @@ public final class CommandTour extends CommandFixture {
             get token branch --cluster north
             get activity
             get gateway
+            get gateways
+            get listeners
             describe director n-1
             describe cluster north
             describe device fw

@@ -7,6 +7,9 @@ import dev.usher.gateway.control.authentication.AuthenticationDependencies;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.DirectorHolds;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
+import dev.usher.gateway.control.report.GatewayReport;
+import dev.usher.gateway.control.report.LocalGateway;
+import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.core.explain.ExchangeExplainer;
 import dev.usher.gateway.core.explain.ExplainQuery;
 import dev.usher.gateway.core.explain.Explanation;
@@ -38,7 +41,7 @@ public final class TestApiDependencies {
                 base.declarations(),
                 () -> null,
                 base.rebalance(),
-                base.traffic(),
+                base.localGateway(),
                 devices,
                 base.explainer(),
                 base.metrics(),
@@ -77,7 +80,12 @@ public final class TestApiDependencies {
                 declarations,
                 () -> null,
                 _ -> {},
-                () -> TrafficHistory.empty(ticker.epochMillis()),
+                new LocalGateway(
+                        GatewayInstance.parse(gatewayInfo.name()),
+                        null,
+                        () -> new GatewayReport(gatewayInfo.version(), 0, List.of(), null, List.of()),
+                        () -> TrafficHistory.empty(ticker.epochMillis()),
+                        ticker),
                 List::of,
                 new WithoutListeners(),
                 metrics,

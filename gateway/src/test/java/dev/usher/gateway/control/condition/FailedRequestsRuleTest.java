@@ -14,7 +14,7 @@ class FailedRequestsRuleTest {
     void manyFailuresInTheLastMinuteNeedAnOperator(
             int requests, int failures, int stepsAgo, Condition.Severity severity) {
         var traffic = TrafficSeries.NOT_MEASURED
-                .advance(1, new TrafficStep(requests, failures, 0, 0, 0, 0))
+                .advance(1, new TrafficStep(requests, failures, 0, 0, 0, 0, 0))
                 .advance(stepsAgo, TrafficStep.IDLE);
 
         assertThat(FailedRequestsRule.apply(Condition.HEALTHY, traffic).severity())

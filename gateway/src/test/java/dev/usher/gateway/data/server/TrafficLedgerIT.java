@@ -101,7 +101,7 @@ class TrafficLedgerIT {
             var first = gateway.dataPlane().sampleTraffic().join();
             var second = gateway.dataPlane().sampleTraffic().join();
 
-            assertThat(first.of(SampleClusters.EU_WEST).toStep()).isEqualTo(new TrafficStep(2, 1, 0, 0, 0, 0));
+            assertThat(first.of(SampleClusters.EU_WEST).toStep()).isEqualTo(new TrafficStep(2, 1, 0, 0, 0, 0, 0));
             assertThat(first.of(gateway.directorState(director)).latency.isEmpty())
                     .isFalse();
             assertThat(second.of(SampleClusters.EU_WEST).toStep()).isEqualTo(TrafficStep.IDLE);
@@ -128,7 +128,7 @@ class TrafficLedgerIT {
 
             assertThat(sample.of(SampleClusters.EU_WEST).toStep())
                     .as("the connection and its three messages")
-                    .isEqualTo(new TrafficStep(4, 4, 0, 0, 0, 0));
+                    .isEqualTo(new TrafficStep(4, 4, 0, 0, 0, 0, 0));
         }
     }
 

@@ -48,7 +48,7 @@ class TrafficHistoryRecorderTest {
         assertThat(step(178)).isNull();
 
         time.advance(Duration.ofMinutes(15).minusNanos(1));
-        assertThat(step(0)).isEqualTo(new TrafficStep(3, 2, 0, 0, 0, 1));
+        assertThat(step(0)).isEqualTo(new TrafficStep(3, 2, 0, 0, 0, 1, 0));
 
         time.advance(Duration.ofNanos(1));
         assertThat(step(0)).isSameAs(TrafficStep.IDLE);

@@ -11,6 +11,7 @@ import dev.usher.gateway.control.store.DeviceRow;
 import dev.usher.gateway.control.store.DirectorRow;
 import dev.usher.gateway.control.store.DrainRow;
 import dev.usher.gateway.control.store.GatewayInstance;
+import dev.usher.gateway.control.store.GatewayReportRows;
 import dev.usher.gateway.control.store.LoginSessionRow;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.ReadTransaction.GatewayClosedConnections;
@@ -311,6 +312,11 @@ class SqlReadTransaction implements ReadTransaction {
     public final long assignmentRevision() {
         return sql.findFirst("select value from counter where kind = 'assignments'", row -> row.number("value"))
                 .orElse(0L);
+    }
+
+    @Override
+    public final GatewayReportRows.Writer gatewayReports() {
+        return new SqlGatewayReportRows(sql);
     }
 
     @Override

@@ -55,7 +55,7 @@ public record RouteMatch(
     /// @param name lower case
     public record HeaderValue(String name, String value) {}
 
-    static final Section<RouteMatch> KEYS = Section.of(
+    public static final Section<RouteMatch> KEYS = Section.of(
             RouteMatch.class,
             value("host", "a host name, or *. and one", HostPattern::parse, HostPattern::written)
                     .doc("A host name, or `*.` and a host name for all names below it. On a TCP listener it is the"

@@ -105,6 +105,7 @@ final class DirectorSocket {
 
     /// Notes that datagrams of Devices were sent.
     void onSent(int datagrams) {
+        slot.director().countMessages(datagrams);
         if (context.relaysReplies()) {
             awaitedReplies = (awaitsReply() ? awaitedReplies : 0) + datagrams;
         }

@@ -126,6 +126,12 @@ final class MessageQueue {
         return next.brokenConnections < BREAKS_OF_SUSPECT ? History.RESENT : History.SUSPECT;
     }
 
+    /// How many messages [#takeNext] would give that were never written.
+    int nextNewMessages() {
+        var batch = waiting.list.peekFirst();
+        return batch == null || batch.written ? 0 : batch.messages;
+    }
+
     /// The next waiting batch, to be written; it is unconfirmed from now on.
     ByteBuf takeNext() {
         var batch = waiting.removeFirst();

@@ -290,6 +290,7 @@ final class SyslogForwarder implements DirectorConnection.Owner {
         }
         onProbation = false;
         while (current.isWritable() && hasNext() && queue.unconfirmedBytes() < windowBytes()) {
+            current.endpoint().director().countMessages(queue.nextNewMessages());
             var messages = queue.takeNext();
             if (!settings.resend()) {
                 withoutResend.add(queue.forgetUnconfirmed(), messages.readableBytes());

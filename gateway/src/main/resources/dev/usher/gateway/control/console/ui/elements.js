@@ -92,6 +92,11 @@ export const setting = (title, explanation, content, actions = nothing) => html`
 `;
 
 /**
+ * @template Row
+ * @typedef {([string, (row: Row) => unknown, string?] | false)[]} Columns
+ */
+
+/**
  * A column is `[heading, cell(row), classes]`; false ones are left out. The roles are spelled out because rows become
  * grids on narrow screens. Rows keep their elements by `id` or `name`, so that the focus survives an update.
  */

@@ -103,7 +103,7 @@ export class PagedList {
   }
 }
 
-/** The request rates of a list's rows. They are loaded after the rows, which do not wait for them. */
+/** The request and message rates of a list's rows. They are loaded after the rows, which do not wait for them. */
 export class RequestRates {
   #items = [];
   #names;
@@ -118,7 +118,7 @@ export class RequestRates {
     if (!names || (names === this.#names && performance.now() - this.#requestedAt < RATES_AGE_MAX_MS)) return;
     this.#names = names;
     this.#requestedAt = performance.now();
-    const { items } = await get(this.path, { names }).catch(() => ({ items: [] }));
+    const { items } = await get(this.path, { names, gateways: 'all' }).catch(() => ({ items: [] }));
     if (names !== this.#names) return;
     this.#items = items;
     redraw();
@@ -136,6 +136,12 @@ export class RequestRates {
       `;
     };
     return ['Requests/s', cell, 'number rate'];
+  }
+
+  /** False while no row has messages. */
+  get messageColumn() {
+    const cell = ({ name }) => number(this.#items.find((item) => item.name === name)?.messages_per_second);
+    return this.#items.some((item) => item.message_trend.some(Boolean)) && ['Messages/s', cell, 'number labelled'];
   }
 }
 

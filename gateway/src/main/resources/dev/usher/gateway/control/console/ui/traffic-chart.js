@@ -1,11 +1,12 @@
-// Requests, failures, latency and connections of the last 15 minutes: four figures, and a chart of the chosen one.
-import { clock, duration, number, sum } from '../format.js';
+// Requests, messages, failures, latency and connections of the last 15 minutes, and a chart of the chosen one.
+import { clock, duration, listing, number, sum } from '../format.js';
 import { html, nothing, svg } from '../lit.js';
 import { query, redraw, setQuery } from '../page.js';
 import { linePath, sparkline } from './elements.js';
 
 /** A gateway that has just started shows a shorter time, but at least this many steps. */
 const STEPS_MIN = 24;
+const READOUT_PARTS_MAX = 15;
 const PLOT = { top: 24, height: 160 };
 
 // `values` picks from a series of the API; `figure` is what stands above the chart. Latencies do not add up to layers.
@@ -13,6 +14,10 @@ const METRICS = {
   requests: {
     label: 'Requests/s',
     values: (series, seconds) => series.requests.map((value) => value && value / seconds),
+  },
+  messages: {
+    label: 'Messages/s',
+    values: (series, seconds) => series.messages.map((value) => value && value / seconds),
   },
   failures: { label: 'Failures', note: 'in 15 min', values: (series) => series.failures, figure: sum },
   latency: { label: 'Latency', note: 'p99', values: (series) => series.latency_p99_ms, format: duration, lines: true },
@@ -29,8 +34,9 @@ function choose(chart) {
 
 /** `spans` are `{labels, from, until}`: times to mark above the chart, with the first label that fits. */
 export function trafficSection(traffic, spans = []) {
-  const chosen = Object.hasOwn(METRICS, query().chart) ? query().chart : 'requests';
-  const { requests } = traffic.total;
+  const { requests, messages } = traffic.total;
+  const busier = sum(messages) > sum(requests) ? 'messages' : 'requests';
+  const chosen = Object.hasOwn(METRICS, query().chart) ? query().chart : busier;
   const unmeasured = requests.findIndex((value) => value != null);
   const steps = Math.max(STEPS_MIN, unmeasured < 0 ? 0 : requests.length - unmeasured);
   const valuesOf = (metric, series) => metric.values(series, traffic.step_seconds).slice(-steps);
@@ -52,7 +58,7 @@ export function trafficSection(traffic, spans = []) {
     <section aria-label="Traffic">
       <div class="head">
         <h2>Traffic</h2>
-        <span class="muted">Through the gateway ${traffic.gateway}</span>
+        <span class="muted">${coverage(traffic)}</span>
       </div>
       <div class="figures">${Object.entries(METRICS).map(figure)}</div>
       ${chart({
@@ -67,6 +73,15 @@ export function trafficSection(traffic, spans = []) {
       })}
     </section>
   `;
+}
+
+function coverage({ gateways, missing_gateways: missing, store_unavailable: alone }) {
+  if (alone) return `Only through the gateway ${gateways[0]}, while the database is unavailable`;
+  const counted =
+    gateways.length > 1
+      ? `Sum of ${gateways.length} gateways, with the latency of the slowest`
+      : `Through the gateway ${gateways[0]}`;
+  return missing.length ? `${counted}. No current figures from ${listing(missing)}` : counted;
 }
 
 function chart(plot) {
@@ -156,12 +171,13 @@ function spanMark({ labels, until }, left, right) {
 
 function readout({ total, parts, format, start, end }, index) {
   const share = index / (total.length - 1);
+  const highest = parts.toSorted((a, b) => b.values[index] - a.values[index]).slice(0, READOUT_PARTS_MAX);
   return html`
     <div class="cursor ${share > 0.5 ? 'left' : ''}" .style=${`left: ${share * 100}%`}>
       <dl>
         <dt><b>${clock(start + share * (end - start), true)}</b></dt>
         <dd><b>${format(total[index])}</b></dd>
-        ${parts.map(
+        ${(parts.length > READOUT_PARTS_MAX ? highest : parts).map(
           (part) => html`
             <dt>${part.name}</dt>
             <dd>${format(part.values[index])}</dd>

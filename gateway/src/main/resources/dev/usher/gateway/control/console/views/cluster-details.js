@@ -15,7 +15,7 @@ export const clusterDetails = (name) => ({
   async load() {
     const [cluster, traffic, rollout, history] = await Promise.all([
       get(`/clusters/${name}`),
-      get(`/clusters/${name}/traffic`),
+      get(`/clusters/${name}/traffic`, { gateways: 'all' }),
       get(`/clusters/${name}/rollout`).catch(nullWithoutStore),
       get(`/clusters/${name}/rollouts`, { limit: 5 }).catch(nullWithoutStore),
     ]);
@@ -39,9 +39,9 @@ export const clusterDetails = (name) => ({
 function directorTable(cluster, traffic, rollout) {
   const updating = rollout && (isRunning(rollout) || cluster.condition.state === 'update_failed');
   const series = ({ name }) => traffic.directors.find((director) => director.name === name);
-  const rate = (director) => {
-    const requests = series(director)?.requests.at(-1);
-    return html`<span>${number(requests && requests / traffic.step_seconds)}</span>`;
+  const rate = (kind) => (director) => {
+    const last = series(director)?.[kind].at(-1);
+    return html`<span>${number(last && last / traffic.step_seconds)}</span>`;
   };
   const health = ({ condition }) =>
     updating && (!needsAttention(condition) || condition.state === 'rolled_back')
@@ -69,10 +69,11 @@ function directorTable(cluster, traffic, rollout) {
     cluster.drift && ['Configuration', revision, 'line labelled'],
     updating && ['Update: drain, install, soak', (director) => stepCell(rollout, director), 'grow'],
     cluster.directors.some(hasOwnWeight) && ['Weight', weight, 'line labelled'],
-    ['Requests/s', rate, 'number rate'],
+    ['Requests/s', rate('requests'), 'number rate'],
+    traffic.total.messages.some(Boolean) && ['Messages/s', rate('messages'), 'number labelled'],
     !updating && ['Failures', (director) => number(sum(series(director)?.failures ?? [])), 'number widest-only'],
     !updating && ['Latency p99', (director) => duration(series(director)?.latency_p99_ms.at(-1)), 'number widest-only'],
-    ['In flight', (director) => number(director.in_flight), 'number widest-only'],
+    [traffic.gateways.length > 1 ? 'In flight here' : 'In flight', (director) => number(director.in_flight), 'number widest-only'],
     ['Actions', (director) => actionsMenu(actions(director), director.name), 'menu'],
   ]);
 }

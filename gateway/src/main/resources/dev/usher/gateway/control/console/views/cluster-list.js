@@ -15,12 +15,13 @@ export function clusterList() {
     view: 'summary',
   });
   const rates = new RequestRates('/cluster-traffic');
-  const columns = [
+  const columns = () => [
     ['Name', (cluster) => link('clusters', cluster.name)],
     ['Health', (cluster) => conditionCell(cluster.condition), 'grow'],
     ['Directors', directorMarks],
     ['Version', versions, 'wide-only'],
     rates.column,
+    rates.messageColumn,
     ['Type', (cluster) => TYPES[cluster.type], 'muted wide-only'],
     ['Status', (cluster) => (cluster.enabled ? muted('Enabled') : 'Disabled'), 'wide-only'],
     ['Actions', (cluster) => actionsMenu(clusterActions(cluster), cluster.name), 'menu'],
@@ -46,7 +47,7 @@ export function clusterList() {
             <div class="filters" role="search">
               ${searchBox('Search clusters')} ${filterSelect('Status', 'status', STATUSES)} ${list.summary(result)}
             </div>
-            ${result.items.length ? table('Clusters', list.steadyRows(result), columns) : list.nothingFound()}
+            ${result.items.length ? table('Clusters', list.steadyRows(result), columns()) : list.nothingFound()}
             ${list.pager(result)}
           `,
   };

@@ -78,7 +78,7 @@ export function directorDetails(name) {
 
   return {
     title: name,
-    load: () => Promise.all([get(`/directors/${name}`), get(`/directors/${name}/traffic`)]),
+    load: () => Promise.all([get(`/directors/${name}`), get(`/directors/${name}/traffic`, { gateways: 'all' })]),
     unsaved: () => enrolment && KEY_IS_SHOWN_ONCE,
     render,
   };

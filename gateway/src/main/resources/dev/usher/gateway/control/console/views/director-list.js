@@ -17,7 +17,7 @@ export function directorList() {
     { sort: 'attention' },
   );
   const rates = new RequestRates('/director-traffic');
-  const columns = [
+  const columns = () => [
     ['Name', (director) => link('directors', director.name)],
     ['Health', (director) => conditionCell(director.condition), 'grow'],
     ['Cluster', clusterOf],
@@ -25,6 +25,7 @@ export function directorList() {
     ['Sidecar address', address, 'wide-only'],
     ['Version', (director) => director.version ?? '–', 'wide-only'],
     rates.column,
+    rates.messageColumn,
     ['Actions', (director) => actionsMenu(directorActions(director), director.name), 'menu'],
   ];
   const rows = (result) => html`
@@ -33,7 +34,7 @@ export function directorList() {
       ${filterSelect('Connection', 'connection', CONNECTIONS)} ${filterSelect('Type', 'type', TYPES)}
       ${list.summary(result)}
     </div>
-    ${result.items.length ? table('Directors', list.steadyRows(result), columns) : list.nothingFound()}
+    ${result.items.length ? table('Directors', list.steadyRows(result), columns()) : list.nothingFound()}
     ${list.pager(result)}
   `;
   return {

@@ -14,6 +14,7 @@ import dev.usher.gateway.control.store.ChangeTransaction;
 import dev.usher.gateway.control.store.ClusterOverrideRow;
 import dev.usher.gateway.control.store.DeviceRow;
 import dev.usher.gateway.control.store.DrainRow;
+import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.control.store.InternalStateTransaction;
 import dev.usher.gateway.control.store.LoginSessionRow;
 import dev.usher.gateway.control.store.ReadTransaction;
@@ -27,6 +28,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,6 +55,7 @@ class QueryPlansIT {
             "select * from cluster_override",
             "select * from drain",
             "select * from drain_command",
+            "delete from gateway_report where written < ?",
             "select * from enrolment",
             "select * from assignment",
             "select distinct revision from assignment order by revision",
@@ -173,6 +176,9 @@ class QueryPlansIT {
         state.renumberAssignments(9);
         state.setConfigurationDelivered(new DirectorName("a"), true);
         state.recordHeartbeat("edge", "edge:8482");
+        state.gatewayReports().putReport(GatewayInstance.parse("edge"), "{}");
+        state.gatewayReports().addTraffic(GatewayInstance.parse("edge"), 1, "");
+        state.gatewayReports().removeBefore(1, 1);
         state.recordClosedConnections("t", "edge", 1);
         state.recordTokenConnections("edge", Map.of(new TokenDigest(1, 2, 3, 4), 1));
         return 0;
@@ -211,6 +217,10 @@ class QueryPlansIT {
         records.assignmentRevision();
         records.firstUserPasswordHash();
         records.activeGateways();
+        records.gatewayReports().heartbeats(Duration.ofMinutes(1));
+        records.gatewayReports().report(GatewayInstance.parse("edge"));
+        records.gatewayReports().trafficRowCounts(1, 2);
+        records.gatewayReports().traffic(1);
         records.gatewayAddresses();
         records.closedConnections("t");
         records.tokenConnectionsAtOtherGateways("edge-1");

@@ -1,6 +1,5 @@
 package dev.usher.gateway.control.api.resource.diagnostics;
 
-import dev.usher.gateway.control.api.AdminApiDependencies;
 import dev.usher.gateway.control.api.json.RecordEncoder.Flattened;
 import dev.usher.gateway.control.api.operation.ApiOperation;
 import dev.usher.gateway.control.api.operation.ApiRequest;
@@ -9,16 +8,19 @@ import dev.usher.gateway.control.api.operation.OperationAccessRule;
 import dev.usher.gateway.control.api.operation.ProblemException;
 import dev.usher.gateway.control.api.resource.InventoryReader;
 import dev.usher.gateway.control.api.resource.InventoryReader.InventoryView;
+import dev.usher.gateway.control.report.LocalGateway;
+import dev.usher.gateway.control.report.TrafficSum;
+import dev.usher.gateway.control.report.TrafficSumReader;
+import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.core.model.Permission;
-import dev.usher.gateway.core.status.TrafficHistory;
 import dev.usher.gateway.core.status.TrafficSeries;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/// Shows what this gateway relayed to clusters and Directors in the last 15 minutes. *Thread-safe.*
-public record TrafficApiHandlers(InventoryReader reader, AdminApiDependencies dependencies) {
+/// Shows what this gateway, or all, relayed to clusters and Directors in the last 15 minutes. *Thread-safe.*
+public record TrafficApiHandlers(InventoryReader reader, LocalGateway local, TrafficSumReader sums) {
     private static final int NAMES_MAX = 100;
 
     private record History(String gateway, long stepSeconds, Instant end, TrafficResponse total) {}
@@ -33,60 +35,73 @@ public record TrafficApiHandlers(InventoryReader reader, AdminApiDependencies de
         var clusterRead = OperationAccessRule.of(Permission.CLUSTER_READ);
         var directorRead = OperationAccessRule.of(Permission.DIRECTOR_READ);
         return List.of(
-                ApiOperation.get("/clusters/{name}/traffic", clusterRead, reader.readHandler(this::cluster)),
-                ApiOperation.get("/directors/{name}/traffic", directorRead, reader.readHandler(this::director)),
+                ApiOperation.get("/clusters/{name}/traffic", clusterRead, reader.readHandler(this::cluster))
+                        .withQuery("gateways"),
+                ApiOperation.get("/directors/{name}/traffic", directorRead, reader.readHandler(this::director))
+                        .withQuery("gateways"),
                 ApiOperation.get("/cluster-traffic", clusterRead, reader.readHandler(this::clusters))
-                        .withQuery("names"),
+                        .withQuery("names", "gateways"),
                 ApiOperation.get("/director-traffic", directorRead, reader.readHandler(this::directors))
-                        .withQuery("names"));
+                        .withQuery("names", "gateways"));
     }
 
     private JsonResponse cluster(ApiRequest request, InventoryView view) {
         var cluster = view.cluster(request);
-        var history = dependencies.traffic().get();
+        var history = traffic(request);
         var directors = cluster.view().directors().stream()
                 .map(director -> director.settings().name().value())
-                .map(name -> new Named(TrafficResponse.of(history.director(name)), name))
+                .map(name -> new Named(TrafficResponse.of(history.director().apply(name)), name))
                 .toList();
-        return response(history, history.cluster(request.pathName())).with(new ByDirector(directors));
+        return response(history, history.cluster().apply(request.pathName())).with(new ByDirector(directors));
     }
 
     private JsonResponse director(ApiRequest request, InventoryView view) {
-        var history = dependencies.traffic().get();
-        return response(history, history.director(view.director(request).name().value()));
+        var history = traffic(request);
+        return response(
+                history, history.director().apply(view.director(request).name().value()));
     }
 
-    private JsonResponse response(TrafficHistory history, TrafficSeries total) {
-        var gateway = dependencies.gatewayInfo().name();
+    private JsonResponse response(TrafficSum history, TrafficSeries total) {
+        var gateway = local.instance().name();
         var end = Instant.ofEpochMilli(history.endEpochMillis());
-        return JsonResponse.ok(new History(gateway, TrafficSeries.STEP.toSeconds(), end, TrafficResponse.of(total)));
+        return JsonResponse.ok(new History(gateway, TrafficSeries.STEP.toSeconds(), end, TrafficResponse.of(total)))
+                .with(history.coverage());
     }
 
     private JsonResponse clusters(ApiRequest request, InventoryView view) {
-        return summaries(
-                request,
-                name -> view.inventory().cluster(name) != null,
-                dependencies.traffic().get()::cluster);
+        return summaries(request, name -> view.inventory().cluster(name) != null, TrafficSum::cluster);
     }
 
     private JsonResponse directors(ApiRequest request, InventoryView view) {
-        return summaries(
-                request,
-                name -> view.inventory().director(name) != null,
-                dependencies.traffic().get()::director);
+        return summaries(request, name -> view.inventory().director(name) != null, TrafficSum::director);
     }
 
     private JsonResponse summaries(
-            ApiRequest request, Predicate<String> exists, Function<String, TrafficSeries> series) {
+            ApiRequest request, Predicate<String> exists, Function<TrafficSum, Function<String, TrafficSeries>> kind) {
         var names = List.of(request.query("names", "").split(",", -1));
         if (names.size() > NAMES_MAX) {
             throw ProblemException.badQuery("names", names.size() + " names", "at most " + NAMES_MAX);
         }
+        var history = traffic(request);
+        var series = kind.apply(history);
         var items = names.stream()
                 .distinct()
                 .filter(exists)
                 .map(name -> new Named(TrafficResponse.summary(series.apply(name)), name))
                 .toList();
-        return JsonResponse.ok(new Summaries(dependencies.gatewayInfo().name(), items));
+        return JsonResponse.ok(new Summaries(local.instance().name(), items)).with(history.coverage());
+    }
+
+    private TrafficSum traffic(ApiRequest request) {
+        var gateways = request.query("gateways", "this");
+        try {
+            return switch (gateways) {
+                case "this" -> TrafficSum.of(local, false);
+                case "all" -> InventoryReader.awaitStore(sums.read());
+                default -> throw ProblemException.badQuery("gateways", gateways, "this or all");
+            };
+        } catch (StoreUnavailableException _) {
+            return TrafficSum.of(local, true);
+        }
     }
 }

@@ -7,6 +7,7 @@ import dev.usher.gateway.core.status.TrafficStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,11 +19,17 @@ record TrafficResponse(
         List<@Nullable Number> latencyP50Millis,
         List<@Nullable Number> latencyP99Millis,
         List<@Nullable Number> connections,
-        List<@Nullable Number> inFlight) {
+        List<@Nullable Number> inFlight,
+        List<@Nullable Number> messages) {
 
     private static final int STEPS_PER_TREND_RATE = 6;
 
-    record Summary(@Nullable Double requestsPerSecond, long failures, List<@Nullable Double> trend) {}
+    record Summary(
+            @Nullable Double requestsPerSecond,
+            long failures,
+            List<@Nullable Double> trend,
+            @Nullable Double messagesPerSecond,
+            List<@Nullable Double> messageTrend) {}
 
     static TrafficResponse of(TrafficSeries series) {
         return new TrafficResponse(
@@ -31,17 +38,27 @@ record TrafficResponse(
                 column(series, step -> millis(step.latencyP50Micros())),
                 column(series, step -> millis(step.latencyP99Micros())),
                 column(series, TrafficStep::connections),
-                column(series, TrafficStep::inFlight));
+                column(series, TrafficStep::inFlight),
+                column(series, TrafficStep::messages));
     }
 
     static Summary summary(TrafficSeries series) {
-        var trend = new ArrayList<@Nullable Double>();
-        for (int from = 0; from < STEPS; from += STEPS_PER_TREND_RATE) {
-            trend.add(rate(series, from, from + STEPS_PER_TREND_RATE));
-        }
         long failures =
                 measured(series, 0, STEPS).mapToLong(TrafficStep::failures).sum();
-        return new Summary(rate(series, STEPS - 1, STEPS), failures, trend);
+        return new Summary(
+                rate(series, TrafficStep::requests, STEPS - 1, STEPS),
+                failures,
+                trend(series, TrafficStep::requests),
+                rate(series, TrafficStep::messages, STEPS - 1, STEPS),
+                trend(series, TrafficStep::messages));
+    }
+
+    private static List<@Nullable Double> trend(TrafficSeries series, ToLongFunction<TrafficStep> count) {
+        var trend = new ArrayList<@Nullable Double>();
+        for (int from = 0; from < STEPS; from += STEPS_PER_TREND_RATE) {
+            trend.add(rate(series, count, from, from + STEPS_PER_TREND_RATE));
+        }
+        return trend;
     }
 
     private static List<@Nullable Number> column(TrafficSeries series, Function<TrafficStep, @Nullable Number> value) {
@@ -57,9 +74,9 @@ record TrafficResponse(
         return micros == 0 ? null : micros / 1000.0;
     }
 
-    /// Requests a second, with two decimals.
-    private static @Nullable Double rate(TrafficSeries series, int from, int to) {
-        var mean = measured(series, from, to).mapToLong(TrafficStep::requests).average();
+    /// The count for one second, with two decimals.
+    private static @Nullable Double rate(TrafficSeries series, ToLongFunction<TrafficStep> count, int from, int to) {
+        var mean = measured(series, from, to).mapToLong(count).average();
         return mean.isEmpty() ? null : Math.rint(100 * mean.getAsDouble() / TrafficSeries.STEP.toSeconds()) / 100;
     }
 

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 
 class TrafficResponseTest {
     private final TrafficSeries series = TrafficSeries.NOT_MEASURED
-            .advance(1, new TrafficStep(30, 2, 1500, 9000, 4, 3))
-            .advance(2, new TrafficStep(10, 1, 0, 0, 0, 0));
+            .advance(1, new TrafficStep(30, 2, 1500, 9000, 4, 3, 0))
+            .advance(2, new TrafficStep(10, 1, 0, 0, 0, 0, 0));
 
     @Test
     void whatWasNotMeasuredIsNull() {

@@ -1,0 +1,139 @@
+package dev.usher.gateway.app.cli;
+
+import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
+
+import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.gateway.app.client.ControlCharacterEscaper;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/// Reads and formats the gateways on the store and their listeners. A name may stand for several: gateways
+/// usually have the same listeners.
+final class GatewayPrinter {
+    private static final int CAUSES_IN_ROW_MAX = 3;
+
+    private GatewayPrinter() {}
+
+    /// @param names empty for all
+    static JsonObject read(AdminApiClient client, ResourceKind kind, List<String> names, int limit) throws IOException {
+        var page = client.getList("/gateways", Integer.MAX_VALUE);
+        var gateways = AdminApiClient.items(page);
+        var all = kind == ResourceKind.GATEWAY ? gateways : listeners(gateways);
+        var known = new TreeSet<>(ResourceReader.names(all));
+        for (var name : names) {
+            if (!known.contains(name)) {
+                throw new IOException(
+                        name + " (expected: the name of a " + kind + ": " + escapeLine(String.join(", ", known)) + ")");
+            }
+        }
+        var items = all.stream()
+                .filter(item -> names.isEmpty() || names.contains(item.getString("name")))
+                .limit(limit)
+                .toList();
+        return JsonObject.of("items", new JsonArray(items), "store_unavailable", page.getValue("store_unavailable"));
+    }
+
+    static List<String> notes(JsonObject page) {
+        return Boolean.TRUE.equals(page.getValue("store_unavailable"))
+                ? List.of("The store is unreachable: other gateways are not shown.")
+                : List.of();
+    }
+
+    static JsonObject gatewayRow(JsonObject gateway) {
+        return new JsonObject()
+                .put("NAME", gateway.getValue("name"))
+                .put("STATE", gateway.getValue("state"))
+                .put("VERSION", gateway.getValue("version"))
+                .put("STARTED", gateway.getValue("started_at"))
+                .put("LISTENERS", String.join(",", ResourceReader.names(listeners(List.of(gateway)))))
+                .put("REASON", reason(gateway));
+    }
+
+    private static String reason(JsonObject gateway) {
+        if (gateway.getString("state").equals("silent")) {
+            return "Stopped, or cut off from the store.";
+        }
+        if (!gateway.containsKey("listeners")) {
+            return "No report: it is starting, or of an older release.";
+        }
+        var failed = gateway.getJsonArray("failed_checks");
+        return failed.isEmpty()
+                ? Objects.toString(gateway.getValue("reload_problem"), "")
+                : "Not ready: " + TextTable.joined(failed);
+    }
+
+    static JsonObject listenerRow(JsonObject listener) {
+        var refusals = listener.getJsonObject("refusals");
+        var frequent = refusals.stream()
+                .limit(CAUSES_IN_ROW_MAX)
+                .map(cause -> cause.getValue() + " " + cause.getKey())
+                .collect(Collectors.joining(", "));
+        var expiry = AdminApiClient.objects(listener, "certificates").stream()
+                .map(certificate -> certificate.getString("not_after"))
+                .min(Comparator.naturalOrder());
+        boolean silent = listener.getString("gateway_state").equals("silent");
+        return new JsonObject()
+                .put("NAME", listener.getValue("name"))
+                .put("GATEWAY", listener.getValue("gateway") + (silent ? " (silent)" : ""))
+                .put("PROTOCOL", listener.getValue("protocol"))
+                .put("ADDRESS", listener.getValue("address"))
+                .put("ROUTES", listener.getValue("route_count"))
+                .put("TLS EXPIRES", expiry.orElse(null))
+                .put("CONNECTIONS", listener.getValue("connections"))
+                .put("REQUESTS", listener.getValue("requests"))
+                .put("MESSAGES", listener.getValue("messages"))
+                .put("REFUSALS", frequent + (refusals.size() > CAUSES_IN_ROW_MAX ? ", ..." : ""));
+    }
+
+    /// The routes, certificates and refusals of each listener.
+    static String details(ResourceKind kind, List<JsonObject> items) {
+        return (kind == ResourceKind.GATEWAY ? listeners(items) : items)
+                .stream().map(GatewayPrinter::details).collect(Collectors.joining());
+    }
+
+    private static String details(JsonObject listener) {
+        var lines = new ArrayList<String>();
+        lines.add("Listener %s of %s, on %s:"
+                .formatted(listener.getValue("name"), listener.getValue("gateway"), listener.getValue("address")));
+        for (var route : AdminApiClient.objects(listener, "routes")) {
+            var match = route.getJsonArray("match");
+            lines.add("  Route        %s -> %s/%s%s"
+                    .formatted(
+                            match.isEmpty() ? "everything" : TextTable.joined(match),
+                            route.getValue("cluster"),
+                            route.getValue("service"),
+                            route.getBoolean("cluster_exists") ? "" : " (no such cluster)"));
+        }
+        for (var certificate : AdminApiClient.objects(listener, "certificates")) {
+            lines.add("  Certificate  %s (%s) %s %s"
+                    .formatted(
+                            certificate.getValue("file"),
+                            TextTable.joined(certificate.getJsonArray("names")),
+                            certificate.getBoolean("expired") ? "expired" : "expires",
+                            certificate.getValue("not_after")));
+        }
+        listener.getJsonObject("refusals")
+                .forEach(cause -> lines.add("  Refusals     " + cause.getValue() + " " + cause.getKey()));
+        return lines.stream().map(ControlCharacterEscaper::escapeLine).collect(Collectors.joining("\n", "\n", "\n"));
+    }
+
+    /// Each listener gets an id, and the name and state of its gateway.
+    private static List<JsonObject> listeners(List<JsonObject> gateways) {
+        return gateways.stream()
+                .filter(gateway -> gateway.containsKey("listeners"))
+                .flatMap(gateway -> AdminApiClient.objects(gateway, "listeners").stream()
+                        .map(listener -> new JsonObject()
+                                .put("id", gateway.getString("id") + "/" + listener.getString("name"))
+                                .put("gateway", gateway.getValue("name"))
+                                .put("gateway_state", gateway.getValue("state"))
+                                .mergeIn(listener)))
+                .toList();
+    }
+}

@@ -1,0 +1,67 @@
+package dev.usher.gateway.control.report;
+
+import dev.usher.gateway.core.status.TrafficHistory;
+import dev.usher.gateway.core.status.TrafficSeries;
+import dev.usher.gateway.core.status.TrafficStep;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/// The stored form of one gateway's traffic in one step: a line for each cluster and Director that was not idle, with
+/// its key and the numbers of its [TrafficStep]. A later version may append numbers.
+final class StoredTraffic {
+    static final long STEP_MILLIS = TrafficSeries.STEP.toMillis();
+
+    /// A key is one of these prefixes and a name.
+    static final String CLUSTER = "c:";
+
+    static final String DIRECTOR = "d:";
+
+    private StoredTraffic() {}
+
+    /// Empty if all were idle.
+    static String format(TrafficHistory history, int index) {
+        var text = new StringBuilder();
+        history.clusters().forEach((name, series) -> append(text, CLUSTER, name, series.step(index)));
+        history.directors().forEach((name, series) -> append(text, DIRECTOR, name, series.step(index)));
+        return text.toString();
+    }
+
+    private static void append(StringBuilder text, String prefix, String name, @Nullable TrafficStep step) {
+        if (step != null && !step.equals(TrafficStep.IDLE)) {
+            text.append(prefix).append(name);
+            LongStream.of(
+                            step.requests(),
+                            step.failures(),
+                            step.latencyP50Micros(),
+                            step.latencyP99Micros(),
+                            step.connections(),
+                            step.inFlight(),
+                            step.messages())
+                    .forEach(number -> text.append(' ').append(number));
+            text.append('\n');
+        }
+    }
+
+    /// Adds the rows of several gateways up, by key. Keys are interned, as every step repeats them.
+    static Map<String, TrafficStep> sum(List<String> rows) {
+        return rows.stream()
+                .flatMap(String::lines)
+                .map(line -> line.split(" ", -1))
+                .collect(Collectors.toUnmodifiableMap(
+                        fields -> fields[0].intern(), StoredTraffic::parse, TrafficStep::plus));
+    }
+
+    private static TrafficStep parse(String[] fields) {
+        return new TrafficStep(
+                Long.parseLong(fields[1]),
+                Long.parseLong(fields[2]),
+                Integer.parseInt(fields[3]),
+                Integer.parseInt(fields[4]),
+                Integer.parseInt(fields[5]),
+                Integer.parseInt(fields[6]),
+                Long.parseLong(fields[7]));
+    }
+}

@@ -1,0 +1,33 @@
+package dev.usher.gateway.control.store;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Reads what gateways report about themselves and their traffic. Times are by the database's clock.
+public interface GatewayReportRows {
+    /// @param hasReport false for a release that writes neither reports nor traffic
+    record Heartbeat(GatewayInstance gateway, long ageMillis, boolean hasReport) {}
+
+    /// The last heartbeat of each process that sent one in this time.
+    List<Heartbeat> heartbeats(Duration within);
+
+    Optional<String> report(GatewayInstance gateway);
+
+    /// How many processes have stored traffic for each step from `first` to `last`; has no steps without any.
+    Map<Long, Integer> trafficRowCounts(long first, long last);
+
+    /// What each process has stored for a step.
+    List<String> traffic(long step);
+
+    /// Also writes these rows.
+    interface Writer extends GatewayReportRows {
+        void putReport(GatewayInstance gateway, String report);
+
+        /// Keeps a row that exists.
+        void addTraffic(GatewayInstance gateway, long step, String traffic);
+
+        void removeBefore(long reportEpochMillis, long trafficStep);
+    }
+}

@@ -1,0 +1,73 @@
+package dev.usher.gateway.control.store.sql;
+
+import dev.usher.gateway.control.store.GatewayInstance;
+import dev.usher.gateway.control.store.GatewayReportRows;
+import dev.usher.membership.protocol.proto.Heartbeat;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Reads and writes the gateways' reports with SQL. *Confined to the transaction's thread.*
+record SqlGatewayReportRows(SqlStatementRunner sql) implements GatewayReportRows.Writer {
+
+    @Override
+    public List<Heartbeat> heartbeats(Duration within) {
+        return sql.list(
+                "select name, " + now() + " - seen as age,"
+                        + " (select count(*) from gateway_report r where r.gateway = name) as reports"
+                        + " from gateway where seen > " + now() + " - ?",
+                row -> new Heartbeat(
+                        GatewayInstance.parse(row.text("name")), row.number("age"), row.number("reports") > 0),
+                within.toMillis());
+    }
+
+    @Override
+    public Optional<String> report(GatewayInstance gateway) {
+        return sql.findFirst("select report from gateway_report where gateway = ?", row -> row.text("report"), gateway);
+    }
+
+    @Override
+    public Map<Long, Integer> trafficRowCounts(long first, long last) {
+        var counts = sql.list(
+                "select step, count(*) as gateways from gateway_traffic where step between ? and ? group by step",
+                row -> Map.entry(row.number("step"), row.intNumber("gateways")),
+                first,
+                last);
+        return counts.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    @Override
+    public List<String> traffic(long step) {
+        return sql.list("select traffic from gateway_traffic where step = ?", row -> row.text("traffic"), step);
+    }
+
+    @Override
+    public void putReport(GatewayInstance gateway, String report) {
+        sql.update(
+                "insert into gateway_report (gateway, report, written) values (?, ?, " + now()
+                        + ") on conflict (gateway) do update set report = excluded.report, written = excluded.written",
+                gateway,
+                report);
+    }
+
+    @Override
+    public void addTraffic(GatewayInstance gateway, long step, String traffic) {
+        sql.update(
+                "insert into gateway_traffic (step, gateway, traffic) values (?, ?, ?) on conflict do nothing",
+                step,
+                gateway,
+                traffic);
+    }
+
+    @Override
+    public void removeBefore(long reportEpochMillis, long trafficStep) {
+        sql.update("delete from gateway_report where written < ?", reportEpochMillis);
+        sql.update("delete from gateway_traffic where step < ?", trafficStep);
+    }
+
+    private String now() {
+        return sql.database().currentMillisSql();
+    }
+}

@@ -1,0 +1,39 @@
+package dev.usher.gateway.core.status;
+
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.model.ServiceName;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// One listener of a gateway, as operators see it. Counts are since the start of the process. *Immutable.*
+///
+/// @param address its configured host, and its port
+/// @param routes the first ones, in their order
+/// @param routeCount of all routes
+/// @param connections open ones; for UDP, sessions
+/// @param requests that have ended; null unless its protocol is HTTP
+/// @param messages syslog messages or datagrams that it received; null if it does not tell messages apart
+/// @param refusals by the code of their cause, the most frequent first
+public record ListenerStatus(
+        ListenerName name,
+        String protocol,
+        String address,
+        List<Route> routes,
+        int routeCount,
+        List<Certificate> certificates,
+        long connections,
+        @Nullable Long requests,
+        @Nullable Long messages,
+        Map<String, Long> refusals) {
+
+    /// @param match its conditions for people, as in `path_prefix: /v1/`; empty if it matches everything
+    /// @param clusterExists at this gateway
+    public record Route(List<String> match, ClusterName cluster, ServiceName service, boolean clusterExists) {}
+
+    /// @param names the host names that it is valid for
+    /// @param expiring whether its end is near, or past
+    public record Certificate(String file, List<String> names, Instant notAfter, boolean expiring, boolean expired) {}
+}

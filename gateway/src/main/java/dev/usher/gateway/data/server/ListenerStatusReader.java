@@ -1,0 +1,101 @@
+package dev.usher.gateway.data.server;
+
+import dev.usher.foundation.pem.ValidityPeriod;
+import dev.usher.foundation.setting.SettingsWriter;
+import dev.usher.gateway.core.config.listener.HttpListenerSettings;
+import dev.usher.gateway.core.config.listener.RouteMatch;
+import dev.usher.gateway.core.config.listener.RoutingRule;
+import dev.usher.gateway.core.config.listener.TcpListenerSettings;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings;
+import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
+import dev.usher.gateway.core.status.ListenerStatus;
+import dev.usher.gateway.data.listener.ListenerContext;
+import dev.usher.gateway.data.state.MessageCounters;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Describes a listener from its settings and meters, without asking an event loop.
+final class ListenerStatusReader {
+    private static final int ROUTES_MAX = 1000;
+    private static final int VALUES_MAX = 10;
+
+    private ListenerStatusReader() {}
+
+    static ListenerStatus read(ListenerContext listener, ConfigurationSnapshot snapshot) {
+        var settings = listener.settings();
+        var meters = listener.meters;
+        var policy = listener.policy(snapshot);
+        var routes = policy == null ? settings.routes() : policy.routes();
+        boolean hasMessages = switch (settings.protocol()) {
+            case HttpListenerSettings _ -> false;
+            case TcpListenerSettings tcp -> tcp.syslog() != null;
+            case UdpListenerSettings _ -> true;
+        };
+        return new ListenerStatus(
+                listener.name,
+                settings.protocol().name().name().toLowerCase(Locale.ROOT),
+                settings.address().toString(),
+                routes.stream()
+                        .limit(ROUTES_MAX)
+                        .map(rule -> route(rule, snapshot))
+                        .toList(),
+                routes.size(),
+                certificates(listener),
+                settings.protocol() instanceof UdpListenerSettings
+                        ? meters.datagrams().sessions.sum()
+                        : meters.openConnections(),
+                listener.isHttp() ? meters.requests() : null,
+                hasMessages
+                        ? meters.messages().of(MessageCounters.Outcome.RECEIVED).sum()
+                        : null,
+                meters.rejectionsByCode());
+    }
+
+    private static ListenerStatus.Route route(RoutingRule rule, ConfigurationSnapshot snapshot) {
+        return new ListenerStatus.Route(
+                conditions(rule.match()),
+                rule.cluster(),
+                rule.service(),
+                snapshot.clusters().containsKey(rule.cluster()));
+    }
+
+    /// Leaves out the values of headers, which may be credentials.
+    private static List<String> conditions(RouteMatch match) {
+        var conditions = new ArrayList<String>();
+        SettingsWriter.IN_FORCE.write(RouteMatch.KEYS, match).forEach((key, value) -> {
+            Collection<?> values = switch (value) {
+                case null -> List.of();
+                case Map<?, ?> headers -> headers.keySet();
+                case Collection<?> several -> several;
+                default -> List.of(value);
+            };
+            if (!values.isEmpty()) {
+                var more = values.size() > VALUES_MAX ? " and " + (values.size() - VALUES_MAX) + " more" : "";
+                conditions.add(values.stream()
+                        .limit(VALUES_MAX)
+                        .map(String::valueOf)
+                        .collect(Collectors.joining(", ", key + ": ", more)));
+            }
+        });
+        return List.copyOf(conditions);
+    }
+
+    private static List<ListenerStatus.Certificate> certificates(ListenerContext listener) {
+        var now = Instant.ofEpochMilli(listener.ticker.epochMillis());
+        return Stream.ofNullable(listener.setup().certificates())
+                .flatMap(certificates -> certificates.served().stream())
+                .map(each -> new ListenerStatus.Certificate(
+                        each.file().toString(),
+                        each.names(),
+                        each.notAfter(),
+                        new ValidityPeriod(each.notBefore(), each.notAfter()).isExpiring(now),
+                        !now.isBefore(each.notAfter())))
+                .toList();
+    }
+}

@@ -1,0 +1,94 @@
+// One listener of one gateway: its counts, routes, certificates and refusals.
+import { can } from '../api.js';
+import { date, number } from '../format.js';
+import { html, nothing } from '../lit.js';
+import { facts, link, muted, setting, status, table } from '../ui/elements.js';
+
+/**
+ * @typedef {{match: string[], cluster: string, service: string, cluster_exists: boolean}} Route
+ * @typedef {{file: string, names: string[], not_after: string, expiring: boolean, expired: boolean}} Certificate
+ * @typedef {object} Listener
+ * @property {string} name
+ * @property {string} protocol
+ * @property {string} address
+ * @property {Route[]} routes
+ * @property {number} route_count
+ * @property {Certificate[]} certificates
+ * @property {number} connections
+ * @property {?number} requests
+ * @property {?number} messages
+ * @property {Record<string, number>} refusals
+ */
+
+/**
+ * @template Row
+ * @typedef {import('../ui/elements.js').Columns<Row>} Columns
+ */
+
+/** @type {Columns<Route & {id: number}>} */
+const ROUTE_COLUMNS = [
+  ['Route', ({ id }) => id + 1],
+  ['Matches', ({ match }) => match.join('; ') || muted('Everything'), 'grow'],
+  ['Target', target, 'grow'],
+];
+
+/** @type {Columns<Certificate>} */
+const CERTIFICATE_COLUMNS = [
+  ['Certificate for', ({ names }) => names.join(', ') || 'No host name', 'wraps'],
+  ['File', ({ file }) => file, 'grow muted'],
+  ['Valid until', validity, 'line'],
+];
+
+/** @type {Columns<{name: string, times: number}>} */
+const REFUSAL_COLUMNS = [
+  ['Cause of refusal', ({ name }) => html`<code>${name}</code>`],
+  ['Count', ({ times }) => number(times), 'number'],
+];
+
+/**
+ * @param {Listener} listener
+ * @param {boolean} local whether it belongs to the gateway that answers, which explains only its own exchanges
+ */
+export function listenerSection(listener, local) {
+  const { name, protocol, routes, certificates, requests, messages } = listener;
+  const refusals = Object.entries(listener.refusals).map(([cause, times]) => ({ name: cause, times }));
+  const unlisted = listener.route_count - routes.length;
+  const explainLinks = html`
+    <a href="/explain?listener=${name}">Try a source</a>
+    ${refusals.length ? html`<a href="/explain?listener=${name}&scope=refused">Explain the last refusals</a>` : nothing}
+  `;
+  return setting(
+    name,
+    `${protocol.toUpperCase()}${certificates.length ? ' with TLS' : ''} on ${listener.address}`,
+    html`
+      ${facts({
+        [protocol === 'udp' ? 'Open sessions' : 'Open connections']: number(listener.connections),
+        ...(requests !== null && { Requests: number(requests) }),
+        ...(messages !== null && { Messages: number(messages) }),
+        ...(!refusals.length && { Refusals: 0 }),
+      })}
+      ${table(`Routes of ${name}`, numbered(routes), ROUTE_COLUMNS)}
+      ${unlisted ? muted(`The gateway's file has ${number(unlisted)} more.`) : nothing}
+      ${certificates.length ? table(`Certificates of ${name}`, numbered(certificates), CERTIFICATE_COLUMNS) : nothing}
+      ${refusals.length ? table(`Refusals of ${name}`, refusals, REFUSAL_COLUMNS, 'addresses') : nothing}
+    `,
+    local && can('DEVICE_READ') ? explainLinks : nothing,
+  );
+}
+
+/** @param {object[]} rows */
+const numbered = (rows) => rows.map((row, id) => ({ ...row, id }));
+
+/** @param {Route} route */
+function target({ cluster, service, cluster_exists: exists }) {
+  return exists
+    ? html`${link('clusters', cluster)} / ${service}`
+    : html`${cluster} / ${service} ${status('warning', 'No such cluster')}`;
+}
+
+/** @param {Certificate} certificate */
+function validity(certificate) {
+  const day = date(certificate.not_after);
+  if (certificate.expired) return status('error', `Expired on ${day}`);
+  return certificate.expiring ? status('warning', `Expires on ${day}`) : day;
+}
