@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
 final class KeptConnection implements AutoCloseable {
 
     /// Only a new connection shows that the target still accepts any.
-    static final Duration AGE_MAX = Duration.ofSeconds(5);
+    static final Duration AGE_MAX = Duration.ofSeconds(30);
+
+    /// Many servers end a connection that is idle for this long.
+    static final Duration IDLE_MAX = Duration.ofSeconds(5);
 
     private static final int RESPONSE_BYTES_MAX = 8 * 1024;
 
@@ -76,12 +79,12 @@ final class KeptConnection implements AutoCloseable {
 
     /// Reads what follows a status line, and returns whether exactly one whole response has arrived.
     static boolean readToEnd(InputStream in, String statusLine) {
-        var rest = new StringBuilder("\n");
+        var rest = "\n";
         var buffer = new byte[512];
         try {
             for (int count; rest.length() < RESPONSE_BYTES_MAX && (count = in.read(buffer)) > 0; ) {
-                rest.append(new String(buffer, 0, count, StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT));
-                if (isWhole(rest.toString(), statusLine)) {
+                rest += new String(buffer, 0, count, StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT);
+                if (isWhole(rest, statusLine)) {
                     return true;
                 }
             }

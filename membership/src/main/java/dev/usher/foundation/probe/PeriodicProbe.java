@@ -72,7 +72,7 @@ public final class PeriodicProbe implements RepeatedCheck {
             Timers timers,
             ProbeListener listener,
             BooleanSupplier keepsConnection) {
-        boolean frequent = schedule.interval().compareTo(KeptConnection.AGE_MAX) < 0;
+        boolean frequent = schedule.interval().compareTo(KeptConnection.IDLE_MAX) < 0;
         var kept = new KeptConnection(() -> frequent && keepsConnection.getAsBoolean());
         var ticker = Ticker.system();
         var usual = new Probe(target, timeouts.slow(), ticker, kept);

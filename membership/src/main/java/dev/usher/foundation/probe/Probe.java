@@ -47,6 +47,7 @@ public final class Probe {
     private final Ticker ticker;
     private final HostLookup lookup;
     private final KeptConnection kept;
+    private final String authority;
 
     public Probe(ProbeTarget target, Duration timeout, Ticker ticker) {
         this(target, timeout, ticker, new KeptConnection(() -> false));
@@ -60,6 +61,7 @@ public final class Probe {
         this.timeout = timeout;
         this.ticker = ticker;
         this.kept = kept;
+        this.authority = HostAndPort.format(target.host(), target.port());
         this.lookup = HostLookup.of(target.host());
     }
 
@@ -180,7 +182,7 @@ public final class Probe {
     private ProbeResult checkGrpc(ProbeTarget.Grpc grpc, DeadlineSocket connected, Deadline deadline)
             throws IOException {
         try (var socket = startTls(grpc.tls(), connected)) {
-            var answer = GrpcHealthCheck.call(socket, grpc.tls() == null ? "http" : "https", authority(grpc));
+            var answer = GrpcHealthCheck.call(socket, grpc.tls() == null ? "http" : "https", authority);
             return deadline.result(answer.cause(), answer.description());
         }
     }
@@ -227,7 +229,7 @@ public final class Probe {
         if (line.isEmpty()) {
             return deadline.result(Cause.CLOSED, "connection closed without an answer");
         }
-        if (!STATUS_LINE.matcher(line).matches()) {
+        if (!line.equals("HTTP/1.1 200 OK") && !STATUS_LINE.matcher(line).matches()) {
             return deadline.result(Cause.BAD_ANSWER, "answered \"" + line + "\" (expected: HTTP/1.1 and a status)");
         }
         var status = Integer.parseInt(line, 9, 12, 10);
@@ -236,15 +238,11 @@ public final class Probe {
                 : deadline.result(Cause.BAD_STATUS, "GET " + path + ": status " + status + " (expected: 200..399)");
     }
 
-    private static byte[] request(ProbeTarget.Http http, boolean keepAlive) {
-        var head = "GET " + http.path() + " HTTP/1.1\r\nHost: " + authority(http)
+    private byte[] request(ProbeTarget.Http http, boolean keepAlive) {
+        var head = "GET " + http.path() + " HTTP/1.1\r\nHost: " + authority
                 + "\r\nUser-Agent: usher-probe\r\nAccept: */*\r\n" + (keepAlive ? "" : "Connection: close\r\n")
                 + "\r\n";
         return head.getBytes(StandardCharsets.US_ASCII);
-    }
-
-    private static String authority(ProbeTarget target) {
-        return HostAndPort.format(target.host(), target.port());
     }
 
     private Deadline discardDeadline(Deadline deadline, long nanos) {

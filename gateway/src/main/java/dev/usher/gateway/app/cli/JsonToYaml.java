@@ -1,6 +1,7 @@
 package dev.usher.gateway.app.cli;
 
 import io.vertx.core.json.JsonObject;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -51,6 +52,9 @@ final class JsonToYaml {
         }
     });
 
+    /// Keys repeat in a long list. There are no more than the converted object has.
+    private final Map<String, ScalarEvent> keys = new HashMap<>();
+
     private JsonToYaml() {}
 
     static String convert(JsonObject object) {
@@ -70,7 +74,7 @@ final class JsonToYaml {
         if (value instanceof JsonObject object) {
             emitter.emit(new MappingStartEvent(Optional.empty(), Optional.empty(), true, FlowStyle.BLOCK));
             for (var entry : object) {
-                emit(entry.getKey());
+                emitter.emit(keys.computeIfAbsent(entry.getKey(), JsonToYaml::scalar));
                 emit(entry.getValue());
             }
             emitter.emit(new MappingEndEvent());
@@ -79,9 +83,13 @@ final class JsonToYaml {
             items.forEach(this::emit);
             emitter.emit(new SequenceEndEvent());
         } else {
-            var style = value instanceof String text ? style(text) : ScalarStyle.PLAIN;
-            emitter.emit(new ScalarEvent(Optional.empty(), Optional.empty(), UNTAGGED, String.valueOf(value), style));
+            emitter.emit(scalar(value));
         }
+    }
+
+    private static ScalarEvent scalar(@Nullable Object value) {
+        var style = value instanceof String text ? style(text) : ScalarStyle.PLAIN;
+        return new ScalarEvent(Optional.empty(), Optional.empty(), UNTAGGED, String.valueOf(value), style);
     }
 
     /// Double quotes keep a text a text for readers of YAML 1.1 too, and only in them can a character be escaped.

@@ -27,8 +27,8 @@ public final class ControlCharacterEscaper {
 
     /// Much faster than the pattern, which matters for a list of 100,000 lines.
     private static boolean isPrintableAscii(String text) {
-        for (int i = 0; i < text.length(); i++) {
-            if (text.charAt(i) < ' ' || text.charAt(i) > '~') {
+        for (char c : text.toCharArray()) {
+            if (c < ' ' || c > '~') {
                 return false;
             }
         }

@@ -16,7 +16,7 @@ class BatchingTimersTest {
         var timers = new BatchingTimers(time, time);
         var moments = new HashSet<Long>();
         var earlyNanos = new ArrayList<Long>();
-        for (int millis = 500; millis < 600; millis++) {
+        for (int millis = 500; millis < 700; millis++) {
             var delay = Duration.ofMillis(millis);
             long due = time.nanos() + delay.toNanos();
             timers.after(delay, () -> {
@@ -28,6 +28,6 @@ class BatchingTimersTest {
         time.advance(Duration.ofSeconds(1));
 
         assertThat(moments).hasSizeBetween(2, 3);
-        assertThat(earlyNanos).hasSize(100).allMatch(nanos -> nanos >= 0 && nanos < 50_000_000);
+        assertThat(earlyNanos).hasSize(200).allMatch(nanos -> nanos >= 0 && nanos < 100_000_000);
     }
 }

@@ -34,6 +34,7 @@ public final class EventBroadcaster implements AutoCloseable {
 
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
     private static final int INTERVALS_PER_SECOND = 5;
+    private static final int FEW_CLUSTERS = 20;
     private static final Duration REAUTHENTICATION_INTERVAL = Duration.ofSeconds(5);
     private static final Duration TICK_INTERVAL = Duration.ofSeconds(1);
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
@@ -122,13 +123,21 @@ public final class EventBroadcaster implements AutoCloseable {
     }
 
     private void checkForChanges() {
-        if (!checkRequested.getAndSet(false) && ++intervals % INTERVALS_PER_SECOND != 0) {
+        if (!checkRequested.getAndSet(false) && ++intervals % (INTERVALS_PER_SECOND * secondsBetweenChecks()) != 0) {
             return;
         }
         var previous = lastState;
         lastState = currentState();
         lastState.reportChanges(previous, this::clusterChanged, this::directorChanged);
         notifyStreams();
+    }
+
+    /// A comparison reads every cluster, so many clusters are compared less often while nobody subscribes.
+    private int secondsBetweenChecks() {
+        return streams.isEmpty()
+                        && dependencies.snapshots().current().clusters().size() > FEW_CLUSTERS
+                ? 5
+                : 1;
     }
 
     private ClusterStateForChangeEvents currentState() {
