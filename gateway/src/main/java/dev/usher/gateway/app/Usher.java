@@ -18,6 +18,7 @@ import dev.usher.gateway.app.command.CertificateCommand;
 import dev.usher.gateway.app.command.HashPasswordCommand;
 import dev.usher.gateway.app.command.RehearseCommand;
 import dev.usher.gateway.app.command.ReloadCommand;
+import dev.usher.gateway.app.command.SchemaCommand;
 import dev.usher.gateway.app.command.SidecarCommand;
 import dev.usher.gateway.app.command.StoreExportCommand;
 import dev.usher.gateway.app.command.TokenCommand;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usher.foundation.configreader.ConfigException;
-import dev.usher.gateway.app.SchemaCommand;
+import dev.usher.gateway.app.command.SchemaCommand;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.upgrade.surface.ProjectFiles;
 import io.vertx.core.json.JsonObject;

@@ -188,7 +188,11 @@ final class YamlNodeParser {
         }
         var entries = new ArrayList<NodeTuple>();
         for (var event = next(); event instanceof NodeEvent; event = next()) {
-            entries.add(new NodeTuple(key(event, depth), node(next(), depth)));
+            var entry = new NodeTuple(key(event, depth), node(next(), depth));
+            if (start.isFlow()) {
+                checkSpaceAfterColon(event, entry);
+            }
+            entries.add(entry);
         }
         return new MappingNode(
                 Tag.MAP,
@@ -197,6 +201,19 @@ final class YamlNodeParser {
                 start.getFlowStyle(),
                 position(start),
                 Optional.empty());
+    }
+
+    /// YAML reads `{http:80}` as the key `http:80` without a value. What follows the colon may be a secret.
+    private void checkSpaceAfterColon(Event event, NodeTuple entry) {
+        var key = YamlMerges.key(entry);
+        int colon = key.indexOf(':');
+        if (colon > 0
+                && entry.getValueNode() instanceof ScalarNode value
+                && value.isPlain()
+                && value.getValue().isEmpty()) {
+            var name = ConfigMistakeWording.printable(key.substring(0, colon));
+            throw mistake(event, name + ": no space after the colon (expected: {" + name + ": VALUE})");
+        }
     }
 
     private Node key(Event event, int depth) {

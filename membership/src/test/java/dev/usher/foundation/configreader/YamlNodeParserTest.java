@@ -36,6 +36,15 @@ class YamlNodeParserTest {
     }
 
     @Test
+    void namesTheSpaceThatIsMissingAfterAColon() {
+        assertThatThrownBy(() -> values("a: {password:hunter2}"))
+                .hasMessageContaining("a.yaml:1:5")
+                .hasMessageContaining("no space after the colon")
+                .hasMessageNotContaining("hunter2");
+        assertThat(values("{a: [host:80], b:c: 1}")).containsOnlyKeys("a", "b:c");
+    }
+
+    @Test
     void refusesALongKey() {
         assertThat(values("? " + "k".repeat(1024) + "\n: 1")).hasSize(1);
         assertThatThrownBy(() -> values("a: &a " + "k".repeat(1025) + "\n*a : 1"))

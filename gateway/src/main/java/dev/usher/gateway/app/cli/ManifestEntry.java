@@ -39,6 +39,12 @@ record ManifestEntry(ResourceKind kind, JsonObject settings, YamlDocument docume
         var lists = ResourceKind.OBJECTS.stream().map(ResourceKind::plural).toList();
         for (var document : documents) {
             var root = new JsonObject(document.values()).copy();
+            if (root.containsKey("version") && root.containsKey("listeners")) {
+                mistakes.add(document.mistake(
+                        "/listeners",
+                        "a gateway's file, which usher reload applies (expected: a file as usher export prints it)"));
+                continue;
+            }
             for (var key : root.fieldNames()) {
                 var kind = ResourceKind.OBJECTS.stream()
                         .filter(each -> each.plural().equals(key))

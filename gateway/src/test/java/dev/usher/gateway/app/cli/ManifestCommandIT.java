@@ -162,6 +162,7 @@ class ManifestCommandIT extends CommandFixture {
         assertThat(run("apply -f -", "devices: [{name: a}, {name: a}, {name: ../b}]\nkind: x")
                         .failed(78))
                 .contains("a twice", "../b (", "stdin:2:1: kind");
+        assertThat(run("apply -f -", "version: 1\nlisteners: []").failed(78)).contains("a gateway's file");
         assertThat(run("apply -f -", "clusters:\n- tls:\n    ca: ${env:NONE}").failed(78))
                 .contains("stdin:3:5:", "variable");
     }

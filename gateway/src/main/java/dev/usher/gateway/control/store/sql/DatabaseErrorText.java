@@ -17,6 +17,9 @@ final class DatabaseErrorText {
         if (line.equals("The connection attempt failed") && problem.getCause() != null) {
             line += ": " + of(problem.getCause());
         }
+        if (line.contains("password authentication failed")) {
+            line += " (expected: that user's password as store.password, or percent-encoded in store.url)";
+        }
         if (line.contains("PKIX path building failed")) {
             return "the server's certificate is from an unknown authority"
                     + " (expected: that authority's certificate as sslrootcert in store.url)";

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Properties;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
+import org.jspecify.annotations.Nullable;
 import org.postgresql.ssl.NonValidatingFactory;
 import org.postgresql.ssl.WrappedFactory;
 
@@ -40,18 +40,17 @@ public final class PostgresqlTlsFactory extends WrappedFactory {
     @Override
     public Socket createSocket(Socket socket, String host, int port, boolean autoClose) throws IOException {
         try {
-            var context = SSLContext.getInstance("TLS");
-            context.init(keyManagers(), trustManagers(), null);
+            var context = JdkTls.context(keyManager(), trustManager());
             return context.getSocketFactory().createSocket(socket, host, port, autoClose);
         } catch (GeneralSecurityException problem) {
             throw new IOException(problem.getMessage(), problem);
         }
     }
 
-    private TrustManager[] trustManagers() throws IOException {
+    private TrustManager trustManager() throws IOException {
         var mode = parameters.getProperty("sslmode", "");
         if (!mode.startsWith("verify-")) {
-            return new TrustManager[] {new NonValidatingFactory.NonValidatingTM()};
+            return new NonValidatingFactory.NonValidatingTM();
         }
         var file = file("sslrootcert", "root.crt");
         boolean named = !file.isEmpty() && !file.equals("system");
@@ -59,15 +58,14 @@ public final class PostgresqlTlsFactory extends WrappedFactory {
             throw new IOException(
                     "sslrootcert: missing (expected: a file, ~/.postgresql/root.crt, or sslmode=verify-full)");
         }
-        return new TrustManager[] {JdkTls.trusting(named ? certificates("sslrootcert", file) : SystemAuthorities.read())
-        };
+        return JdkTls.trusting(named ? certificates("sslrootcert", file) : SystemAuthorities.read());
     }
 
-    private KeyManager[] keyManagers() throws IOException, GeneralSecurityException {
+    private @Nullable KeyManager keyManager() throws IOException, GeneralSecurityException {
         var certificateFile = file("sslcert", "postgresql.crt");
         var keyFile = file("sslkey", "postgresql.pk8");
         if (certificateFile.isEmpty() || keyFile.isEmpty()) {
-            return new KeyManager[0];
+            return null;
         }
         var keys = emptyKeyStore();
         keys.setKeyEntry(
@@ -77,7 +75,7 @@ public final class PostgresqlTlsFactory extends WrappedFactory {
                 certificates("sslcert", certificateFile).toArray(X509Certificate[]::new));
         var managers = KeyManagerFactory.getInstance("SunX509");
         managers.init(keys, new char[0]);
-        return managers.getKeyManagers();
+        return managers.getKeyManagers()[0];
     }
 
     /// The parameter's file, or else the driver's default if that exists; empty for none.

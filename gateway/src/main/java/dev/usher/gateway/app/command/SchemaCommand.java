@@ -1,4 +1,4 @@
-package dev.usher.gateway.app;
+package dev.usher.gateway.app.command;
 
 import dev.usher.foundation.setting.FileSchema;
 import dev.usher.gateway.app.cli.BaseCommand;
