@@ -27,7 +27,8 @@ public final class ControlCharacterEscaper {
 
     /// Much faster than the pattern, which matters for a list of 100,000 lines.
     private static boolean isPrintableAscii(String text) {
-        for (char c : text.toCharArray()) {
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
             if (c < ' ' || c > '~') {
                 return false;
             }
