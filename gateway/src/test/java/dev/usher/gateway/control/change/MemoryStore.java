@@ -9,6 +9,7 @@ import dev.usher.gateway.control.store.ClusterRow;
 import dev.usher.gateway.control.store.DeviceRow;
 import dev.usher.gateway.control.store.DirectorRow;
 import dev.usher.gateway.control.store.DrainRow;
+import dev.usher.gateway.control.store.GatewayReportRows;
 import dev.usher.gateway.control.store.InternalStateTransaction;
 import dev.usher.gateway.control.store.LoginSessionRow;
 import dev.usher.gateway.control.store.ReadTransaction;
@@ -463,6 +464,11 @@ public final class MemoryStore implements Store {
         @Override
         public List<RowProblem> rowProblems() {
             return List.of();
+        }
+
+        @Override
+        public GatewayReportRows gatewayReports() {
+            throw new UnsupportedOperationException();
         }
 
         @Override
