@@ -31,7 +31,10 @@ final class ScriptBundler {
             Pattern.compile(STATEMENT_START + " *(?:import|export)\\b.{0,40}|\\bimport(?:\\(|\\.meta).{0,40}");
 
     private static final Pattern NAME = Pattern.compile("([\\w$]+)(?:\\s+as\\s+([\\w$]+))?");
-    private static final Pattern SOURCE_MAP = Pattern.compile("(?m)^//# sourceMappingURL=.*");
+
+    /// Source maps, and JSDoc comments other than licences. Their types may contain `import(`.
+    private static final Pattern LEFT_OUT =
+            Pattern.compile("(?m)^//# sourceMappingURL=.*|^ */\\*\\*(?![\\s*]*@license)(?s:.*?)\\*/");
 
     private final Map<String, String> texts;
     private final Map<String, Set<String>> exportsByPath = new HashMap<>();
@@ -65,7 +68,7 @@ final class ScriptBundler {
 
         var exports = new LinkedHashMap<String, String>();
         var body = STATEMENT
-                .matcher(SOURCE_MAP.matcher(text).replaceAll(""))
+                .matcher(LEFT_OUT.matcher(text).replaceAll(""))
                 .replaceAll(statement -> Matcher.quoteReplacement(rewrite(path, statement, exports)));
         var unsupported = UNSUPPORTED.matcher(body);
         if (unsupported.find()) {

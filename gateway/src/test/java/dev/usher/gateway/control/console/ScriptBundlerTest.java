@@ -36,6 +36,15 @@ class ScriptBundlerTest {
                 })();""");
     }
 
+    @Test
+    void typesAreLeftOutAndLicencesStay() {
+        var text = "/**\n * @license BSD\n */\n/** @type {import('./a.js').A} */\nlet a;\n/** Other. */";
+
+        assertThat(ScriptBundler.bundle("/main.js", Map.of("/main.js", text)))
+                .contains("@license BSD", "let a;")
+                .doesNotContain("@type");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             export const other = 1;        | /main.js: a (expected: a name that /a.js exports)
