@@ -214,6 +214,25 @@ public final class ConfigSection {
         return items(key, "a list", (node, at) -> child(node, at, reader));
     }
 
+    /// A list of sections that have a short form: `parser` reads the items that are scalars.
+    public <T> List<T> list(
+            String key, Function<ConfigSection, T> reader, String expected, Function<String, T> parser) {
+        return items(
+                key,
+                "a list",
+                (node, at) -> node instanceof ScalarNode
+                        ? parse(at, node, expected, secrets::cleanValue, parser)
+                        : child(node, at, reader));
+    }
+
+    /// Whether the value is a list with a scalar among its items.
+    public boolean hasScalarItem(String key) {
+        var entry = entries.get(key);
+        return entry != null
+                && entry.getValueNode() instanceof SequenceNode list
+                && list.getValue().stream().anyMatch(ScalarNode.class::isInstance);
+    }
+
     /// A list of scalars; empty if absent. Invalid items are left out.
     public <T> List<T> values(String key, String expected, Function<String, T> parser) {
         return items(

@@ -130,6 +130,11 @@ public final class Section<R> {
         return readOver(null, source, context);
     }
 
+    /// Like [#read], for a section below the one of `parent`.
+    public R readBelow(Values parent, ConfigSection source) {
+        return readAll(parent.child(source), null);
+    }
+
     /// Like [#read], but absent and invalid keys, and components without a key, keep their values of `base`.
     public R readOver(@Nullable R base, ConfigSection source, Object... context) {
         return readAll(new Values(source, true, context), base);

@@ -104,17 +104,18 @@ record ClusterStates(
                 state, new DrainResult.Draining(cluster.name(), name, Objects.requireNonNull(state.drain(name))));
     }
 
-    /// The rule that a majority of a cluster's Directors must remain: why `name` cannot be held, or null.
+    /// The rule that a majority of a cluster's Directors, or one of a pool, must remain: why `name` cannot be held, or
+    /// null.
     private DrainResult.@Nullable TooFewRemaining tooFewWithout(
             ClusterSettings cluster, DirectorName name, Set<DirectorName> unhealthy, long now) {
         int remaining = countRemaining(cluster, name, unhealthy, now);
-        return remaining >= cluster.majority()
+        return remaining >= cluster.servingMin()
                 ? null
                 : new DrainResult.TooFewRemaining(
                         cluster.name(),
                         name,
                         remaining,
-                        cluster.majority(),
+                        cluster.servingMin(),
                         cluster.directors().size());
     }
 

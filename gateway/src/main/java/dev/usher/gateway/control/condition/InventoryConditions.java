@@ -157,6 +157,9 @@ public final class InventoryConditions {
     /// Whether a cluster of the inventory has a quorum, and whether it should.
     public Quorum quorum(InventoryCluster cluster) {
         var view = cluster.view();
+        if (view.settings().isPool()) {
+            return Quorum.UNUSED;
+        }
         if (view.hasQuorum()) {
             return Quorum.REACHED;
         }

@@ -7,6 +7,7 @@ import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;
 import dev.usher.gateway.core.model.ServiceName;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +26,9 @@ public record DirectorRow(
         long revision,
         long createdEpochMillis) {
 
-    public static final Key<ManagementMode> TYPE =
-            Keys.choice("type", ManagementMode.class).required();
+    public static final Key<ManagementMode> TYPE = Keys.choice(
+                    "type", List.of(ManagementMode.MANAGED, ManagementMode.SELF_MANAGED))
+            .required();
 
     public static final Section<DirectorRow> KEYS =
             Section.of(DirectorRow.class, TYPE, Keys.flat("settings", DirectorSettings.STANDALONE_KEYS));

@@ -53,7 +53,7 @@ final class CrossSectionChecks {
                         "missing (expected: control, which issues the certificates of managed cluster " + cluster.name()
                                 + ")"));
         clusters.stream()
-                .filter(cluster -> cluster.policies().update() != null)
+                .filter(cluster -> !cluster.isPool() && cluster.policies().update() != null)
                 .forEach(cluster -> root.mistake(
                         "control",
                         "missing (expected: control and store, for the rolling updates of cluster " + cluster.name()

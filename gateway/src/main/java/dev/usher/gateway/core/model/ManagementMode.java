@@ -5,7 +5,9 @@ import java.util.Locale;
 /// Who configures the sidecars of a cluster or Director: the gateways (managed) or the operator (self-managed).
 public enum ManagementMode {
     MANAGED,
-    SELF_MANAGED;
+    SELF_MANAGED,
+    /// A pool, which has no sidecars, or a Director that exists only as its member.
+    POOL;
 
     /// As configuration files and the API write it.
     public String label() {

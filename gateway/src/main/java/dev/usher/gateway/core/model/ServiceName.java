@@ -7,6 +7,9 @@ import dev.usher.foundation.address.NameSyntax;
 /// At most 64 letters, digits, `-`, `_` or `.`, the first one a letter or digit. *Immutable.*
 public record ServiceName(String value) implements Comparable<ServiceName> {
 
+    /// The service of a route that names none, and of a pool whose only service nothing names.
+    public static final ServiceName DEFAULT = new ServiceName("default");
+
     public ServiceName {
         NameSyntax.check("service name", value);
     }

@@ -54,6 +54,10 @@ public record ClusterPolicies(
         return ConfigReader.parseStoredJson(json, KEYS::read);
     }
 
+    ClusterPolicies withHealth(HealthSettings value) {
+        return new ClusterPolicies(balancing, value, retry, services, update);
+    }
+
     /// Whether the sidecars' health checks use TLS, as requests to the checked service do. With `check: tcp`
     /// they only connect.
     public boolean healthCheckUsesTls() {

@@ -1,10 +1,12 @@
 package dev.usher.gateway.core.config.cluster;
 
+import dev.usher.foundation.address.HostAndPort;
 import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.foundation.setting.Key;
 import dev.usher.foundation.setting.Keys;
 import dev.usher.foundation.setting.Section;
+import dev.usher.foundation.setting.Shape;
 import dev.usher.foundation.setting.Values;
 import dev.usher.gateway.core.config.shared.ConfigUniquenessChecker;
 import dev.usher.gateway.core.model.ClusterName;
@@ -14,8 +16,10 @@ import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.membership.protocol.DirectorQuorum;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +52,10 @@ public record ClusterSettings(
             .doc("The name of the cluster. It must be unique.");
 
     private static final Key<ManagementMode> TYPE = Keys.choice("type", ManagementMode.SELF_MANAGED)
-            .doc("Who configures its sidecars: managed (the gateway) or self_managed (you).");
+            .orElse("", values -> PoolKeys.impliedType(values.source()))
+            .tagged(new Since(Since.FIRST_RELEASE, Map.of("pool", 4)))
+            .doc("Who configures its sidecars: managed (the gateway) or self_managed (you). A pool has none; it is"
+                    + " the default if a Director is written as `host:port`.");
     private static final Key<Integer> PORT = ClusterKeys.coordinationPort()
             .orElse(DEFAULT_PORT)
             .doc("Coordination port of Directors that name none; without tls the next port is used too.");
@@ -66,27 +73,35 @@ public record ClusterSettings(
             .fixed("enabled", true)
             .checkKeys(ClusterSettings::checkDirector);
 
+    private static final Key<List<DirectorSettings>> DIRECTORS = Keys.list(
+                    "directors", new Shape.Nested(DIRECTOR_IN_FILE), ClusterSettings::readDirectors)
+            .check((_, values) -> checkCount(values))
+            .required()
+            .doc("The Directors of the cluster, " + DirectorQuorum.SIZE_IN_WORDS + ". A pool has 1 to "
+                    + PoolKeys.SIZE_MAX + ", and with one service each can be written as `host:port`.");
+    private static final Key<ClusterPolicies> POLICIES = Keys.flat("policies", ClusterPolicies.KEYS);
     private static final Section<ClusterSettings> UNCHECKED = Section.of(
-            ClusterSettings.class,
-            NAME,
-            TYPE,
-            PORT,
-            Keys.bool("enabled", true).doc("A disabled cluster rejects all requests."),
-            Keys.integer("revision", 1, Integer.MAX_VALUE)
-                    .check(ClusterSettings::checkRevision)
-                    .doc("Revision that the files of self_managed sidecars should have; others are shown as drift."),
-            PLAINTEXT,
-            TLS,
-            Keys.list("directors", DIRECTOR_IN_FILE)
-                    .check((_, values) -> checkCount(values))
-                    .required()
-                    .doc("The Directors of the cluster, " + DirectorQuorum.SIZE_IN_WORDS + "."),
-            Keys.section("access", ClusterAccessSettings.KEYS).doc("Who may use this cluster."),
-            Keys.flat("policies", ClusterPolicies.KEYS));
+                    ClusterSettings.class,
+                    NAME,
+                    TYPE,
+                    PORT,
+                    Keys.bool("enabled", true).doc("A disabled cluster rejects all requests."),
+                    Keys.integer("revision", 1, Integer.MAX_VALUE)
+                            .check(ClusterSettings::checkRevision)
+                            .doc(
+                                    "Revision that the files of self_managed sidecars should have; others are shown as drift."),
+                    PLAINTEXT,
+                    TLS,
+                    DIRECTORS,
+                    Keys.section("access", ClusterAccessSettings.KEYS).doc("Who may use this cluster."),
+                    POLICIES)
+            .check(ClusterSettings::checkPool);
 
     /// The keys of a file. Reading them needs a [ConfigUniquenessChecker] as context.
-    public static final Section<ClusterSettings> KEYS =
-            UNCHECKED.checkKeys(ClusterSettings::declare).check(ClusterSettings::checkPolicies);
+    public static final Section<ClusterSettings> KEYS = UNCHECKED
+            .derive("policies", ClusterSettings::policiesOf)
+            .checkKeys(ClusterSettings::declare)
+            .check(ClusterSettings::checkPolicies);
 
     /// The keys of the API. They are read over an existing cluster or [#BLANK], and checked against the store.
     public static final Section<ClusterSettings> API_KEYS = UNCHECKED
@@ -101,12 +116,59 @@ public record ClusterSettings(
             UNCHECKED.with(NAME.orElse(new ClusterName("unnamed"))).defaults().withRevision(1);
 
     public ClusterSettings {
-        directors = List.copyOf(directors);
+        directors = type == ManagementMode.POOL
+                ? directors.stream().map(each -> each.withPort(0)).toList()
+                : List.copyOf(directors);
+    }
+
+    private static boolean isPool(Values values) {
+        return values.get(TYPE) == ManagementMode.POOL;
+    }
+
+    /// Whether it has no sidecars, and therefore neither a quorum nor rollouts.
+    public boolean isPool() {
+        return type == ManagementMode.POOL;
+    }
+
+    private static List<DirectorSettings> readDirectors(Values values, String key) {
+        var source = values.source();
+        Function<ConfigSection, DirectorSettings> reader = entry -> DIRECTOR_IN_FILE.readBelow(values, entry);
+        if (!isPool(values)) {
+            return source.list(key, reader);
+        }
+        var pool = Objects.requireNonNullElse(values.find(NAME), BLANK.name);
+        var registry = ConfigUniquenessChecker.of(values);
+        var routed = registry.serviceReferences().stream()
+                .filter(each -> each.cluster().equals(pool))
+                .map(ConfigUniquenessChecker.ServiceReference::service);
+        var service = PoolKeys.onlyService(source, routed);
+        return source.list(key, reader, HostAndPort.EXPECTED, text -> {
+            var director = PoolKeys.director(pool, PoolKeys.parseAddress(text), service);
+            registry.checkUniqueName(source, key, "Director name", director.name());
+            return director;
+        });
+    }
+
+    private static ClusterPolicies policiesOf(Values values) {
+        return isPool(values)
+                ? PoolKeys.withHealthDefaults(
+                        values.get(POLICIES), PoolKeys.servicesOf(values.get(DIRECTORS)), values.source())
+                : values.get(POLICIES);
+    }
+
+    private void checkPool(Values values) {
+        if (isPool()) {
+            PoolKeys.rejectSidecarKeys(values.source(), tls);
+        }
     }
 
     private static void checkDirector(Values values) {
         var registry = values.context(ConfigUniquenessChecker.class);
         registry.checkUniqueName(values.source(), "Director name", values.find(DirectorSettings.NAME));
+        if (isPool(values)) {
+            PoolKeys.rejectPort(values.source());
+            return;
+        }
         var host = values.find(DirectorSettings.ADDRESS);
         if (host == null) {
             return;
@@ -159,8 +221,9 @@ public record ClusterSettings(
 
     private static void checkCount(Values values) {
         var count = values.source().count("directors");
-        if (!DirectorQuorum.isValidSize(count)) {
-            values.mistake("directors", count + " Directors (expected: " + DirectorQuorum.EXPECTED_SIZE + ")");
+        var problem = PoolKeys.sizeProblem(values.get(TYPE), count);
+        if (problem != null) {
+            values.mistake("directors", count + " Directors " + problem);
         }
     }
 
@@ -168,6 +231,8 @@ public record ClusterSettings(
         if (values.get(TYPE) == ManagementMode.MANAGED) {
             values.mistake(
                     "revision", revision + " (expected: none with type: managed, whose revisions the gateway counts)");
+        } else if (isPool(values)) {
+            values.mistake("revision", revision + " (expected: none with type: pool, which has no sidecars)");
         }
     }
 
@@ -195,12 +260,8 @@ public record ClusterSettings(
 
     /// The services that have settings although no Director has them, each with what is wrong.
     public Map<ServiceName, String> unknownServices() {
-        var existing = directors.stream()
-                .flatMap(director -> director.services().keySet().stream())
-                .map(ServiceName::value)
-                .distinct()
-                .sorted()
-                .toList();
+        var existing =
+                PoolKeys.servicesOf(directors).stream().map(ServiceName::value).toList();
         var unknown = new TreeMap<ServiceName, String>();
         for (var service : policies.services().keySet()) {
             // Without any service, the Directors themselves had mistakes.
@@ -214,6 +275,11 @@ public record ClusterSettings(
     /// The smallest majority of its Directors.
     public int majority() {
         return DirectorQuorum.majorityOf(directors.size());
+    }
+
+    /// How many Directors must go on serving when one is drained.
+    public int servingMin() {
+        return isPool() ? 1 : majority();
     }
 
     public Set<DirectorName> directorNames() {

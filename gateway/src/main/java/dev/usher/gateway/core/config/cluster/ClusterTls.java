@@ -83,7 +83,7 @@ public record ClusterTls(
                 var text = (key.is(Key.Trait.REMOVABLE) ? pem : pem.required()).read(values.source());
                 return text == null ? null : convert.apply(text);
             }
-            if (values.get(ENABLED) && given) {
+            if (values.get(ENABLED) && given && values.get(type) == ManagementMode.MANAGED) {
                 values.mistake(name, NOT_WITH_MANAGED);
             }
             return null;

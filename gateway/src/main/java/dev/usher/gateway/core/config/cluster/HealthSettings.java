@@ -33,10 +33,11 @@ public record HealthSettings(
             Keys.choice("check", CheckKind.HTTP)
                     .doc("With `http`, an HTTP/1.1 request for `path` must get a status 2xx or 3xx. With `tcp`,"
                             + " the Director must accept a connection. With `grpc`, `grpc.health.v1.Health/Check` must"
-                            + " return `SERVING`."),
+                            + " return `SERVING`. In a pool the default is `tcp`, unless `path` is given."),
             Keys.value("service", NameSyntax.EXPECTED, ServiceName::new)
                     .orElse(new ServiceName("http"))
-                    .doc("The service whose port is checked."),
+                    .doc(
+                            "The service whose port is checked. In a pool without `http`, the default is the first by name."),
             Keys.freeText("path", SettingSyntax.PATH_EXPECTED, SettingSyntax::parsePath)
                     .orElse("/health")
                     .doc("The path that an http check requests."),
@@ -51,4 +52,8 @@ public record HealthSettings(
                     .doc("Successful checks in a row that make a Director healthy again."),
             Keys.integer("unhealthy_after", 2, 1, 100)
                     .doc("Failed checks in a row that make it unhealthy, and late ones that make it slow."));
+
+    HealthSettings withCheck(CheckKind kind, ServiceName checked) {
+        return new HealthSettings(kind, checked, path, interval, timeout, silenceTimeout, healthyAfter, unhealthyAfter);
+    }
 }

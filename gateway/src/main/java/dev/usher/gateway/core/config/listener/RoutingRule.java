@@ -26,8 +26,9 @@ public record RoutingRule(RouteMatch match, ClusterName cluster, ServiceName ser
                             .doc("A cluster of this file or, with a store, one that is created by the console, the"
                                     + " command line or the API. That one need not exist yet."),
                     value("service", NameSyntax.EXPECTED, ServiceName::new)
-                            .required()
-                            .doc("A service that all Directors of the cluster have."))
+                            .orElse(ServiceName.DEFAULT)
+                            .doc(
+                                    "A service that all Directors of the cluster have. A pool of `host:port` entries needs none."))
             .fixed("match", RouteMatch.ALL)
             .checkKeys(values -> values.source().rejectUnsupported("director"))
             .check((route, values) ->

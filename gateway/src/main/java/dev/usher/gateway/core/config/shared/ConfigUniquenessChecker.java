@@ -50,9 +50,13 @@ public final class ConfigUniquenessChecker {
 
     /// Adds a mistake when another section has the same name, ignoring case.
     public void checkUniqueName(ConfigSection section, String scope, @Nullable Object name) {
+        checkUniqueName(section, "name", scope, name);
+    }
+
+    public void checkUniqueName(ConfigSection section, String key, String scope, @Nullable Object name) {
         if (name != null) {
             var lowerCase = name.toString().toLowerCase(Locale.ROOT);
-            checkUnique(section, "name", new UniqueValue(scope + ", whatever its case", lowerCase), name);
+            checkUnique(section, key, new UniqueValue(scope + ", whatever its case", lowerCase), name);
         }
     }
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 record ClusterResponse(
         ClusterName name,
         ManagementMode type,
-        int port,
+        @Nullable Integer port,
         boolean enabled,
         String source,
         long revision,
@@ -67,17 +67,19 @@ record ClusterResponse(
                         lastRead.connected(),
                         view.secondsSince(lastRead.readAtNanos()),
                         lastRead.lastPresentDirectors());
-        var quorum = new Quorum(
-                current.presentDirectors(),
-                settings.majority(),
-                current.hasQuorum(),
-                !current.hadQuorum(),
-                roster != null && roster.connected,
-                roster == null ? null : roster.ageSeconds);
+        var quorum = settings.isPool()
+                ? new Quorum(0, 0, true, false, false, null)
+                : new Quorum(
+                        current.presentDirectors(),
+                        settings.majority(),
+                        current.hasQuorum(),
+                        !current.hadQuorum(),
+                        roster != null && roster.connected,
+                        roster == null ? null : roster.ageSeconds);
         return new ClusterResponse(
                 settings.name(),
                 settings.type(),
-                settings.coordinationPort(),
+                settings.isPool() ? null : settings.coordinationPort(),
                 settings.enabled(),
                 cluster.declared() ? "yaml" : "api",
                 cluster.row().revision(),

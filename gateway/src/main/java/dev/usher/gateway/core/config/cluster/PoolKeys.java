@@ -1,0 +1,138 @@
+package dev.usher.gateway.core.config.cluster;
+
+import dev.usher.foundation.address.HostAndPort;
+import dev.usher.foundation.address.NameSyntax;
+import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.foundation.configreader.TypedText;
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.model.ManagementMode;
+import dev.usher.gateway.core.model.ServiceName;
+import dev.usher.membership.protocol.DirectorQuorum;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// How the keys of a pool differ from those of a cluster with sidecars, for the file and the API alike.
+public final class PoolKeys {
+    /// Sets of Directors are bit masks of this length.
+    public static final int SIZE_MAX = Long.SIZE;
+
+    public static final String NO_ROLLOUTS = "rolling updates need sidecars, which a pool does not have";
+    private static final String NO_SIDECARS = "given (expected: none with type: pool, which has no sidecars";
+    private static final int NAME_LENGTH_MAX = 64;
+
+    private PoolKeys() {}
+
+    /// What is expected in place of `count` Directors; null if a cluster of that type can have them.
+    public static @Nullable String sizeProblem(ManagementMode type, int count) {
+        boolean fitsPool = count >= 1 && count <= SIZE_MAX;
+        if (type == ManagementMode.POOL) {
+            return fitsPool ? null : "(expected: 1.." + SIZE_MAX + ")";
+        }
+        return DirectorQuorum.isValidSize(count)
+                ? null
+                : "(expected: " + DirectorQuorum.EXPECTED_SIZE + ")"
+                        + (fitsPool ? "; type: pool takes any number up to " + SIZE_MAX + ", without sidecars" : "");
+    }
+
+    /// The type of a cluster that names none.
+    public static ManagementMode impliedType(ConfigSection cluster) {
+        return cluster.hasScalarItem("directors") ? ManagementMode.POOL : ManagementMode.SELF_MANAGED;
+    }
+
+    /// Parses the short form of a Director, `host:port`.
+    public static HostAndPort parseAddress(String text) {
+        var address = HostAndPort.parse(text);
+        if (address.port() == 0) {
+            throw new IllegalArgumentException("port: 0 (expected: 1..65535)");
+        }
+        return new HostAndPort(TypedText.parseHost(address.host()), address.port());
+    }
+
+    /// The Director that `host:port` stands for. Its name depends on nothing else in the list, so it keeps its state
+    /// when others come and go.
+    public static DirectorSettings director(ClusterName pool, HostAndPort address, ServiceName service) {
+        var name = pool + "-" + address.host().toLowerCase(Locale.ROOT).replace(':', '_') + "-" + address.port();
+        if (name.length() > NAME_LENGTH_MAX) {
+            var hash = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8))
+                    .toString()
+                    .substring(0, 8);
+            name = name.substring(0, NAME_LENGTH_MAX - hash.length() - 1) + "-" + hash;
+        }
+        return DirectorSettings.of(new DirectorName(name), address.host(), 0, Map.of(service, address.port()));
+    }
+
+    /// The service of Directors in the short form: the one that `health` names, or else the first of those `inUse`, or
+    /// else one that has settings.
+    public static ServiceName onlyService(ConfigSection pool, Stream<ServiceName> inUse) {
+        var names = new ArrayList<@Nullable ServiceName>();
+        pool.revisit("health", health -> names.add(health.optional("service", NameSyntax.EXPECTED, ServiceName::new)));
+        inUse.forEach(names::add);
+        pool.revisit(
+                "services",
+                services -> services.keys().stream()
+                        .filter(NameSyntax::isValid)
+                        .map(ServiceName::new)
+                        .forEach(names::add));
+        return names.stream().filter(Objects::nonNull).findFirst().orElse(ServiceName.DEFAULT);
+    }
+
+    /// Fills in what `health` leaves out. Few collectors answer `/health` on a data port, so the check only connects.
+    public static ClusterPolicies withHealthDefaults(
+            ClusterPolicies policies, Collection<ServiceName> services, ConfigSection pool) {
+        var given = givenHealthKeys(pool);
+        var health = policies.health();
+        return policies.withHealth(health.withCheck(
+                given.contains("check") || given.contains("path") ? health.check() : HealthSettings.CheckKind.TCP,
+                given.contains("service") || services.isEmpty() || services.contains(health.service())
+                        ? health.service()
+                        : Collections.min(services)));
+    }
+
+    /// The services that any of `directors` has.
+    public static List<ServiceName> servicesOf(List<DirectorSettings> directors) {
+        return directors.stream()
+                .flatMap(each -> each.services().keySet().stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private static List<String> givenHealthKeys(ConfigSection pool) {
+        var given = new ArrayList<String>();
+        pool.revisit(
+                "health",
+                health -> health.keys().stream().filter(health::hasValue).forEach(given::add));
+        return given;
+    }
+
+    /// Adds a mistake for each key that only sidecars use.
+    static void rejectSidecarKeys(ConfigSection pool, ClusterTls tls) {
+        rejectPort(pool);
+        if (pool.hasValue("plaintext")) {
+            pool.addMistake("plaintext", NO_SIDECARS + ")");
+        }
+        if (!tls.equals(ClusterTls.OFF)) {
+            pool.addMistake("tls", NO_SIDECARS + "; TLS to Directors is services.NAME.tls)");
+        }
+        if (pool.hasValue("update")) {
+            pool.addMistake("update", "given (expected: none; " + NO_ROLLOUTS + ")");
+        }
+    }
+
+    /// Adds a mistake if a pool or its Director has a coordination port.
+    public static void rejectPort(ConfigSection section) {
+        if (section.hasValue("port")) {
+            section.addMistake("port", NO_SIDECARS + "; data ports are a Director's services)");
+        }
+    }
+}
