@@ -53,9 +53,9 @@ public final class RosterWatcherRegistry implements AutoCloseable {
         updateClusters(clusters);
     }
 
-    /// Watches the rosters of exactly these clusters.
+    /// Watches the rosters of exactly these clusters; a pool has none.
     synchronized void updateClusters(List<ClusterSettings> next) {
-        clusters = next;
+        clusters = next.stream().filter(cluster -> !cluster.isPool()).toList();
         if (!started || closed) {
             return;
         }
