@@ -11,9 +11,14 @@ import dev.usher.gateway.app.process.StartupSockets;
 import dev.usher.gateway.app.reload.ConfigurationFileWatcher;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.data.tls.CertificateLoadException;
+import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -22,12 +27,16 @@ import picocli.CommandLine.Parameters;
         name = "gateway",
         description = {
             "Runs a gateway until SIGTERM or Ctrl-C; requests in flight may then finish.",
-            "Changes of FILE are applied automatically, and on SIGHUP."
+            "Changes of FILE are applied automatically, and on SIGHUP.",
+            "Without a file: usher gateway --listen :4318 --to host-1:4318,host-2:4318"
         })
 final class GatewayCommand extends BaseCommand {
 
-    @Parameters(paramLabel = "FILE", description = "The configuration, as in config/gateway.yaml.")
-    private Path file = Path.of("");
+    @Parameters(arity = "0..1", paramLabel = "FILE", description = "The configuration, as in config/gateway.yaml.")
+    private @Nullable Path givenFile;
+
+    @Mixin
+    private GatewayFlags flags = new GatewayFlags();
 
     @Option(
             names = "--takeover",
@@ -37,6 +46,50 @@ final class GatewayCommand extends BaseCommand {
 
     @Override
     public Integer call() throws IOException {
+        for (var option : spec.commandLine().getParseResult().matchedOptions()) {
+            boolean needsFile = option.longestName().equals("--takeover");
+            if (needsFile == (givenFile == null)) {
+                throw wrongUsage(option.longestName()
+                        + (needsFile ? " without FILE (expected: both)" : " with FILE (expected: only one of them)"));
+            }
+        }
+        return givenFile == null ? runFromFlags() : run(givenFile, () -> {});
+    }
+
+    /// The file and the `data_dir` beside it are in a temporary folder, so that nothing is left behind.
+    private int runFromFlags() throws IOException {
+        String yaml;
+        try {
+            yaml = flags.yaml();
+        } catch (IllegalArgumentException problem) {
+            throw wrongUsage(String.valueOf(problem.getMessage()));
+        }
+        if (flags.checksUdpPortByTcp()) {
+            err().println("warning: health checks connect by TCP; for Directors with only UDP at the port of --to,"
+                    + " give --health-port");
+        }
+        if (flags.print) {
+            out().print(yaml);
+            out().flush();
+            return 0;
+        }
+        var folder = Files.createTempDirectory("usher-");
+        try {
+            return run(Files.writeString(folder.resolve("gateway.yaml"), yaml), () -> delete(folder));
+        } finally {
+            delete(folder);
+        }
+    }
+
+    private static void delete(Path folder) {
+        try (var files = Files.walk(folder)) {
+            files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
+        } catch (IOException _) {
+            // It is gone already, or stays among the system's temporary files.
+        }
+    }
+
+    private int run(Path file, Runnable afterStop) throws IOException {
         var sighup = SighupHandler.install();
         var program = ProgramFingerprint.identify();
         var watcher = new ConfigurationFileWatcher(file);
@@ -52,7 +105,7 @@ final class GatewayCommand extends BaseCommand {
             // Before a predecessor lets go of its sockets.
             FatalErrors.started();
             sighup.onSignal(gateway::reload);
-            new GatewayProcessLifecycle(gateway, options, program, systemd).run();
+            new GatewayProcessLifecycle(gateway, options, program, systemd).run(afterStop);
             return 0;
         } catch (CertificateLoadException problem) {
             err().println(problem.getMessage());

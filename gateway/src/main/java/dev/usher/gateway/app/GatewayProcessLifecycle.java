@@ -48,8 +48,8 @@ final class GatewayProcessLifecycle {
     /// Returns when another process has taken over; the exit that follows runs [#shutDown], as a signal does.
     ///
     /// @throws IOException when the process that this one was to replace goes on
-    void run() throws IOException {
-        Runtime.getRuntime().addShutdownHook(new Thread(this::shutDown, "shutdown"));
+    void run(Runnable afterStop) throws IOException {
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> shutDown(afterStop), "shutdown"));
         var predecessor = startupSockets.predecessor();
         if (predecessor != null) {
             predecessor.replace(lost -> lost.addTo(gateway.meters()));
@@ -61,7 +61,7 @@ final class GatewayProcessLifecycle {
     }
 
     /// Stops the gateway, and sets the exit code: SIGTERM is no failure.
-    private void shutDown() {
+    private void shutDown(Runnable afterStop) {
         int code = BaseCommand.FAILED;
         try {
             commandSocket.close();
@@ -71,6 +71,7 @@ final class GatewayProcessLifecycle {
                 systemd.stopping(gateway.stopLimit().plus(CLOSE_TIME));
             }
             gateway.stop();
+            afterStop.run();
             var predecessor = startupSockets.predecessor();
             if (replaced.isDone() && predecessor != null) {
                 // The successor watches only this process, and takes its end for the end of all earlier exchanges.

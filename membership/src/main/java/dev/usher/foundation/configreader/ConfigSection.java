@@ -214,14 +214,14 @@ public final class ConfigSection {
         return items(key, "a list", (node, at) -> child(node, at, reader));
     }
 
-    /// A list of sections that have a short form: `parser` reads the items that are scalars.
+    /// A list of sections that have a short form: `parser` gets the key path and the text of each scalar item.
     public <T> List<T> list(
-            String key, Function<ConfigSection, T> reader, String expected, Function<String, T> parser) {
+            String key, Function<ConfigSection, T> reader, String expected, BiFunction<String, String, T> parser) {
         return items(
                 key,
                 "a list",
                 (node, at) -> node instanceof ScalarNode
-                        ? parse(at, node, expected, secrets::cleanValue, parser)
+                        ? parse(at, node, expected, secrets::cleanValue, text -> parser.apply(at.path(), text))
                         : child(node, at, reader));
     }
 

@@ -65,6 +65,11 @@ public final class FileSchema {
                 + (key.defaultNote().isEmpty() ? "" : "\nDefault: " + key.defaultNote());
         var schema = object("description", description, "default", SettingsWriter.defaultOf(key));
         schema.putAll(of(key.shape(), !isRequired(key)));
+        if (key.is(Key.Trait.SHORT_ITEMS) && key.shape() instanceof Shape.ListOf(var item)) {
+            var items = of(item, false);
+            items.put("type", List.of("object", "string"));
+            schema.put("items", items);
+        }
         return schema;
     }
 

@@ -29,7 +29,8 @@ public final class Key<T> {
         SECRET,
         REMOVABLE,
         NEEDS_RESTART,
-        MERGED
+        MERGED,
+        SHORT_ITEMS
     }
 
     private final String name;
@@ -118,6 +119,11 @@ public final class Key<T> {
     /// Over a base value, this section keeps the keys that are not given. Otherwise it is replaced as a whole.
     public Key<T> merged() {
         return with(Trait.MERGED);
+    }
+
+    /// The reader of this list of sections also takes a text for an item.
+    public Key<T> withShortItems() {
+        return with(Trait.SHORT_ITEMS);
     }
 
     /// Attaches a fact that only the owner of the key interprets; [#tag] finds it.

@@ -22,6 +22,7 @@ public final class ApiVerbs {
                 new ManifestCommand.Diff(),
                 new ExportCommand(),
                 new WaitCommand(),
+                new PoolCommand(),
                 new ClusterCommand.DownloadConfig(),
                 new DrainCommand(),
                 new DrainCommand.Undrain(),

@@ -5,6 +5,7 @@ import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
 import dev.usher.foundation.configreader.ConfigReader;
 import dev.usher.foundation.configreader.TypedText;
 import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.gateway.core.config.cluster.PoolKeys;
 import dev.usher.membership.protocol.DirectorQuorum;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
@@ -21,15 +22,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `usher create director|cluster|device|token NAME`. Standard output has only what a script needs next.
+/// `usher create director|cluster|pool|device|token NAME`. Standard output has only what a script needs next.
 @Command(
         name = "create",
-        description = "Creates a Director, cluster, Device or access token.",
+        description = "Creates a Director, cluster, pool, Device or access token.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "KIND",
         subcommands = {
             CreateCommand.NewDirector.class,
             CreateCommand.NewCluster.class,
+            CreateCommand.NewPool.class,
             CreateCommand.NewDevice.class,
             CreateCommand.NewToken.class
         })
@@ -111,24 +113,85 @@ final class CreateCommand {
         }
     }
 
+    /// The flags that clusters of all types have.
+    abstract static class ClusterCreation extends Creation {
+        @Option(
+                names = "--allow",
+                split = ",",
+                paramLabel = "SOURCE",
+                description = "Admits only this address, range or CIDR; may be repeated.")
+        private List<String> sources = new ArrayList<>();
+
+        @Option(names = "--require-tokens", description = "Admits only Agents with an access token.")
+        private boolean tokensRequired;
+
+        @Option(
+                names = "--health-service",
+                paramLabel = "SERVICE",
+                description = "The service whose health is checked. Default: http. In a pool of HOST:PORT"
+                        + " entries it names their service.")
+        private @Nullable String healthService;
+
+        @Option(
+                names = "--health-check",
+                paramLabel = "KIND",
+                description = "http (default), tcp (default of a pool) or grpc.")
+        private @Nullable String healthCheck;
+
+        @Option(names = "--health-path", paramLabel = "PATH", description = "For an http check. Default: /health.")
+        private @Nullable String healthPath;
+
+        final Integer createCluster(JsonObject body) throws IOException {
+            var access = new JsonObject()
+                    .put("restriction", JsonObject.of("enabled", !sources.isEmpty(), "sources", sources))
+                    .put("tokens", JsonObject.of("enabled", tokensRequired));
+            body.put("access", access)
+                    .put("health", JsonObject.of("service", healthService, "check", healthCheck, "path", healthPath));
+            var created = create(ResourceKind.CLUSTER, body);
+            noteUnrouted(apiClient(), List.of(body.getString("name")));
+            return print(created, _ -> "");
+        }
+    }
+
+    @Command(name = "pool", description = "Creates a cluster of any number of Directors, without sidecars.")
+    static final class NewPool extends ClusterCreation {
+        @Option(
+                names = "--directors",
+                required = true,
+                split = ",",
+                paramLabel = "DIRECTOR",
+                converter = PoolCommand.MemberConverter.class,
+                description = "1 to " + PoolKeys.SIZE_MAX + ", each HOST:PORT or the name of a standalone Director.")
+        private List<String> directors = new ArrayList<>();
+
+        @Override
+        public Integer call() throws IOException {
+            return createCluster(JsonObject.of(
+                    "type",
+                    "pool",
+                    "directors",
+                    directors.stream().map(PoolCommand::entry).toList()));
+        }
+    }
+
     @Command(
             name = "cluster",
             description = "Creates a cluster of connected Directors. A managed one has TLS unless --plaintext.")
-    static final class NewCluster extends Creation {
+    static final class NewCluster extends ClusterCreation {
 
         @Option(
                 names = "--directors",
                 required = true,
                 split = ",",
                 paramLabel = "DIRECTOR",
-                converter = NameConverter.class,
+                converter = PoolCommand.MemberConverter.class,
                 description = "The Directors: " + DirectorQuorum.EXPECTED_SIZE + ".")
         private List<String> directors = new ArrayList<>();
 
         @Option(
                 names = "--type",
                 paramLabel = "MODE",
-                description = "managed or self_managed. Default: that of its Directors.")
+                description = "managed, self_managed or pool. Default: that of its Directors.")
         private @Nullable String type;
 
         @Option(names = "--port", paramLabel = "PORT", description = "The coordination port. Default: 8081.")
@@ -146,59 +209,32 @@ final class CreateCommand {
         @Option(names = "--plaintext", description = "Coordination without TLS.")
         private boolean plaintext;
 
-        @Option(
-                names = "--allow",
-                split = ",",
-                paramLabel = "SOURCE",
-                description = "Admits only this address, range or CIDR; may be repeated.")
-        private List<String> sources = new ArrayList<>();
-
-        @Option(names = "--require-tokens", description = "Admits only Agents with an access token.")
-        private boolean tokensRequired;
-
-        @Option(
-                names = "--health-service",
-                paramLabel = "SERVICE",
-                description = "The service whose health is checked. Default: http.")
-        private @Nullable String healthService;
-
-        @Option(names = "--health-check", paramLabel = "KIND", description = "http (default), tcp or grpc.")
-        private @Nullable String healthCheck;
-
-        @Option(names = "--health-path", paramLabel = "PATH", description = "For an http check. Default: /health.")
-        private @Nullable String healthPath;
-
         @Override
         public Integer call() throws IOException {
             boolean files = certificate != null || key != null || authority != null;
             if (plaintext && files) {
                 throw wrongUsage("--plaintext with a --tls flag (expected: only one of them)");
             }
-            if (type == null && !directors.isEmpty()) {
+            if (type == null && directors.stream().anyMatch(PoolCommand::isAddress)) {
+                type = "pool";
+            } else if (type == null && !directors.isEmpty()) {
                 var director = apiClient().find("/directors/" + directors.getFirst());
                 type = director == null ? "managed" : director.getString("type");
             }
             boolean managed = type != null && TypedText.keyword(type).equals("managed");
-            var members = directors.stream().map(each -> JsonObject.of("name", each));
+            var members = directors.stream().map(PoolCommand::entry);
             var tls = new JsonObject()
                     .put("enabled", files || (managed && !plaintext))
                     .put("certificate", read("--tls-certificate", certificate))
                     .put("private_key", read("--tls-key", key))
                     .put("ca", read("--tls-ca", authority));
-            var access = new JsonObject()
-                    .put("restriction", JsonObject.of("enabled", !sources.isEmpty(), "sources", sources))
-                    .put("tokens", JsonObject.of("enabled", tokensRequired));
             var body = new JsonObject()
                     .put("type", type)
                     .put("port", port)
                     .put("directors", members.toList())
                     .put("tls", tls)
-                    .put("plaintext", plaintext ? "accepted" : null)
-                    .put("access", access)
-                    .put("health", JsonObject.of("service", healthService, "check", healthCheck, "path", healthPath));
-            var created = create(ResourceKind.CLUSTER, body);
-            noteUnrouted(apiClient(), List.of(body.getString("name")));
-            return print(created, _ -> "");
+                    .put("plaintext", plaintext ? "accepted" : null);
+            return createCluster(body);
         }
 
         private @Nullable String read(String flag, @Nullable Path file) {

@@ -22,7 +22,7 @@ import org.snakeyaml.engine.v2.events.StreamEndEvent;
 import org.snakeyaml.engine.v2.events.StreamStartEvent;
 
 /// Converts JSON objects to block-style YAML. Emits events, as a tree of nodes for 100,000 objects takes seconds.
-final class JsonToYaml {
+public final class JsonToYaml {
 
     /// Strings that need no quotes: no number, no date, no keyword such as `true`.
     private static final Pattern PLAIN =
@@ -53,7 +53,7 @@ final class JsonToYaml {
 
     private JsonToYaml() {}
 
-    static String convert(JsonObject object) {
+    public static String convert(JsonObject object) {
         return new JsonToYaml().document(object);
     }
 

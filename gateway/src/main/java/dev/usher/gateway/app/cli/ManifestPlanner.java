@@ -85,7 +85,7 @@ final class ManifestPlanner {
             body.remove("cluster");
         }
         if (entry.kind() == ResourceKind.CLUSTER) {
-            completeDirectors(entry, body);
+            completeDirectors(entry, body, JsonObject.of());
         }
         var awaited = new ArrayList<String>();
         try {
@@ -106,16 +106,16 @@ final class ManifestPlanner {
                 entry, null, body, SettingsDifference.lines(JsonObject.of(), entry.settings()), awaited);
     }
 
-    /// Gives a new cluster what the manifest says about its Directors, which the dry run cannot know yet.
-    private void completeDirectors(ManifestEntry cluster, JsonObject body) {
+    /// Gives a cluster what the manifest says about its new Directors, which the dry run cannot know yet.
+    private void completeDirectors(ManifestEntry cluster, JsonObject body, JsonObject current) {
+        boolean pool = ResourceSettings.isPool(body) || ResourceSettings.isPool(current);
+        var inherited = pool ? ResourceSettings.INHERITED.without("port") : ResourceSettings.INHERITED;
         for (var member : AdminApiClient.objects(body, "directors")) {
             var director = entries.get("director " + member.getValue("name"));
-            if (director != null) {
-                ResourceSettings.pick(director.settings(), ResourceSettings.INHERITED)
-                        .getMap()
-                        .forEach(member.getMap()::putIfAbsent);
+            if (director != null && !ResourceSettings.directors(current).containsKey(director.name())) {
+                ResourceSettings.pick(director.settings(), inherited).getMap().forEach(member.getMap()::putIfAbsent);
                 var type = Objects.toString(body.getValue("type"), "self_managed");
-                if (director.settings().getValue("type") instanceof String own && !own.equals(type)) {
+                if (!pool && director.settings().getValue("type") instanceof String own && !own.equals(type)) {
                     mistakes.add(director.mistake("/type", own + " (expected: " + type + ", like " + cluster + ")"));
                 }
             }
@@ -149,6 +149,8 @@ final class ManifestPlanner {
         if (kind == ResourceKind.TOKEN || (kind == ResourceKind.DIRECTOR && current.getValue("cluster") != null)) {
             if (kind == ResourceKind.DIRECTOR) {
                 before.mergeIn(ResourceSettings.pick(current, ResourceSettings.INHERITED));
+                // In a pool, its own coordination port is neither used nor shown.
+                before.getMap().putIfAbsent("port", entry.settings().getValue("port"));
             }
             checkUnchanged(
                     entry, before.mergeIn(ResourceSettings.pick(current, "enabled")), current.getString("cluster"));
@@ -156,6 +158,9 @@ final class ManifestPlanner {
         }
         var body = entry.settings().copy();
         var enabled = kind.hasTraffic() && body.getValue("enabled") instanceof Boolean ? body.remove("enabled") : null;
+        if (kind == ResourceKind.CLUSTER && ResourceSettings.isPool(current)) {
+            completeDirectors(entry, body, current);
+        }
         var result = dryRun(entry, current, body);
         var after = ResourceSettings.of(kind, result);
         boolean changed = result.getBoolean("changed", true);

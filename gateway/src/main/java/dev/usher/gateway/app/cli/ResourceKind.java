@@ -43,6 +43,9 @@ enum ResourceKind {
     }
 
     static Optional<ResourceKind> parse(String word) {
+        if (word.matches("(?i)pools?")) {
+            return Optional.of(CLUSTER);
+        }
         return Stream.of(values())
                 .filter(kind -> word.equalsIgnoreCase(kind.name()) || word.equalsIgnoreCase(kind.plural()))
                 .findFirst();

@@ -41,14 +41,7 @@ final class ResourceSettings {
                 // A cluster enables and disables its Directors.
                 yield object.getValue("cluster") == null ? director.mergeIn(pick(object, "enabled")) : director;
             }
-            case CLUSTER -> {
-                var directors = AdminApiClient.objects(object, "directors").stream()
-                        .map(director -> pick(director, DirectorSettings.KEYS));
-                yield pick(object, "name", "type", "enabled")
-                        .mergeIn(pick(object, ClusterSettings.API_KEYS))
-                        .put("tls", pick(object.getJsonObject("tls"), ClusterTls.API_KEYS))
-                        .put("directors", new JsonArray(directors.toList()));
-            }
+            case CLUSTER -> ofCluster(object);
             case DEVICE -> pick(object, DeviceRow.KEYS);
             case TOKEN ->
                 pick(object, "name", "cluster")
@@ -56,6 +49,34 @@ final class ResourceSettings {
                         .put("expires", validity(object));
             case ACTIVITY, STATUS -> throw new IllegalArgumentException("kind: " + kind + " (expected: an object)");
         };
+    }
+
+    private static JsonObject ofCluster(JsonObject cluster) {
+        var directors =
+                AdminApiClient.objects(cluster, "directors").stream().map(director -> ofMember(director, cluster));
+        var settings = pick(cluster, "name", "type", "enabled")
+                .mergeIn(pick(cluster, ClusterSettings.API_KEYS))
+                .put("tls", pick(cluster.getJsonObject("tls"), ClusterTls.API_KEYS))
+                .put("directors", new JsonArray(directors.toList()));
+        if (isPool(cluster)) {
+            List.of("port", "plaintext", "tls", "update").forEach(settings::remove);
+        }
+        return settings;
+    }
+
+    /// A disabled pool does not show which of its Directors are disabled themselves.
+    private static JsonObject ofMember(JsonObject director, JsonObject cluster) {
+        var settings = pick(director, DirectorSettings.KEYS);
+        return isPool(cluster) && cluster.getBoolean("enabled")
+                ? settings.mergeIn(pick(director, "enabled"))
+                : settings;
+    }
+
+    /// Whether an object or a manifest entry has the type `pool`, by name or by a Director in the short form.
+    static boolean isPool(JsonObject object) {
+        return "pool".equals(object.getValue("type"))
+                || (object.getValue("directors") instanceof JsonArray list
+                        && list.stream().anyMatch(String.class::isInstance));
     }
 
     /// The settings without the ports that Directors have from their cluster, so that they follow a change of it.

@@ -72,8 +72,13 @@ final class ResourceTable {
                 .put("WEIGHT", weight(director))
                 .put("IN FLIGHT", director.getValue("in_flight"))
                 .put("VERSION", version)
-                .put("SIDECAR", director.getValue("connection"))
+                .put("SIDECAR", hasNoSidecar(director) ? null : director.getValue("connection"))
                 .put("ADDRESS", director.getValue("address"));
+    }
+
+    /// Only the members of a pool have a weight but no coordination port.
+    private static boolean hasNoSidecar(JsonObject director) {
+        return director.getValue("weight") != null && director.containsKey("port") && director.getValue("port") == null;
     }
 
     /// The weight in force, and the configured one if that differs: `30 of 100`.
@@ -92,15 +97,18 @@ final class ResourceTable {
 
     private static JsonObject cluster(JsonObject cluster) {
         var quorum = cluster.getJsonObject("quorum");
+        boolean pool = ResourceSettings.isPool(cluster);
         var missing = quorum.getBoolean("forming", false) ? ", forming" : ", lost";
         return cells(cluster, "name", "type")
                 .put("STATE", condition(cluster).getString("state"))
-                .put("UPDATE", Objects.toString(cluster.getValue("cluster_update_status"), "idle"))
+                .put("UPDATE", pool ? null : Objects.toString(cluster.getValue("cluster_update_status"), "idle"))
                 .put("DIRECTORS", directorCounts(cluster))
                 .put(
                         "QUORUM",
-                        quorum.getInteger("have") + " present, " + quorum.getInteger("need") + " needed"
-                                + (quorum.getBoolean("ok") ? "" : missing));
+                        pool
+                                ? null
+                                : quorum.getInteger("have") + " present, " + quorum.getInteger("need") + " needed"
+                                        + (quorum.getBoolean("ok") ? "" : missing));
     }
 
     /// As in the console: `2 up 1 drained`.

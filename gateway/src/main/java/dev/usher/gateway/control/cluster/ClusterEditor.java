@@ -11,6 +11,7 @@ import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.control.cluster.rules.ClusterRequestBody;
 import dev.usher.gateway.control.cluster.rules.ClusterRules;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
+import dev.usher.gateway.control.cluster.rules.MemberChanges;
 import dev.usher.gateway.control.cluster.rules.OlderGatewayRule;
 import dev.usher.gateway.control.cluster.rules.ValidationContext;
 import dev.usher.gateway.control.store.ChangeTransaction;
@@ -71,7 +72,7 @@ public final class ClusterEditor {
         return ChangePlan.execute(store, dryRun, records -> {
             var violations = new RuleViolationCollector();
             var context = validationContext(records);
-            var body = violations.read(json, section -> ClusterRequestBody.create(section, context::director));
+            var body = violations.read(json, section -> ClusterRequestBody.create(section, context));
             if (body == null) {
                 return ChangePlan.rejected(violations.errors());
             }
@@ -82,27 +83,37 @@ public final class ClusterEditor {
             }
             return row == null || !violations.hasNoErrors()
                     ? ChangePlan.rejected(violations.errors())
-                    : creationPlan(context, author, row, violations);
+                    : creationPlan(context, author, body, row, violations);
         });
     }
 
     private static ChangePlan<ClusterRow> creationPlan(
-            ValidationContext context, ChangeAuthor author, ClusterRow row, RuleViolationCollector violations) {
+            ValidationContext context,
+            ChangeAuthor author,
+            ClusterRequestBody body,
+            ClusterRow row,
+            RuleViolationCollector violations) {
         var settings = row.settings();
         var directors = settings.directors().stream()
                 .map(director -> director.name().value())
                 .collect(Collectors.joining(", "));
-        var description = "type: " + settings.type().label() + "; port: " + settings.coordinationPort()
-                + "; directors: " + directors + "; tls.enabled: "
-                + settings.tls().enabled()
+        var description = "type: " + settings.type().label()
+                + (settings.isPool()
+                        ? "; directors: " + directors
+                        : "; port: " + settings.coordinationPort()
+                                + "; directors: " + directors + "; tls.enabled: "
+                                + settings.tls().enabled())
                 + "; access.restriction.enabled: "
                 + settings.access().restriction().enabled() + "; access.tokens.enabled: "
                 + settings.access().tokens().enabled() + (settings.enabled() ? "" : "; disabled");
+        var members = settings.isPool()
+                ? MemberChanges.ofPool(context, body, settings, row.createdEpochMillis())
+                : MemberChanges.only(settings.enabled() ? List.of() : ClusterRules.disabledDirectors(context, row));
         return ChangePlan.changed(
                 row,
                 violations.warnings(),
                 author.activityEntry(CLUSTER, row.name().value(), "CreatedCluster", description),
-                writes(row, true, settings.enabled() ? List.of() : ClusterRules.disabledDirectors(context, row)));
+                writes(row, true, members));
     }
 
     /// Changes the settings that `json` contains; all others stay. The sections `balancing`, `health`,
@@ -114,19 +125,25 @@ public final class ClusterEditor {
         return change(name, expectedRevision, dryRun, (context, row, gateways) -> {
             var violations = new RuleViolationCollector();
             var settings = row.settings();
-            var body = violations.read(json, section -> ClusterRequestBody.update(section, settings));
+            var body = violations.read(json, section -> ClusterRequestBody.update(section, settings, context));
             if (body == null) {
                 return ChangePlan.rejected(violations.errors());
             }
             var tls = tlsValidator.validate(body, settings.type(), violations);
-            var directors = ClusterRules.directorsToEnable(context, row, body, violations);
+            var directors = settings.isPool()
+                    ? List.<DirectorRow>of()
+                    : ClusterRules.directorsToEnable(context, row, body, violations);
             var after = ClusterRules.update(context, row, body, tls, violations);
             if (after != null) {
                 OlderGatewayRule.check(gateways, settings, after.settings(), violations);
             }
-            return after == null || !violations.hasNoErrors()
-                    ? ChangePlan.rejected(violations.errors())
-                    : updatePlan(author, "UpdatedCluster", row, after, directors, violations);
+            if (after == null || !violations.hasNoErrors()) {
+                return ChangePlan.rejected(violations.errors());
+            }
+            var members = settings.isPool()
+                    ? MemberChanges.ofPool(context, body, after.settings(), ticker.epochMillis())
+                    : MemberChanges.only(directors);
+            return updatePlan(author, "UpdatedCluster", row, after, members, violations);
         });
     }
 
@@ -146,7 +163,7 @@ public final class ClusterEditor {
                             "UpdatedCluster",
                             row,
                             ClusterRules.withRestriction(row, body, violations),
-                            List.of(),
+                            MemberChanges.only(List.of()),
                             violations);
         });
     }
@@ -186,7 +203,7 @@ public final class ClusterEditor {
                     action,
                     row,
                     row.withSettings(row.settings().withEnabled(enabled)),
-                    directors,
+                    MemberChanges.only(directors),
                     new RuleViolationCollector());
         });
     }
@@ -223,7 +240,7 @@ public final class ClusterEditor {
             if (row.settings().type() == ManagementMode.MANAGED) {
                 writes.add(changes -> changes.assignSidecars(directorNames(row), null));
             }
-            released.forEach(director -> writes.add(changes -> changes.put(director)));
+            released.forEach(director -> writes.add(changes -> MemberChanges.release(changes, director)));
             var names = released.stream().map(each -> each.name().value()).collect(Collectors.joining(", "));
             return ChangePlan.changed(
                     row,
@@ -247,8 +264,11 @@ public final class ClusterEditor {
                 return new ChangeResult.Rejected<>(List.of(new RuleViolation(
                         "",
                         Code.NOT_SELF_MANAGED,
-                        "cluster " + name + " is managed (expected: self_managed; gateways configure the sidecars of"
-                                + " managed clusters themselves)")));
+                        row.settings().isPool()
+                                ? "cluster " + name + " is a pool (expected: self_managed; a pool has no sidecars)"
+                                : "cluster " + name
+                                        + " is managed (expected: self_managed; gateways configure the sidecars of"
+                                        + " managed clusters themselves)")));
             }
             var gateways = new LinkedHashSet<>(records.gatewayAddresses());
             if (!address.isEmpty()) {
@@ -264,8 +284,9 @@ public final class ClusterEditor {
             String action,
             ClusterRow before,
             ClusterRow edited,
-            List<DirectorRow> directors,
+            MemberChanges members,
             RuleViolationCollector violations) {
+        var directors = members.changed();
         var unreadable = before.unreadable();
         if (unreadable != null) {
             return ChangePlan.rejected(new RowNotUnderstoodException("cluster " + before.name(), unreadable.problem()));
@@ -291,18 +312,17 @@ public final class ClusterEditor {
                 after,
                 violations.warnings(),
                 author.activityEntry(CLUSTER, before.name().value(), action, description.toString()),
-                writes(after, !sameSidecarConfig, directors));
+                writes(after, !sameSidecarConfig, members));
     }
 
     /// @param newSidecarConfig whether the configuration of the cluster's sidecars changes
     private static List<Consumer<ChangeTransaction>> writes(
-            ClusterRow row, boolean newSidecarConfig, List<DirectorRow> directors) {
+            ClusterRow row, boolean newSidecarConfig, MemberChanges members) {
         List<Consumer<ChangeTransaction>> writes = new ArrayList<>();
-        writes.add(changes -> changes.put(row));
+        writes.add(changes -> members.write(changes, row));
         if (newSidecarConfig && row.settings().type() == ManagementMode.MANAGED) {
             writes.add(changes -> changes.assignSidecars(directorNames(row), row.name()));
         }
-        directors.forEach(director -> writes.add(changes -> changes.put(director)));
         return writes;
     }
 

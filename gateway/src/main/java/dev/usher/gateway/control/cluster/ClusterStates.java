@@ -60,7 +60,10 @@ record ClusterStates(
                 .flatMap(cluster -> cluster.directors().stream())
                 .map(DirectorSettings::name)
                 .collect(Collectors.toSet());
-        var names = specs.stream().map(ClusterSettings::name).collect(Collectors.toSet());
+        var names = specs.stream()
+                .filter(cluster -> !cluster.isPool())
+                .map(ClusterSettings::name)
+                .collect(Collectors.toSet());
         var remainingHadQuorum = hadQuorum.stream().filter(names::contains).collect(Collectors.toSet());
         var remainingHolds = new HashMap<>(holds);
         remainingHolds.keySet().removeIf(hold -> !directors.contains(hold.director));
@@ -170,7 +173,7 @@ record ClusterStates(
     /// Stores a cluster's latest roster; ignores rosters of unknown clusters.
     ClusterStates withRoster(LastReadClusterRoster roster) {
         var cluster = clusters.stream()
-                .filter(each -> each.name().equals(roster.cluster()))
+                .filter(each -> each.name().equals(roster.cluster()) && !each.isPool())
                 .findFirst()
                 .orElse(null);
         if (cluster == null) {

@@ -39,7 +39,7 @@ public final class ClusterTlsValidator {
     /// The requested settings with their key encrypted; to be used only if no violation was added.
     ClusterTls validate(ClusterRequestBody body, ManagementMode type, RuleViolationCollector violations) {
         var tls = body.settings().tls();
-        if (!body.tlsGiven()) {
+        if (!body.tlsGiven() || type == ManagementMode.POOL) {
             return tls;
         }
         if (type == ManagementMode.MANAGED) {

@@ -175,8 +175,7 @@ public final class DirectorEditor {
 
     private static ChangePlan<DirectorRow> setEnabledPlan(
             ValidationContext context, ChangeAuthor author, String action, DirectorRow row, boolean enabled) {
-        var violations =
-                enabled ? DirectorRules.checkEnable(context, row) : DirectorRules.checkStandalone(context, row.name());
+        var violations = DirectorRules.checkSetEnabled(context, row, enabled);
         return violations.isEmpty()
                 ? updatePlan(author, action, row, DirectorRules.withEnabled(row, enabled, null))
                 : ChangePlan.rejected(violations);

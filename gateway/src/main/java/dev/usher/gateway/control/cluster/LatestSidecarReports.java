@@ -65,7 +65,7 @@ final class LatestSidecarReports {
     @Nullable
     Long targetRevision(ClusterSettings cluster) {
         var assigned = targetRevisions.get(cluster.name());
-        var configured = cluster.type() == ManagementMode.MANAGED ? null : cluster.revision();
+        var configured = cluster.type() == ManagementMode.SELF_MANAGED ? cluster.revision() : null;
         return assigned != null || configured == null ? assigned : Long.valueOf(configured);
     }
 }

@@ -5,7 +5,6 @@ import dev.usher.gateway.control.condition.Condition.Severity;
 import dev.usher.gateway.control.condition.Condition.State;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.RolloutProgress;
-import dev.usher.membership.protocol.DirectorQuorum;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -20,11 +19,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param directors their conditions, in the cluster's order
 /// @param serving how many of them get new requests
+/// @param servingMin how many must: a majority, or one in a pool
 /// @param rollout one that runs, or a failed one that still matters
 public record ClusterConditionRules(
         boolean enabled,
         Map<DirectorName, Condition> directors,
         int serving,
+        int servingMin,
         Quorum quorum,
         @Nullable Long quorumSince,
         @Nullable RolloutProgress rollout,
@@ -99,13 +100,12 @@ public record ClusterConditionRules(
         if (failed.isEmpty()) {
             return Condition.HEALTHY;
         }
-        int majority = majority();
         boolean noReserve =
-                quorum == Quorum.REACHED && serving - in(State.NOT_CONNECTED).size() == majority;
+                quorum == Quorum.REACHED && serving - in(State.NOT_CONNECTED).size() == servingMin;
         var reason = subject(failed, "is", "are")
                 + (state == State.DOWN ? " down. " : " not connected. ")
                 + (noReserve ? "The next failure loses quorum." : servingText());
-        boolean minority = state == State.DOWN && serving + in(State.STARTING).size() < majority;
+        boolean minority = state == State.DOWN && serving + in(State.STARTING).size() < servingMin;
         return new Condition(
                 State.DEGRADED,
                 minority ? Severity.ERROR : Severity.WARNING,
@@ -125,13 +125,9 @@ public record ClusterConditionRules(
     /// Drains leave a majority, unless they were forced, or made at two gateways while the store was unreachable.
     private Condition byDrains() {
         var drained = in(State.DRAINING, State.DRAINED);
-        return drained.isEmpty() || serving + in(State.STARTING).size() >= majority()
+        return drained.isEmpty() || serving + in(State.STARTING).size() >= servingMin
                 ? Condition.HEALTHY
                 : State.DEGRADED.warning(subject(drained, "is", "are") + " drained. " + servingText());
-    }
-
-    private int majority() {
-        return DirectorQuorum.majorityOf(directors.size());
     }
 
     /// The finding about its rollout alone, which a more severe one may hide in [#condition].

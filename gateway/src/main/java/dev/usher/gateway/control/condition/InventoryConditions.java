@@ -149,7 +149,14 @@ public final class InventoryConditions {
             return;
         }
         var rules = new ClusterConditionRules(
-                view.settings().enabled(), members, serving, quorum, times.quorumLost(name), rollout, expiry);
+                view.settings().enabled(),
+                members,
+                serving,
+                view.settings().servingMin(),
+                quorum,
+                times.quorumLost(name),
+                rollout,
+                expiry);
         clusters.put(name, rules.condition(now));
         rollouts.put(name, rules.byRollout(now));
     }
@@ -195,7 +202,7 @@ public final class InventoryConditions {
             RolloutProgress.@Nullable Step step) {
         var name = director.settings().name();
         var status = statuses.get(name);
-        var reported = reported(director);
+        var reported = cluster.view().settings().isPool() ? DirectorRosterEntry.State.UNKNOWN : reported(director);
         boolean forming = quorum == Quorum.FORMING || quorum == Quorum.AWAITING_CONFIGURATION;
         boolean early = reported == DirectorRosterEntry.State.STARTING
                 || (forming && isRecent(cluster.row().createdEpochMillis()));

@@ -10,6 +10,9 @@ final class ClusterStateGauges {
     private ClusterStateGauges() {}
 
     static void write(ClusterWithCurrentState cluster, GaugeWriter out) {
+        if (cluster.settings().isPool()) {
+            return;
+        }
         var name = cluster.settings().name().value();
         out.gauge(
                         "usher_cluster_quorum",

@@ -5,6 +5,7 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.change.ChangePlan;
 import dev.usher.gateway.control.change.ChangeResult;
+import dev.usher.gateway.control.change.RuleViolation;
 import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.control.rollout.plan.ClusterUpdateRecord;
 import dev.usher.gateway.control.rollout.plan.OperatorRolloutRules;
@@ -12,6 +13,7 @@ import dev.usher.gateway.control.store.ActivityLogEntry;
 import dev.usher.gateway.control.store.RowNotUnderstoodException;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.PoolKeys;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import java.util.List;
@@ -51,6 +53,13 @@ public record RolloutEditor(Store store, RolloutRepository repository, ClusterOb
                                 new RowNotUnderstoodException("cluster " + name, row.problem())))
                         .orElseGet(ChangePlan::notFound)
                         .outcome();
+            }
+            if (cluster.isPool()) {
+                return new ChangeResult.Rejected<>(List.of(new RuleViolation(
+                        "",
+                        RuleViolation.Code.NO_UPDATE_DRIVER,
+                        name + " is a pool (expected: a managed or self_managed cluster; " + PoolKeys.NO_ROLLOUTS
+                                + ")")));
             }
             var stored = StoredClusterUpdate.read(transaction, name, ticker);
             var observed = observer.observe(cluster, stored, transaction);

@@ -49,7 +49,7 @@ final class ClusterColumns implements RowFormat.Columns {
         Since.stored(ClusterPolicies.KEYS, settings.policies()).forEach(policies::put);
         return RowFormat.columns(
                 "name", row.name(),
-                "type", settings.type(),
+                "type", StoredType.column(settings.type()),
                 "port", settings.coordinationPort(),
                 "enabled", settings.enabled(),
                 "plaintext_accepted", settings.plaintextAccepted(),
@@ -61,7 +61,7 @@ final class ClusterColumns implements RowFormat.Columns {
                 "restricted", restriction.enabled(),
                 "sources", restriction.sources().stream().map(IpRange::text).toList(),
                 "tokens_demanded", settings.access().tokens().enabled(),
-                "settings", policies.encode(),
+                "settings", StoredType.settings(settings.type(), policies.encode()),
                 "revision", row.revision(),
                 "created", row.createdEpochMillis());
     }
@@ -109,6 +109,7 @@ final class ClusterColumns implements RowFormat.Columns {
     }
 
     private ClusterPolicies policies(JsonObject json) {
+        json.remove(StoredType.POOL.name());
         var parsed = ClusterPolicies.parseWithMistakes(json.encode());
         parsed.mistakes().forEach(mistake -> report("settings." + mistake.path() + ": " + mistake.problem()));
         var policies = parsed.value();

@@ -101,7 +101,10 @@ public record RowFormat<T>(
             if (json == null) {
                 return base;
             }
-            var parsed = ConfigReader.parseStoredJson(json, section -> DIRECTOR_JSON.readOver(base, section));
+            var parsed = ConfigReader.parseStoredJson(json, section -> {
+                StoredType.POOL.read(section);
+                return DIRECTOR_JSON.readOver(base, section);
+            });
             parsed.mistakes().forEach(mistake -> report("settings." + mistake.path() + ": " + mistake.problem()));
             return Objects.requireNonNullElse(parsed.value(), base);
         }
@@ -128,6 +131,9 @@ public record RowFormat<T>(
 
         /// A type that this version does not know counts as self-managed, whose sidecars it leaves alone.
         default ManagementMode managementMode() {
+            if (StoredType.isPool(textOrNull("settings"))) {
+                return ManagementMode.POOL;
+            }
             var type = text("type");
             for (var mode : ManagementMode.values()) {
                 if (mode.name().equals(type)) {
@@ -184,7 +190,7 @@ public record RowFormat<T>(
             "name",
             row -> columns(
                     "name", row.name(),
-                    "type", row.type(),
+                    "type", StoredType.column(row.type()),
                     "address", row.address(),
                     "port", row.port(),
                     "services", row.services(),
@@ -193,7 +199,7 @@ public record RowFormat<T>(
                     "delivered", row.configurationDelivered(),
                     "revision", row.revision(),
                     "created", row.createdEpochMillis(),
-                    "settings", directorJson(row.settings())),
+                    "settings", StoredType.settings(row.type(), directorJson(row.settings()))),
             columns -> new DirectorRow(
                     columns.director("name").withEnabled(columns.flag("enabled")),
                     columns.managementMode(),
@@ -206,6 +212,7 @@ public record RowFormat<T>(
     public static final RowFormat<ClusterRow> CLUSTER =
             new RowFormat<>("cluster", "name", ClusterColumns::write, ClusterColumns::read);
 
+    /// The table demands a port also of a pool's member, which ignores it.
     public static final RowFormat<MemberRow> MEMBER = new RowFormat<>(
             "member",
             "cluster, position",
@@ -214,7 +221,7 @@ public record RowFormat<T>(
                     "position", row.position,
                     "director", row.director.name(),
                     "address", row.director.address(),
-                    "port", row.director.coordinationPort(),
+                    "port", Math.max(1, row.director.coordinationPort()),
                     "weight", row.director.weight(),
                     "services", row.director.services(),
                     "zone", row.director.zone(),

@@ -12,6 +12,7 @@ import dev.usher.gateway.core.status.DirectorRosterEntry;
 import dev.usher.gateway.core.status.DirectorRotationStatus;
 import dev.usher.gateway.core.status.DirectorStatus;
 import dev.usher.gateway.core.status.RolloutProgress;
+import dev.usher.membership.protocol.DirectorQuorum;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -177,7 +178,8 @@ class ConditionTest {
             members.put(new DirectorName("d-" + (members.size() + 1)), director(facts));
             serving += facts.contains("down") || facts.contains("draining") ? 0 : 1;
         }
-        return new ClusterConditionRules(true, members, serving, quorum, null, rollout, expiry);
+        return new ClusterConditionRules(
+                true, members, serving, DirectorQuorum.majorityOf(members.size()), quorum, null, rollout, expiry);
     }
 
     private static Condition director(String facts) {

@@ -2,6 +2,7 @@ package dev.usher.gateway.control.api.operation;
 
 import dev.usher.gateway.core.model.ManagementMode;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Filter of API lists, from the query parameters `search`, `status` and `connection`.
@@ -40,9 +41,11 @@ public record ApiListFilter(
                 && (connected == null || connected == isConnected);
     }
 
-    /// The parameter `type`; null for both.
+    /// The parameter `type`; null for all.
     public static @Nullable ManagementMode type(ApiRequest request) {
-        var managed = request.choice(TYPE, "managed", "self_managed");
-        return managed == null ? null : managed ? ManagementMode.MANAGED : ManagementMode.SELF_MANAGED;
+        var type = request.oneOf(
+                TYPE,
+                Stream.of(ManagementMode.values()).map(ManagementMode::label).toList());
+        return type == null ? null : ManagementMode.valueOf(type.toUpperCase(Locale.ROOT));
     }
 }

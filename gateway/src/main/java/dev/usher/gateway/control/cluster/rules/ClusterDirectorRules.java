@@ -98,7 +98,8 @@ final class ClusterDirectorRules {
         }
 
         settings.directors().stream()
-                .filter(director -> !director.address().isEmpty()
+                .filter(director -> !settings.isPool()
+                        && !director.address().isEmpty()
                         && !settings.coordination().allows(director.address()))
                 .findFirst()
                 .ifPresent(director -> violations.addAt(
@@ -152,7 +153,7 @@ final class ClusterDirectorRules {
     private static @Nullable AddressUser register(
             ClusterSettings cluster, DirectorSettings director, Map<String, AddressUser> users) {
         AddressUser user = null;
-        if (!director.address().isEmpty()) {
+        if (!cluster.isPool() && !director.address().isEmpty()) {
             for (var each : cluster.coordination().addressesTaken(director.address(), director.coordinationPort())) {
                 var before = users.putIfAbsent(each, new AddressUser(director.name(), cluster.name()));
                 user = user == null ? before : user;

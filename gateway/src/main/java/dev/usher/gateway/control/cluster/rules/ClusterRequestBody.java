@@ -1,17 +1,20 @@
 package dev.usher.gateway.control.cluster.rules;
 
+import dev.usher.foundation.address.HostAndPort;
 import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.foundation.configreader.ValueOrReportedMistake;
 import dev.usher.foundation.setting.Keys;
 import dev.usher.foundation.setting.Section;
-import dev.usher.gateway.control.store.DirectorRow;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
+import dev.usher.gateway.core.config.cluster.PoolKeys;
+import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A request that creates or changes a cluster, read over the values that it leaves out.
@@ -42,12 +45,22 @@ public record ClusterRequestBody(
     private static final Section<ClusterSettings> OTHER_KEYS = ClusterSettings.API_KEYS.without("directors");
 
     /// What an entry leaves out comes from the Director's row, and a port that is missing there from the cluster.
-    public static ClusterRequestBody create(ConfigSection section, Function<DirectorName, @Nullable DirectorRow> rows) {
-        var settings = Objects.requireNonNull(OTHER_KEYS.readPart(ClusterSettings.BLANK, section));
+    public static ClusterRequestBody create(ConfigSection section, ValidationContext context) {
+        // The type is not that of the base, as its default depends on the request.
+        var settings =
+                Objects.requireNonNull(OTHER_KEYS.getter("type", _ -> null).readPart(ClusterSettings.BLANK, section));
+        if (settings.isPool()) {
+            var entries = readPoolEntries(section, settings, context);
+            return of(
+                    section,
+                    ClusterSettings.NAME.read(section),
+                    withHealthDefaults(section, settings, entries),
+                    entries);
+        }
         var directors = section.list(
                 "directors",
                 entry -> readEntry(entry, null, name -> {
-                    var row = rows.apply(name);
+                    var row = context.director(name);
                     var own = row == null
                             ? DirectorSettings.blank(name)
                             : row.settings().withEnabled(true);
@@ -57,8 +70,16 @@ public record ClusterRequestBody(
     }
 
     /// When the cluster's port changes, the port of each Director that had the same one changes too.
-    public static ClusterRequestBody update(ConfigSection section, ClusterSettings before) {
+    public static ClusterRequestBody update(ConfigSection section, ClusterSettings before, ValidationContext context) {
         var given = Objects.requireNonNull(OTHER_KEYS.readPart(before, section));
+        if (before.isPool()) {
+            var entries = readPoolEntries(section, given, context);
+            return of(
+                    section,
+                    before.name(),
+                    section.containsKey("health") ? withHealthDefaults(section, given, entries) : given,
+                    entries);
+        }
         int oldPort = before.coordinationPort();
         var settings = given.withDirectors(before.directors().stream()
                 .map(each -> each.coordinationPort() == oldPort ? each.withPort(given.coordinationPort()) : each)
@@ -66,6 +87,47 @@ public record ClusterRequestBody(
         var directors = section.list(
                 "directors", entry -> readEntry(entry, Keys.bool("enabled").read(entry), settings::director));
         return of(section, before.name(), settings, directors);
+    }
+
+    private static List<DirectorEntry> readPoolEntries(
+            ConfigSection section, ClusterSettings pool, ValidationContext context) {
+        var existing = PoolKeys.servicesOf(pool.directors());
+        var routed = context.declared().listenerSettings().stream()
+                .flatMap(listener -> listener.routes().stream())
+                .filter(route -> route.cluster().equals(pool.name()))
+                .map(RoutingRule::service);
+        var service = PoolKeys.onlyService(section, Stream.concat(existing.stream(), routed));
+        if (existing.size() > 1 && section.hasScalarItem("directors")) {
+            section.addMistake(
+                    "directors",
+                    "host:port (expected: name, address and services, as the pool has the services "
+                            + NameListFormatter.format(existing) + ")");
+        }
+        return section.list(
+                "directors", entry -> readPoolEntry(entry, pool, context), HostAndPort.EXPECTED, (path, text) -> {
+                    var director = PoolKeys.director(pool.name(), PoolKeys.parseAddress(text), service);
+                    var member = pool.directors().stream()
+                            .filter(each -> each.address().equalsIgnoreCase(director.address())
+                                    && each.services().equals(director.services()));
+                    return new DirectorEntry(path, member.findFirst().orElse(director), null);
+                });
+    }
+
+    private static DirectorEntry readPoolEntry(ConfigSection entry, ClusterSettings pool, ValidationContext context) {
+        PoolKeys.rejectPort(entry);
+        return readEntry(entry, Keys.bool("enabled").read(entry), name -> {
+            var member = pool.director(name);
+            var row = context.director(name);
+            return member != null || row == null ? member : row.settings().withEnabled(true);
+        });
+    }
+
+    private static ClusterSettings withHealthDefaults(
+            ConfigSection section, ClusterSettings pool, List<DirectorEntry> entries) {
+        var directors = entries.isEmpty()
+                ? pool.directors()
+                : entries.stream().map(DirectorEntry::settings).toList();
+        return pool.withPolicies(PoolKeys.withHealthDefaults(pool.policies(), PoolKeys.servicesOf(directors), section));
     }
 
     private static DirectorEntry readEntry(

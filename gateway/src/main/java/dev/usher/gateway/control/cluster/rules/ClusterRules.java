@@ -10,8 +10,8 @@ import dev.usher.gateway.core.config.cluster.ClusterAccessSettings;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.ClusterTls;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
+import dev.usher.gateway.core.config.cluster.PoolKeys;
 import dev.usher.gateway.core.model.ClusterName;
-import dev.usher.membership.protocol.DirectorQuorum;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -39,9 +39,13 @@ public final class ClusterRules {
             CommonRules.checkNewName(name.value(), "cluster", stored, declared, violations);
         }
         CommonRules.checkLimit(context.clusters(), COUNT_MAX, "clusters", violations);
-        checkDirectorCount(Objects.requireNonNullElse(body.directorCount(), 0), violations);
-        ClusterDirectorRules.checkSelectable(
-                context, body.directors(), body.settings().type(), violations);
+        checkDirectorCount(body, violations);
+        if (body.settings().isPool()) {
+            MemberChanges.checkPool(context, body, violations);
+        } else {
+            ClusterDirectorRules.checkSelectable(
+                    context, body.directors(), body.settings().type(), violations);
+        }
         var directors = body.directors().stream()
                 .map(ClusterRequestBody.DirectorEntry::settings)
                 .toList();
@@ -51,10 +55,11 @@ public final class ClusterRules {
         return violations.hasNoErrors() ? new ClusterRow(settings, 1, now) : null;
     }
 
-    private static void checkDirectorCount(int count, RuleViolationCollector violations) {
-        if (!DirectorQuorum.isValidSize(count)) {
-            violations.addAt(
-                    "directors", Code.DIRECTOR_COUNT, count + " (expected: " + DirectorQuorum.EXPECTED_SIZE + ")");
+    private static void checkDirectorCount(ClusterRequestBody body, RuleViolationCollector violations) {
+        int count = Objects.requireNonNullElse(body.directorCount(), 0);
+        var problem = PoolKeys.sizeProblem(body.settings().type(), count);
+        if (problem != null) {
+            violations.addAt("directors", Code.DIRECTOR_COUNT, count + " " + problem);
         }
     }
 
@@ -69,13 +74,20 @@ public final class ClusterRules {
         CommonRules.checkSameName(before.name(), given.name(), "", violations);
         CommonRules.checkSameType(before.settings().type(), given.type(), violations);
         CommonRules.checkSameEnabled(before.settings().enabled(), given.enabled(), violations);
-        var directors = body.directorCount() == null
-                ? given.directors()
-                : ClusterDirectorRules.applyChanges(given.directors(), body, violations);
+        var directors = body.directorCount() == null ? given.directors() : listedDirectors(context, body, violations);
         var settings = given.withCoordination(given.coordinationPort(), tls, directors);
         ClusterDirectorRules.check(context, settings, body, violations);
         addWarnings(settings, violations);
         return violations.hasNoErrors() ? before.withSettings(settings) : null;
+    }
+
+    private static List<DirectorSettings> listedDirectors(
+            ValidationContext context, ClusterRequestBody body, RuleViolationCollector violations) {
+        if (!body.settings().isPool()) {
+            return ClusterDirectorRules.applyChanges(body.settings().directors(), body, violations);
+        }
+        checkDirectorCount(body, violations);
+        return MemberChanges.checkPool(context, body, violations);
     }
 
     public static ClusterRow withRestriction(

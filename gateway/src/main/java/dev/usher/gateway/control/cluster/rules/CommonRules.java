@@ -5,6 +5,7 @@ import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.core.model.ManagementMode;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -23,14 +24,17 @@ final class CommonRules {
         if (name.length() < NAME_MIN) {
             violations.addAt("name", Code.NAME_TOO_SHORT, name + " (expected: 3 to 64 characters)");
         }
+        checkNameFree(name, kind, stored, declared, problem -> violations.addAt("name", Code.NAME_TAKEN, problem));
+    }
+
+    static void checkNameFree(
+            String name, String kind, Stream<?> stored, Stream<?> declared, Consumer<String> problems) {
         Predicate<Object> same = other -> name.equalsIgnoreCase(other.toString());
         Stream.concat(
                         stored.filter(same).map(other -> "there is a " + kind + " " + other),
                         declared.filter(same).map(other -> kind + " " + other + " of the configuration has it"))
-                .forEach(owner -> violations.addAt(
-                        "name",
-                        Code.NAME_TAKEN,
-                        name + " (expected: a unique name, whatever its case; " + owner + ")"));
+                .forEach(owner ->
+                        problems.accept(name + " (expected: a unique name, whatever its case; " + owner + ")"));
     }
 
     static void checkLimit(List<?> existing, int max, String plural, RuleViolationCollector violations) {

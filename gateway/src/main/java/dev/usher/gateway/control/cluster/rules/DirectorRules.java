@@ -4,12 +4,15 @@ import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.gateway.control.change.RuleViolation;
 import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolationCollector;
+import dev.usher.gateway.control.store.ClusterRow;
 import dev.usher.gateway.control.store.DirectorRow;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Validates creation, change and deletion of Directors, and computes the rows that result.
@@ -28,12 +31,19 @@ public final class DirectorRules {
             return null;
         }
         if (body.named) {
-            var stored = context.directors().stream().map(DirectorRow::name);
-            var declared = context.declared().clusters().stream().flatMap(cluster -> cluster.directorNames().stream());
-            CommonRules.checkNewName(body.row.name().value(), "Director", stored, declared, violations);
+            CommonRules.checkNewName(
+                    body.row.name().value(), "Director", storedNames(context), declaredNames(context), violations);
         }
         CommonRules.checkLimit(context.directors(), COUNT_MAX, "Directors", violations);
         return violations.hasNoErrors() ? body.row : null;
+    }
+
+    static Stream<DirectorName> storedNames(ValidationContext context) {
+        return context.directors().stream().map(DirectorRow::name);
+    }
+
+    static Stream<DirectorName> declaredNames(ValidationContext context) {
+        return context.declared().clusters().stream().flatMap(cluster -> cluster.directorNames().stream());
     }
 
     /// @param named whether the request has a valid name
@@ -66,7 +76,27 @@ public final class DirectorRules {
 
     /// Why a Director cannot be changed individually: it is in a cluster. Empty if it can.
     public static List<RuleViolation> checkStandalone(ValidationContext context, DirectorName name) {
-        return checkStandalone(context, name, "a standalone Director; only deleting the cluster releases it");
+        var way = poolOf(context, name) == null
+                ? "only deleting the cluster releases it"
+                : "drain it, or remove it from the pool";
+        return checkStandalone(context, name, "a standalone Director; " + way);
+    }
+
+    private static @Nullable ClusterSettings poolOf(ValidationContext context, DirectorName name) {
+        return Stream.concat(
+                        context.clusters().stream().map(ClusterRow::settings), context.declared().clusters().stream())
+                .filter(cluster -> cluster.isPool() && cluster.director(name) != null)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /// Why a Director cannot be enabled or disabled individually; empty if it can, as in a pool, which has no quorum.
+    public static List<RuleViolation> checkSetEnabled(ValidationContext context, DirectorRow row, boolean enabled) {
+        var pool = poolOf(context, row.name());
+        if (pool != null && context.declared().clusterOf(row.name()) == null) {
+            return pool.enabled() ? List.of() : checkStandalone(context, row.name(), "an enabled pool");
+        }
+        return enabled ? checkEnable(context, row) : checkStandalone(context, row.name());
     }
 
     /// @param expected what the operator can do instead
@@ -78,7 +108,7 @@ public final class DirectorRules {
 
     /// Why a Director cannot be enabled individually; empty if it can. For one that was disabled when it
     /// joined its cluster, the message says how to enable it.
-    public static List<RuleViolation> checkEnable(ValidationContext context, DirectorRow row) {
+    private static List<RuleViolation> checkEnable(ValidationContext context, DirectorRow row) {
         var cluster = context.clusterOf(row.name());
         return cluster == null || context.cluster(cluster) == null || isEnabledItself(row)
                 ? checkStandalone(context, row.name())

@@ -81,13 +81,13 @@ public final class NewClusterDirectorCandidates {
             }
             return violations.errors();
         }
-        if (type != null && row.type() != type) {
+        if (type != null && type != ManagementMode.POOL && row.type() != type) {
             violations.add(
                     path,
                     Code.DIRECTOR_TYPE,
                     name + " is " + row.type().label() + " (expected: " + type.label() + ", as the cluster is)");
         }
-        if (!context.connected().test(name)) {
+        if (type != ManagementMode.POOL && !context.connected().test(name)) {
             violations.add(path, Code.DIRECTOR_NOT_CONNECTED, name + " is not_connected (expected: connected)");
         }
         if (cluster == null) {

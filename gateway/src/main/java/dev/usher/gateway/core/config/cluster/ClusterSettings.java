@@ -75,6 +75,7 @@ public record ClusterSettings(
 
     private static final Key<List<DirectorSettings>> DIRECTORS = Keys.list(
                     "directors", new Shape.Nested(DIRECTOR_IN_FILE), ClusterSettings::readDirectors)
+            .withShortItems()
             .check((_, values) -> checkCount(values))
             .required()
             .doc("The Directors of the cluster, " + DirectorQuorum.SIZE_IN_WORDS + ". A pool has 1 to "
@@ -142,7 +143,7 @@ public record ClusterSettings(
                 .filter(each -> each.cluster().equals(pool))
                 .map(ConfigUniquenessChecker.ServiceReference::service);
         var service = PoolKeys.onlyService(source, routed);
-        return source.list(key, reader, HostAndPort.EXPECTED, text -> {
+        return source.list(key, reader, HostAndPort.EXPECTED, (_, text) -> {
             var director = PoolKeys.director(pool, PoolKeys.parseAddress(text), service);
             registry.checkUniqueName(source, key, "Director name", director.name());
             return director;

@@ -1,0 +1,123 @@
+package dev.usher.gateway.app.cli;
+
+import dev.usher.foundation.address.HostAndPort;
+import dev.usher.foundation.configreader.TypedText;
+import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.gateway.app.client.AdminApiException;
+import dev.usher.gateway.core.config.cluster.PoolKeys;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Parameters;
+
+/// `usher pool add|remove POOL DIRECTOR...`: changes the members of a stored pool.
+@Command(
+        name = "pool",
+        description = "Adds Directors to a pool, or removes them.",
+        subcommands = {PoolCommand.Add.class, PoolCommand.Remove.class})
+final class PoolCommand extends BaseCommand.Group {
+    /// Takes a name, or an address, which the gateway checks.
+    static final class MemberConverter implements ITypeConverter<String> {
+        @Override
+        public String convert(String value) {
+            return isAddress(value) ? TypedText.strip(value) : new ApiCommand.NameConverter().convert(value);
+        }
+    }
+
+    static boolean isAddress(String director) {
+        return director.contains(":");
+    }
+
+    /// An item of a request's `directors`.
+    static Object entry(String director) {
+        return isAddress(director) ? director : JsonObject.of("name", director);
+    }
+
+    private static boolean matches(JsonObject member, String director) {
+        return member.getString("name").equals(director)
+                || member.getJsonObject("services").stream()
+                        .anyMatch(service -> service.getValue() instanceof Integer port
+                                && HostAndPort.format(member.getString("address"), port)
+                                        .equalsIgnoreCase(director));
+    }
+
+    abstract static class Change extends ApiCommand {
+        /// Machines that start together add themselves at the same time.
+        private static final int ATTEMPTS_MAX = PoolKeys.SIZE_MAX;
+
+        @Parameters(index = "0", paramLabel = "POOL", converter = NameConverter.class, description = "Its name.")
+        String pool = "";
+
+        @Parameters(
+                index = "1..*",
+                arity = "1..*",
+                split = ",",
+                paramLabel = "DIRECTOR",
+                converter = MemberConverter.class,
+                description = "HOST:PORT, or the name of a Director.")
+        List<String> directors = new ArrayList<>();
+
+        /// The names and addresses of the Directors that the pool shall have.
+        abstract Stream<String> after(List<JsonObject> members) throws IOException;
+
+        @Override
+        public Integer call() throws IOException {
+            for (int attempt = 1; ; attempt++) {
+                try {
+                    var changed = change();
+                    int count = AdminApiClient.objects(changed, "directors").size();
+                    note("pool " + pool + " has " + count + (count == 1 ? " Director" : " Directors"));
+                    return print(changed, _ -> "");
+                } catch (AdminApiException refusal) {
+                    if (refusal.status() != 412 || attempt == ATTEMPTS_MAX) {
+                        throw refusal;
+                    }
+                }
+            }
+        }
+
+        private JsonObject change() throws IOException {
+            var path = "/clusters/" + pool;
+            var current = apiClient().get(path);
+            if (!ResourceSettings.isPool(current)) {
+                throw new IOException("cluster " + pool + " is " + current.getString("type") + " (expected: a pool)");
+            }
+            var entries = after(AdminApiClient.objects(current, "directors")).map(PoolCommand::entry);
+            var changed = apiClient()
+                    .send("PATCH", path, JsonObject.of("directors", entries.toList()), current.getLong("revision"));
+            AdminApiClient.objects(changed, "warnings")
+                    .forEach(warning -> note("warning: " + warning.getString("detail")));
+            return changed;
+        }
+    }
+
+    @Command(name = "add", description = "Adds Directors to a pool. Each gets traffic once its health checks pass.")
+    static final class Add extends Change {
+        @Override
+        Stream<String> after(List<JsonObject> members) {
+            var added = directors.stream()
+                    .distinct()
+                    .filter(director -> members.stream().noneMatch(member -> matches(member, director)));
+            return Stream.concat(ResourceReader.names(members).stream(), added);
+        }
+    }
+
+    @Command(name = "remove", description = "Removes Directors from a pool. The gateways drain them.")
+    static final class Remove extends Change {
+        @Override
+        Stream<String> after(List<JsonObject> members) throws IOException {
+            for (var director : directors) {
+                if (members.stream().noneMatch(member -> matches(member, director))) {
+                    throw new IOException(director + " (expected: a Director of pool " + pool + ")");
+                }
+            }
+            return members.stream()
+                    .filter(member -> directors.stream().noneMatch(director -> matches(member, director)))
+                    .map(member -> member.getString("name"));
+        }
+    }
+}
