@@ -393,7 +393,8 @@ listeners:
 clusters:
     # Unique. Required.
   - name: eu-west
-    # Who configures its sidecars: managed (the gateway) or self_managed (you). Default: self_managed.
+    # Who configures its sidecars: managed (the gateway) or self_managed (you). A pool has none, and therefore no
+    # port, revision, plaintext, tls or update. Default: self_managed, or pool if a Director is written as host:port.
     type: self_managed
     # Coordination port of Directors that name none; without tls the next port is used too. 1..65534. Default: 8081.
     port: 8081
@@ -417,7 +418,7 @@ clusters:
       ca: "${file:certs/eu-west-ca.crt}"
       # PEM. During a change: the other ca or, without ca, the other shared certificate. Default: none.
       also_trusted: "${file:certs/eu-west-next-ca.crt}"
-    # An odd number, 3..15.
+    # An odd number, 3..15. A pool has 1..64, and with one service each can be written as host:port.
     directors:
         # Unique in the whole file. Required.
       - name: director-1

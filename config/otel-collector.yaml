@@ -31,8 +31,8 @@ clusters:
       - {name: collector-1, address: 10.0.0.11, services: {otlp_grpc: 4317, otlp_http: 4318, health: 13133}}
       - {name: collector-2, address: 10.0.0.12, services: {otlp_grpc: 4317, otlp_http: 4318, health: 13133}}
       - {name: collector-3, address: 10.0.0.13, services: {otlp_grpc: 4317, otlp_http: 4318, health: 13133}}
-    # Without tls below, gateways and sidecars of this cluster communicate unencrypted.
-    plaintext: accepted
+    # Any number of Collectors, without sidecars.
+    type: pool
     health: {service: health, path: /}
     services:
       # With auto, the default, gRPC is sent by HTTP/2 and everything else by HTTP/1.1. If the Collectors' receivers have TLS,

@@ -124,7 +124,7 @@ final class GatewayFlags {
     @Option(names = "--print", description = "Prints the file that these flags stand for, and starts nothing.")
     boolean print;
 
-    /// The equivalent file, whose paths are absolute.
+    /// The equivalent file, whose paths are absolute. No load balancer watches `/readyz`, so Ctrl-C does not wait.
     ///
     /// @throws IllegalArgumentException with the flags that are wrong
     String yaml() {
@@ -132,6 +132,8 @@ final class GatewayFlags {
         var yaml = JsonToYaml.convert(withoutNulls(JsonObject.of(
                 "version",
                 1,
+                "gateway",
+                JsonObject.of("shutdown", JsonObject.of("ready_delay", "0s")),
                 "admin",
                 admin == null ? null : JsonObject.of("address", admin),
                 "listeners",

@@ -30,7 +30,7 @@ class ManualTest {
 
         var loaded = GatewayConfiguration.parse("usher.yaml", yaml, project, _ -> null);
 
-        assertThat(loaded.value().clusters().getFirst().directors()).hasSize(3);
+        assertThat(loaded.value().clusters().getFirst().directors()).hasSize(2);
         assertThat(project.resolve("docs/getting-started.md")).content().contains(yaml);
     }
 

@@ -517,7 +517,7 @@ paths:
     post:
       operationId: createCluster
       summary: Create a cluster
-      description: Needs $CLUSTER_SIZE Directors of the type of the cluster, which are connected, in no other cluster and not configured yet. They cannot be changed while they are in the cluster.
+      description: Needs $CLUSTER_SIZE Directors of the type of the cluster, which are connected, in no other cluster and not configured yet. They cannot be changed while they are in the cluster. A pool takes 1 to 64 Directors, each a standalone one of any type, a new one with `address` and `services`, or `host:port`.
       tags: [Clusters]
       x-permissions: [CLUSTER_CREATE]
       parameters:
@@ -573,7 +573,7 @@ paths:
     patch:
       operationId: updateCluster
       summary: Change a cluster
-      description: Missing keys stay unchanged; the sections balancing, health, retry, services and update are replaced as a whole. `directors`, if present, must list all Directors of the cluster. These, the name and the type cannot be changed.
+      description: Missing keys stay unchanged; the sections balancing, health, retry, services and update are replaced as a whole. `directors`, if present, must list all Directors of the cluster. Only in a pool can that list add or remove Directors; those that leave are drained. The name and the type cannot be changed.
       tags: [Clusters]
       x-permissions: [CLUSTER_UPDATE]
       parameters:
@@ -1432,7 +1432,7 @@ components:
       minLength: 3
       maxLength: 64
       pattern: "^[A-Za-z0-9][A-Za-z0-9._-]*$"
-    Type: {enum: [managed, self_managed], description: Whether the gateway (managed) or the operator (self_managed) configures the sidecars}
+    Type: {enum: [managed, self_managed, pool], description: "Whether the gateway (managed) or the operator (self_managed) configures the sidecars. A pool has none; a Director of that type exists only as a member of its pool"}
     Time: {type: string, format: date-time}
     OptionalTime: {type: [string, "null"], format: date-time}
     Port: {type: integer, minimum: 1, maximum: 65535}
@@ -1679,7 +1679,7 @@ components:
       additionalProperties: false
       properties:
         name: {$ref: "#/components/schemas/Name"}
-        type: {$ref: "#/components/schemas/Type"}
+        type: {enum: [managed, self_managed], description: Who configures its sidecar}
         port: {$ref: "#/components/schemas/Port"}
         services: {$ref: "#/components/schemas/Services"}
         # keys of director
@@ -1782,7 +1782,7 @@ components:
         condition: {$ref: "#/components/schemas/Condition"}
         name: {$ref: "#/components/schemas/Name"}
         type: {$ref: "#/components/schemas/Type"}
-        port: {$ref: "#/components/schemas/Port"}
+        port: {type: [integer, "null"], minimum: 1, maximum: 65535, description: The coordination port; null for a pool}
         source: {enum: [api, yaml]}
         revision: {type: integer}
         config_revision: {type: [integer, "null"], description: Revision of the configuration that its sidecars should run}
@@ -1795,7 +1795,7 @@ components:
           required: [have, need, ok, forming]
           properties:
             have: {type: integer}
-            need: {type: integer}
+            need: {type: integer, description: 0 for a pool}
             ok: {type: boolean}
             forming: {type: boolean, description: Whether this gateway has not seen a majority yet}
         roster: {type: [object, "null"]}
@@ -1836,14 +1836,15 @@ components:
         directors:
           type: array
           items:
-            type: object
+            type: [object, string]
+            description: In a pool with one service also `host:port`
             additionalProperties: false
             required: [name]
             properties:
               name: {$ref: "#/components/schemas/Name"}
               port: {$ref: "#/components/schemas/Port"}
               services: {$ref: "#/components/schemas/Services"}
-              enabled: {type: boolean, description: "Only for an existing cluster: true enables a Director that was disabled when it joined"}
+              enabled: {type: boolean, description: "In a pool, whether it gets traffic. Otherwise only for an existing cluster: true enables a Director that was disabled when it joined"}
               # keys of cluster.directors
         access: {$ref: "#/components/schemas/Access"}
         services: {$ref: "#/components/schemas/ServiceSettings"}

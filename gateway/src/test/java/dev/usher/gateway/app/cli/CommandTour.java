@@ -60,6 +60,9 @@ public final class CommandTour extends CommandFixture {
             delete device fw --yes
             delete cluster north --yes
             delete director n-1 --yes
+            create pool spare --directors 127.0.0.1:81
+            pool add spare 127.0.0.1:82
+            pool remove spare 127.0.0.1:81
             """;
 
     private static final String MANIFEST = "devices: [{name: router, type: router, cluster: made}]\n";

@@ -99,7 +99,8 @@ class ClusterEditorTest {
         editors.createDirector("d-10", "self_managed", 10);
 
         assertThat(refused(create(body("eu-west", "self_managed", "", 1))))
-                .containsExactly("/directors director_count: directors: 1 (expected: an odd number, 3..15)");
+                .containsExactly("/directors director_count: directors: 1 (expected: an odd number, 3..15)"
+                        + "; type: pool takes any number up to 64, without sidecars");
         assertThat(codes(create(body("eu-west", "self_managed", "", 1, 2, 3, 4))))
                 .containsExactly("director_count");
         for (int number = 11; number <= 17; number++) {

@@ -224,7 +224,8 @@ class GatewayConfigurationTest {
         var two = VALID.lines().filter(line -> !line.contains("d3")).toList();
 
         assertThat(mistakes(String.join("\n", two)))
-                .isEqualTo("1. gateway.yaml:12:7: clusters[0].directors: 2 Directors (expected: an odd number, 3..15)");
+                .isEqualTo("1. gateway.yaml:12:7: clusters[0].directors: 2 Directors (expected: an odd number, 3..15)"
+                        + "; type: pool takes any number up to 64, without sidecars");
     }
 
     @Test
