@@ -79,7 +79,11 @@ class QuickstartConfigRendererTest {
         var renderer = new QuickstartConfigRenderer(newDirectory(), new QuickstartPorts(1000), true, API_TOKEN, USER);
 
         var cluster = ConfigReader.parseJson(
-                renderer.clusterJson().encode(), section -> ClusterRequestBody.create(section, _ -> null));
+                renderer.clusterJson().encode(),
+                section -> ClusterRequestBody.create(
+                        section,
+                        new ValidationContext(
+                                List.of(), List.of(), List.of(), DeclaredClustersAndListeners.NONE, _ -> false)));
         var violations = new RuleViolationCollector();
         var context =
                 new ValidationContext(List.of(), List.of(), List.of(), DeclaredClustersAndListeners.NONE, _ -> false);

@@ -57,6 +57,13 @@ class OlderGatewayRuleTest {
     }
 
     @Test
+    void aPoolIsRefused() {
+        var pool = "{\"name\": \"main\", \"directors\": [\"host-1:4318\"]}";
+
+        assertThat(codes(editors.clusters.create(AUTHOR, pool, true))).containsExactly("older_gateway");
+    }
+
+    @Test
     void aNewClusterIsRefusedToo() {
         var names = done(editors.clusters.delete(AUTHOR, EU, null, false)).directors().stream()
                 .map(director -> "{\"name\": \"" + director.name() + "\", \"zone\": \"a\"}")

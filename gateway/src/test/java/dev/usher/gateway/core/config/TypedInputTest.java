@@ -7,12 +7,15 @@ import dev.usher.foundation.configreader.ConfigException;
 import dev.usher.foundation.configreader.ConfigReader;
 import dev.usher.foundation.configreader.ParsedJsonBody;
 import dev.usher.gateway.control.cluster.rules.ClusterRequestBody;
+import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
+import dev.usher.gateway.control.cluster.rules.ValidationContext;
 import dev.usher.gateway.core.config.cluster.SampleSettings;
 import dev.usher.gateway.core.net.IpRange;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
@@ -275,7 +278,12 @@ class TypedInputTest {
     }
 
     private static ParsedJsonBody<ClusterRequestBody> request(String json) {
-        return ConfigReader.parseJson(json, section -> ClusterRequestBody.create(section, _ -> null));
+        return ConfigReader.parseJson(
+                json,
+                section -> ClusterRequestBody.create(
+                        section,
+                        new ValidationContext(
+                                List.of(), List.of(), List.of(), DeclaredClustersAndListeners.NONE, _ -> false)));
     }
 
     private static GatewayConfiguration parse(String place, String value) {
