@@ -394,7 +394,7 @@ clusters:
     # Unique. Required.
   - name: eu-west
     # Who configures its sidecars: managed (the gateway) or self_managed (you). A pool has none, and therefore no
-    # port, revision, plaintext, tls or update. Default: self_managed, or pool if a Director is written as host:port.
+    # port, revision, plaintext, tls or update. A Director written as host:port implies pool. Default: self_managed.
     type: self_managed
     # Coordination port of Directors that name none; without tls the next port is used too. 1..65534. Default: 8081.
     port: 8081

@@ -10,10 +10,11 @@ abstract sealed class EnableDisableCommand extends ApiCommand {
 
     enum Kind {
         CLUSTER,
+        POOL,
         DIRECTOR
     }
 
-    @Parameters(index = "0", paramLabel = "KIND", description = "cluster or director.")
+    @Parameters(index = "0", paramLabel = "KIND", description = "cluster, pool or director.")
     private Kind kind = Kind.CLUSTER;
 
     @Parameters(index = "1", paramLabel = "NAME", converter = NameConverter.class, description = "Its name.")
@@ -21,20 +22,21 @@ abstract sealed class EnableDisableCommand extends ApiCommand {
 
     @Command(
             name = "enable",
-            description = "Enables a cluster with its Directors, as they were before, or a Director without a cluster.")
+            description =
+                    "Enables a cluster with its Directors, as they were before, or a standalone or pool Director.")
     static final class Enable extends EnableDisableCommand {}
 
     @Command(
             name = "disable",
-            description = "Disables a cluster with all its Directors, or a Director without a cluster.")
+            description = "Disables a cluster with all its Directors, or a standalone or pool Director.")
     static final class Disable extends EnableDisableCommand {}
 
     @Override
     public Integer call() throws IOException {
-        var path = (kind == Kind.CLUSTER ? "/clusters/" : "/directors/") + name + "/" + spec.name();
+        var path = (kind != Kind.DIRECTOR ? "/clusters/" : "/directors/") + name + "/" + spec.name();
         return print(
                 apiClient().post(path, new JsonObject()),
-                response -> (kind == Kind.CLUSTER ? "Cluster " : "Director ") + name + " is "
+                response -> (kind != Kind.DIRECTOR ? "Cluster " : "Director ") + name + " is "
                         + (response.getBoolean("enabled") ? "enabled" : "disabled") + ".\n");
     }
 }

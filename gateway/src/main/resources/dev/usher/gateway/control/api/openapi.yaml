@@ -1782,7 +1782,7 @@ components:
         condition: {$ref: "#/components/schemas/Condition"}
         name: {$ref: "#/components/schemas/Name"}
         type: {$ref: "#/components/schemas/Type"}
-        port: {type: [integer, "null"], minimum: 1, maximum: 65535, description: The coordination port; null for a pool}
+        port: {type: integer, minimum: 0, maximum: 65535, description: The coordination port; 0 for a pool}
         source: {enum: [api, yaml]}
         revision: {type: integer}
         config_revision: {type: [integer, "null"], description: Revision of the configuration that its sidecars should run}

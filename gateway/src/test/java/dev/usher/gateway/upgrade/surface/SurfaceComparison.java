@@ -59,7 +59,7 @@ public record SurfaceComparison(SurfaceList released, SurfaceList current, Surfa
         if (aspect.equals(REQUIRES)) {
             return released.members(subject, aspect).containsAll(current.members(subject, aspect));
         }
-        if (GROWING_SETS.contains(aspect)) {
+        if (GROWING_SETS.contains(aspect) || (aspect.equals("type") && subject.contains(" request "))) {
             return current.members(subject, aspect).containsAll(released.members(subject, aspect));
         }
         if (RANGES.contains(aspect)) {

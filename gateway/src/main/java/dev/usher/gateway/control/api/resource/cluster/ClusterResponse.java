@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 record ClusterResponse(
         ClusterName name,
         ManagementMode type,
-        @Nullable Integer port,
+        int port,
         boolean enabled,
         String source,
         long revision,
@@ -79,7 +79,7 @@ record ClusterResponse(
         return new ClusterResponse(
                 settings.name(),
                 settings.type(),
-                settings.isPool() ? null : settings.coordinationPort(),
+                settings.isPool() ? 0 : settings.coordinationPort(),
                 settings.enabled(),
                 cluster.declared() ? "yaml" : "api",
                 cluster.row().revision(),
