@@ -138,7 +138,7 @@ public class PickBenchmark {
         var healthCheck = new HealthSettings(
                 HealthSettings.CheckKind.TCP, SERVICE, "/", oneSecond, oneSecond, Duration.ofSeconds(10), 2, 2);
         var balancing = BalancingSettings.KEYS.fixed("policy", policy).defaults();
-        var policies = new ClusterPolicies(balancing, healthCheck, RetrySettings.DEFAULT, Map.of(), null);
+        var policies = new ClusterPolicies(balancing, healthCheck, RetrySettings.DEFAULT, Map.of(), null, null);
         var cluster = new Cluster(name, true, directors, null, false, TokenDigestIndex.EMPTY, policies, Map.of());
         var directorStates = new DirectorStateRegistry();
         directors.forEach(director ->

@@ -8,6 +8,9 @@ import dev.usher.gateway.control.cluster.DeviceEditor;
 import dev.usher.gateway.control.cluster.DirectorEditor;
 import dev.usher.gateway.control.cluster.DirectorHolds;
 import dev.usher.gateway.control.cluster.RebalanceRequestBroadcaster;
+import dev.usher.gateway.control.discovery.DiscoveryLog;
+import dev.usher.gateway.control.discovery.PoolDiscovery;
+import dev.usher.gateway.control.publish.LeavingDirectors;
 import dev.usher.gateway.control.publish.SnapshotPublisher;
 import dev.usher.gateway.control.reconcile.ConfigurationReconciler;
 import dev.usher.gateway.control.reconcile.RosterWatcherRegistry;
@@ -22,6 +25,7 @@ import dev.usher.gateway.control.token.AccessTokenLifecycle.DeclaredConfiguratio
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import java.security.SecureRandom;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -46,6 +50,7 @@ final class ControlPlaneBuilder {
             ControlChannelLifecycle controlChannel,
             RosterWatcherRegistry rosterWatchers,
             ConfigurationReconciler reconciler,
+            PoolDiscovery discovery,
             @Nullable StoreApiDependencies storeApi) {}
 
     /// Loads the certificate of the control channel, and the estate's authority.
@@ -71,8 +76,15 @@ final class ControlPlaneBuilder {
         var heartbeat = stored == null
                 ? null
                 : SharedStoreHeartbeat.of(stored, context.configuration(), dataPlane.tokenUsage(), ticker, timers);
+        var discovery = newDiscovery();
+        publisher.drainRemoved(
+                new LeavingDirectors(
+                        data.health()::statusOf,
+                        () -> context.configuration().gateway().drainTimeout(),
+                        ticker),
+                timers);
         var targets = new ConfigurationReconciler.Targets(
-                clusterStates, holds, publisher, rosterWatchers, channel::updateClusters, copy -> {
+                clusterStates, holds, discovery, publisher, rosterWatchers, channel::updateClusters, copy -> {
                     if (heartbeat != null) {
                         heartbeat.revocationReporter().onPublished(copy);
                     }
@@ -82,6 +94,7 @@ final class ControlPlaneBuilder {
         context.onStop(reconciler::close);
 
         reconciler.start(timers);
+        discovery.awaitFirstLookups();
         if (heartbeat != null) {
             heartbeat.start(timers, data.shutdown()::isReplaced, inTakeover);
         }
@@ -100,7 +113,24 @@ final class ControlPlaneBuilder {
 
         data.meters().rosterRejections(rosterWatchers::rejectionCounts);
         channel.registerCertificates(data.certificates());
-        return new Components(clusterStates, holds, channel, rosterWatchers, reconciler, storeApi);
+        return new Components(clusterStates, holds, channel, rosterWatchers, reconciler, discovery, storeApi);
+    }
+
+    private PoolDiscovery newDiscovery() {
+        var predecessor = context.startupSockets().predecessor();
+        var log = new DiscoveryLog(
+                context.configuration().gateway().name(),
+                stored == null ? null : stored.store(),
+                clusterStates,
+                context.timers());
+        var discovery = new PoolDiscovery(
+                clusterStates.pools(),
+                log,
+                predecessor == null ? Map.of() : predecessor.discoveryAnswers(),
+                context.timers(),
+                ticker);
+        context.onStop(discovery::close);
+        return discovery;
     }
 
     private RolloutRepository startRollouts(SharedStoreHeartbeat heartbeat, DataPlaneBuilder.Components data) {

@@ -198,6 +198,10 @@ final class Gateway {
         return LostMessages.read(meters()).since(lostAtLastScrape);
     }
 
+    Map<String, String> discoveryAnswers() {
+        return control.discovery().answers();
+    }
+
     GatewayMeters meters() {
         return data.meters();
     }

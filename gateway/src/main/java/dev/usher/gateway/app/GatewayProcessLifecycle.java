@@ -33,7 +33,8 @@ final class GatewayProcessLifecycle {
         this.startupSockets = options.startupSockets();
         this.systemd = systemd;
         this.takingOver = startupSockets.predecessor() != null;
-        this.handover = new SocketHandover(startupSockets.sockets(), systemd, gateway::setBeingReplaced, replaced);
+        this.handover = new SocketHandover(
+                startupSockets.sockets(), systemd, gateway::setBeingReplaced, replaced, gateway::discoveryAnswers);
         this.commandSocket = new CommandSocket(
                 CommandSocket.pathOf(options.configuration().gateway()),
                 new CommandSocketClient.Status(

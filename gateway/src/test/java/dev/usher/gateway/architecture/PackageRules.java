@@ -107,9 +107,18 @@ record PackageRules(String root) {
                             "foundation.files",
                             "foundation.time")),
             Map.entry(
+                    "gateway.control.discovery",
+                    List.of(
+                            "gateway.core",
+                            "gateway.control.cluster",
+                            "gateway.control.change",
+                            "gateway.control.store",
+                            "foundation.time")),
+            Map.entry(
                     "gateway.control.reconcile",
                     List.of(
                             "gateway.core",
+                            "gateway.control.discovery",
                             "gateway.control.channel",
                             "gateway.control.cluster",
                             "gateway.control.publish",

@@ -37,8 +37,11 @@ final class DnsSearch {
 
     private final ResolvConf configuration;
     private final @Nullable Answer previous;
+    private final boolean needsAllRecords;
 
-    DnsSearch(ResolvConf configuration, @Nullable Answer previous) {
+    /// @param needsAllRecords whether a truncated reply is an error even if it has some
+    DnsSearch(ResolvConf configuration, @Nullable Answer previous, boolean needsAllRecords) {
+        this.needsAllRecords = needsAllRecords;
         this.servers = new ArrayList<>(configuration.servers());
         this.configuration = configuration;
         this.previous = previous;
@@ -73,7 +76,8 @@ final class DnsSearch {
     }
 
     /// Null if the name has no address.
-    private @Nullable Answer askForBothFamilies(String fullName) throws IOException, InterruptedException {
+    @Nullable
+    Answer askForBothFamilies(String fullName) throws IOException, InterruptedException {
         var v4 = ask(fullName, DnsRecordType.A, QUERIES_MAX);
         var addresses = new ArrayList<>(v4.addresses());
         long ttlSeconds = v4.ttlSeconds();
@@ -97,6 +101,10 @@ final class DnsSearch {
         return previous != null && previous.origin().equals(fullName) ? previous.addresses() : List.of();
     }
 
+    Reply ask(String fullName, DnsRecordType type) throws IOException, InterruptedException {
+        return ask(fullName, type, QUERIES_MAX);
+    }
+
     /// Asks the servers in turn, the next one after an error or a second, and takes the first answer of any.
     ///
     /// @throws UnknownHostException if a server reported an error, and none answered
@@ -112,6 +120,11 @@ final class DnsSearch {
                 turns.add(server);
                 queries.add(DnsTransport.shared().send(server, fullName, type, replies::add));
                 var reply = replies.poll(NEXT_QUERY_MILLIS, TimeUnit.MILLISECONDS);
+                if (reply != null
+                        && reply.truncated()
+                        && (needsAllRecords || reply.addresses().isEmpty())) {
+                    reply = Reply.failed(reply.server(), "a truncated reply, and none by TCP");
+                }
                 if (reply != null && reply.error() == null) {
                     Collections.swap(servers, 0, servers.indexOf(reply.server()));
                     return reply;

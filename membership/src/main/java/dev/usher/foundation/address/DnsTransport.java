@@ -5,7 +5,9 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioDatagramChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.codec.CorruptedFrameException;
 import io.netty.handler.codec.dns.DefaultDnsQuestion;
+import io.netty.handler.codec.dns.DefaultDnsRecordDecoder;
 import io.netty.handler.codec.dns.DnsRawRecord;
 import io.netty.handler.codec.dns.DnsRecord;
 import io.netty.handler.codec.dns.DnsRecordType;
@@ -22,6 +24,7 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +44,16 @@ final class DnsTransport {
             InetSocketAddress server,
             List<InetAddress> addresses,
             long ttlSeconds,
-            @Nullable String error) {}
+            @Nullable String error,
+            List<ServiceRecord> services,
+            boolean truncated) {
+        static Reply failed(InetSocketAddress server, String error) {
+            return new Reply(server, List.of(), 0, error, List.of(), false);
+        }
+    }
+
+    /// An SRV record.
+    record ServiceRecord(int priority, int weight, int port, String target) {}
 
     private DnsTransport() {
         var loop = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("dns", true), NioIoHandler.newFactory());
@@ -76,11 +88,13 @@ final class DnsTransport {
             if (query.isSuccess()) {
                 try {
                     onReply.accept(read(server, query.getNow().content(), type));
+                } catch (CorruptedFrameException | IndexOutOfBoundsException _) {
+                    onReply.accept(Reply.failed(server, "a malformed reply"));
                 } finally {
                     query.getNow().release();
                 }
             } else if (!query.isCancelled() && !(query.cause() instanceof DnsNameResolverTimeoutException)) {
-                onReply.accept(new Reply(server, List.of(), 0, describe(query.cause())));
+                onReply.accept(Reply.failed(server, describe(query.cause())));
             }
         });
     }
@@ -93,21 +107,29 @@ final class DnsTransport {
     private static Reply read(InetSocketAddress server, DnsResponse response, DnsRecordType type)
             throws UnknownHostException {
         if (!response.code().equals(DnsResponseCode.NOERROR) && !response.code().equals(DnsResponseCode.NXDOMAIN)) {
-            return new Reply(server, List.of(), 0, response.code().toString());
+            return Reply.failed(server, response.code().toString());
         }
         var addresses = new ArrayList<InetAddress>();
+        var services = new ArrayList<ServiceRecord>();
         int addressBytes = type.equals(DnsRecordType.A) ? 4 : 16;
         long ttlSeconds = Integer.MAX_VALUE;
         for (int i = 0; i < response.count(DnsSection.ANSWER); i++) {
             DnsRecord answer = response.recordAt(DnsSection.ANSWER, i);
             ttlSeconds = Math.min(ttlSeconds, answer.timeToLive());
-            if (answer.type().equals(type)
-                    && answer instanceof DnsRawRecord raw
-                    && raw.content().readableBytes() == addressBytes) {
+            if (!answer.type().equals(type) || !(answer instanceof DnsRawRecord raw)) {
+                continue;
+            }
+            if (type.equals(DnsRecordType.SRV)) {
+                var data = raw.content().duplicate();
+                services.add(new ServiceRecord(
+                        data.readUnsignedShort(),
+                        data.readUnsignedShort(),
+                        data.readUnsignedShort(),
+                        DefaultDnsRecordDecoder.decodeName(data).toLowerCase(Locale.ROOT)));
+            } else if (raw.content().readableBytes() == addressBytes) {
                 addresses.add(InetAddress.getByAddress(ByteBufUtil.getBytes(raw.content())));
             }
         }
-        boolean lost = response.isTruncated() && addresses.isEmpty();
-        return new Reply(server, addresses, ttlSeconds, lost ? "a truncated reply, and none by TCP" : null);
+        return new Reply(server, addresses, ttlSeconds, null, services, response.isTruncated());
     }
 }

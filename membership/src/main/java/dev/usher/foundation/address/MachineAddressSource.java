@@ -50,7 +50,7 @@ record MachineAddressSource(Path hostsFile, Path resolvConf, int dnsPort, System
             return new Answer(listed, HOSTS_FILE_TTL, Answer.HOSTS_FILE);
         }
         try {
-            return new DnsSearch(ResolvConf.parse(read(resolvConf, _ -> true), dnsPort), previous).find(name);
+            return new DnsSearch(readResolvConf(), previous, /* needsAllRecords= */ false).find(name);
         } catch (IOException failure) {
             // For a name that DNS has known, Java's cache could only bring an older address back.
             if (previous != null && !previous.origin().equals(Answer.SYSTEM)) {
@@ -60,7 +60,11 @@ record MachineAddressSource(Path hostsFile, Path resolvConf, int dnsPort, System
         }
     }
 
-    private List<InetAddress> findInHostsFile(String name) throws IOException {
+    ResolvConf readResolvConf() throws IOException {
+        return ResolvConf.parse(read(resolvConf, _ -> true), dnsPort);
+    }
+
+    List<InetAddress> findInHostsFile(String name) throws IOException {
         var withoutDot = name.endsWith(".") ? name.substring(0, name.length() - 1) : name;
         Predicate<String> matches = word -> word.equalsIgnoreCase(name) || word.equalsIgnoreCase(withoutDot);
         return read(hostsFile, words -> words.stream().anyMatch(matches)).stream()

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// speak it, so keys may be added, but not changed. *One thread may send while another receives.*
 final class CommandConnection implements AutoCloseable {
 
-    private static final int LINE_BYTES_MAX = 1 << 20;
+    static final int LINE_BYTES_MAX = 1 << 20;
 
     private final SocketChannel channel;
     private final InputStream input;

@@ -13,8 +13,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The gateway process that this one replaces; [SocketHandover] is its side. *Thread-safe.*
@@ -25,13 +27,17 @@ public final class Predecessor {
     private final Path socket;
     private final CommandConnection connection;
     private final long pid;
+    private final Map<String, String> discoveryAnswers;
     private final List<Integer> descriptors;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
-    private Predecessor(Path socket, CommandConnection connection, long pid, List<Integer> descriptors) {
+    private Predecessor(Path socket, CommandConnection connection, JsonObject offer, List<Integer> descriptors) {
         this.socket = socket;
         this.connection = connection;
-        this.pid = pid;
+        this.pid = offer.getLong("pid");
+        this.discoveryAnswers = offer.getJsonObject("discovered", new JsonObject()).stream()
+                .collect(Collectors.toUnmodifiableMap(
+                        Map.Entry::getKey, answer -> answer.getValue().toString()));
         this.descriptors = List.copyOf(descriptors);
     }
 
@@ -61,7 +67,7 @@ public final class Predecessor {
             offer.getJsonObject("addresses", new JsonObject())
                     .forEach(host ->
                             HostLookup.of(host.getKey()).inherit(host.getValue().toString()));
-            return new Predecessor(socket, connection, offer.getLong("pid"), descriptors);
+            return new Predecessor(socket, connection, offer, descriptors);
         } catch (IOException problem) {
             connection.close();
             throw new IOException("cannot take over: " + problem.getMessage(), problem);
@@ -82,6 +88,10 @@ public final class Predecessor {
             descriptors.add(descriptor);
         }
         return descriptors;
+    }
+
+    public Map<String, String> discoveryAnswers() {
+        return discoveryAnswers;
     }
 
     public long pid() {

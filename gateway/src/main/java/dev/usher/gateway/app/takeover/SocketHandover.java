@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The running gateway's side of a takeover; [Predecessor] is the new process's side.
@@ -41,6 +42,7 @@ public final class SocketHandover {
     private final SystemdNotifier systemd;
     private final Consumer<Boolean> beingReplaced;
     private final CompletableFuture<Void> replaced;
+    private final Supplier<Map<String, String>> discoveryAnswers;
 
     /// The process that is taking over, or has; 0 for none.
     private long successor;
@@ -54,7 +56,9 @@ public final class SocketHandover {
             ServerSockets sockets,
             SystemdNotifier systemd,
             Consumer<Boolean> beingReplaced,
-            CompletableFuture<Void> replaced) {
+            CompletableFuture<Void> replaced,
+            Supplier<Map<String, String>> discoveryAnswers) {
+        this.discoveryAnswers = discoveryAnswers;
         this.sockets = sockets;
         this.systemd = systemd;
         this.beingReplaced = beingReplaced;
@@ -114,16 +118,31 @@ public final class SocketHandover {
                 problem instanceof EOFException ? "it has ended" : problem.getMessage());
     }
 
+    /// With as many answers of discovery as fit into the line.
+    private JsonObject offer(int socketCount) {
+        var discovered = new JsonObject();
+        var offer = JsonObject.of(
+                        "pid", ProcessHandle.current().pid(), "sockets", socketCount, "discovered", discovered)
+                .put(
+                        "addresses",
+                        new JsonObject(Map.<String, Object>copyOf(HostLookup.addressesInUse(HOST_NAMES_MAX))));
+        int bytes = offer.encode().length();
+        for (var answer : discoveryAnswers.get().entrySet()) {
+            bytes += JsonObject.of(answer.getKey(), answer.getValue()).encode().length();
+            if (bytes < CommandConnection.LINE_BYTES_MAX) {
+                discovered.put(answer.getKey(), answer.getValue());
+            }
+        }
+        return offer;
+    }
+
     /// Sends one descriptor for each request, as the receiver's queue may be short.
     private void sendSockets(CommandConnection connection, String receiver) throws IOException {
         var descriptors = sockets.descriptors();
         var sender = Socket.newSocketDomainDgram();
         try {
             sender.connect(new DomainSocketAddress(receiver));
-            connection.send(JsonObject.of("pid", ProcessHandle.current().pid(), "sockets", descriptors.size())
-                    .put(
-                            "addresses",
-                            new JsonObject(Map.<String, Object>copyOf(HostLookup.addressesInUse(HOST_NAMES_MAX)))));
+            connection.send(offer(descriptors.size()));
             for (int descriptor : descriptors) {
                 expect("socket", connection.receive(CommandSocketClient.ANSWER_TIMEOUT));
                 send(sender, descriptor);

@@ -28,6 +28,7 @@ public final class ClusterStateTracker {
     private final ClusterTransitionTimes times;
     private final CopyOnWriteArrayList<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final LatestSidecarReports sidecars = new LatestSidecarReports();
+    private final PoolStatuses pools = new PoolStatuses();
     private volatile ClusterStates state;
 
     public ClusterStateTracker(List<ClusterSettings> clusters, Ticker ticker) {
@@ -39,6 +40,10 @@ public final class ClusterStateTracker {
 
     public ClusterTransitionTimes transitionTimes() {
         return times;
+    }
+
+    public PoolStatuses pools() {
+        return pools;
     }
 
     public boolean isChannelOpen() {

@@ -23,7 +23,12 @@ public final class DirectorInventory {
     /// A cluster, either declared in the configuration file or stored.
     ///
     /// @param row that of the store, or one made from the file's settings
-    public record InventoryCluster(ClusterWithCurrentState view, boolean declared, ClusterRow row) {
+    public record InventoryCluster(
+            ClusterWithCurrentState view,
+            boolean declared,
+            ClusterRow row,
+            PoolStatuses.@Nullable Discovery discovery,
+            List<PoolStatuses.Leaving> leaving) {
 
         List<DirectorWithCurrentState> directors() {
             return view.directors();
@@ -115,7 +120,11 @@ public final class DirectorInventory {
     }
 
     private void add(ClusterRow row, boolean declared, ClusterStateTracker tracker) {
-        clusters.put(row.name().value(), new InventoryCluster(tracker.view(row.settings()), declared, row));
+        var pools = tracker.pools();
+        var view = tracker.view(pools.withDiscovered(row.settings()));
+        clusters.put(
+                row.name().value(),
+                new InventoryCluster(view, declared, row, pools.discovery(row.settings()), pools.leaving(row.name())));
     }
 
     /// Sorted by name.

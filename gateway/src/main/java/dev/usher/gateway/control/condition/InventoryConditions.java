@@ -74,7 +74,8 @@ public final class InventoryConditions {
                     cluster, CredentialExpiry.of(settings, declared.listenerSettings(), tokens.get(settings.name())));
             clusters.put(
                     settings.name(),
-                    MissingServiceRule.apply(of(settings.name()), settings, declared.listenerSettings()));
+                    MissingServiceRule.apply(
+                            DiscoveryRule.apply(of(settings.name()), cluster), settings, declared.listenerSettings()));
         }
         for (var director : inventory.directors()) {
             if (director.cluster() == null) {

@@ -19,8 +19,7 @@ final class MissingServiceRule {
             return condition;
         }
         var services = new TreeSet<String>();
-        cluster.directors()
-                .forEach(director -> director.services().keySet().forEach(name -> services.add(name.value())));
+        cluster.serviceNames().forEach(name -> services.add(name.value()));
         for (var listener : listeners) {
             for (var route : listener.routes()) {
                 if (route.cluster().equals(cluster.name())

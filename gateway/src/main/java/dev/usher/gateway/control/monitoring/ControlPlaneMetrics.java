@@ -5,6 +5,7 @@ import dev.usher.gateway.control.certificate.CertificateAuthority;
 import dev.usher.gateway.control.condition.InventoryConditions;
 import dev.usher.gateway.control.store.StoreCopyCache;
 import dev.usher.gateway.control.token.TokenUseRecorder;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.status.GaugeWriter;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -30,6 +31,7 @@ public final class ControlPlaneMetrics {
         writeGateway(out);
         writeTokens(out);
         api.clusterStates().clusters().forEach(cluster -> ClusterStateGauges.write(cluster, out));
+        api.clusterStates().settings().forEach(cluster -> writeDiscovery(cluster, out));
         var conditions = api.events().lastConditions();
         if (conditions != null) {
             ConditionGauges.write(conditions, api.directorStatusProvider().directorStatuses(), out);
@@ -49,6 +51,20 @@ public final class ControlPlaneMetrics {
                         "usher_config_last_reload_successful",
                         "0 while the gateway runs without its file's last change, else 1.")
                 .add(api.gatewayInfo().configuration().get().reloadProblem() == null ? 1 : 0);
+    }
+
+    private void writeDiscovery(ClusterSettings cluster, GaugeWriter out) {
+        var discovery = api.clusterStates().pools().discovery(cluster);
+        if (discovery == null) {
+            return;
+        }
+        var name = cluster.name().value();
+        out.gauge("usher_discovery_failing", "1 if a pool's last look-up failed or was empty, else 0.")
+                .add(discovery.problem() == null ? 0 : 1, "cluster", name);
+        out.gauge("usher_discovery_directors", "Directors that a pool has by its last good answer.")
+                .add(discovery.addresses().size(), "cluster", name);
+        out.gauge("usher_discovery_ignored_addresses", "Addresses of that answer that are not in use.")
+                .add(discovery.ignored(), "cluster", name);
     }
 
     private void writeTokens(GaugeWriter out) {

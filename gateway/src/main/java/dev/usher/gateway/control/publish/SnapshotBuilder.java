@@ -10,6 +10,7 @@ import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.model.ManagementMode;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.net.IpAllowList;
 import dev.usher.gateway.core.snapshot.Cluster;
@@ -97,7 +98,7 @@ public final class SnapshotBuilder {
                 settings.name(),
                 settings.enabled(),
                 settings.directors().stream()
-                        .map(director -> director(settings.name(), director))
+                        .map(director -> director(settings, director))
                         .toList(),
                 restriction.enabled() ? IpAllowList.of(restriction.sources()) : null,
                 tokens.enabled(),
@@ -111,6 +112,10 @@ public final class SnapshotBuilder {
         var services = new HashMap<ServiceName, Cluster.Service>();
         policies.services().forEach((name, settings) -> {
             var tls = settings.tls();
+            if (tls != null && tls.serverName().isEmpty() && policies.discover() != null) {
+                tls = new ServiceSettings.Tls(
+                        tls.authorities(), policies.discover().serverName());
+            }
             services.put(name, new Cluster.Service(settings.protocol(), tls == null ? null : directorTls(tls)));
         });
         return services;
@@ -135,9 +140,10 @@ public final class SnapshotBuilder {
         verifiers.keySet().retainAll(used);
     }
 
-    private Director director(ClusterName cluster, DirectorSettings settings) {
+    private Director director(ClusterSettings cluster, DirectorSettings settings) {
         boolean local = !localZone.isEmpty() && localZone.equals(settings.zone());
-        return new Director(cluster, settings, Director.Eligibility.ELIGIBLE, 0, local);
+        var membership = cluster.type() == ManagementMode.POOL ? Director.Membership.POOL : Director.Membership.CLUSTER;
+        return new Director(cluster.name(), settings, Director.Eligibility.ELIGIBLE, 0, local, membership);
     }
 
     private static Token token(AccessTokenSettings settings) {

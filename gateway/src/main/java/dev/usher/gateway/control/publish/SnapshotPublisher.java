@@ -11,6 +11,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// Publishes a new [ConfigurationSnapshot] when the configuration or the
 /// state of a Director changed.
@@ -22,11 +23,13 @@ public final class SnapshotPublisher {
     private static final System.Logger LOG = System.getLogger(SnapshotPublisher.class.getName());
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration LEAVING_INTERVAL = Duration.ofMillis(200);
 
     private final ClusterStateTracker clusterStates;
     private final SnapshotHolder snapshots;
     private ConfigurationSnapshot config = new ConfigurationSnapshot(0, Map.of(), Map.of(), false);
     private boolean changingStates;
+    private @Nullable LeavingDirectors leaving;
 
     public SnapshotPublisher(ClusterStateTracker clusterStates, SnapshotHolder snapshots) {
         this.clusterStates = clusterStates;
@@ -38,6 +41,18 @@ public final class SnapshotPublisher {
     public Timers.ScheduledTask start(Timers timers) {
         clusterStates.onChanged(this::publish);
         return timers.every(CHECK_INTERVAL, this::publish);
+    }
+
+    /// Drains the Directors that are removed from a pool from now on.
+    public synchronized Timers.ScheduledTask drainRemoved(LeavingDirectors directors, Timers timers) {
+        leaving = directors;
+        return timers.every(LEAVING_INTERVAL, this::publishWhileLeaving);
+    }
+
+    private synchronized void publishWhileLeaving() {
+        if (leaving != null && !leaving.isEmpty()) {
+            publish();
+        }
     }
 
     /// Replaces the configuration and the clusters' states together: nothing is published between the two, or
@@ -52,7 +67,7 @@ public final class SnapshotPublisher {
             changingStates = false;
         }
         // Takes over the equal objects of the snapshot, or each publication would compare all tokens again.
-        config = SnapshotStateMerger.build(snapshots.current(), next, Map.of());
+        config = SnapshotStateMerger.build(snapshots.current(), next, Map.of(), null);
         publish();
     }
 
@@ -62,7 +77,11 @@ public final class SnapshotPublisher {
             return;
         }
         var current = snapshots.current();
-        var next = SnapshotStateMerger.build(current, config, directorViews());
+        var next = SnapshotStateMerger.build(current, config, directorViews(), leaving);
+        if (leaving != null) {
+            leaving.retain(next.clusters().keySet());
+            clusterStates.pools().setLeaving(leaving.describe());
+        }
         if (next.version() != current.version()) {
             snapshots.publish(before -> next);
             warnIfChanged(

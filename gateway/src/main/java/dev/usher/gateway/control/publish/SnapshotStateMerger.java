@@ -27,13 +27,15 @@ final class SnapshotStateMerger {
     static ConfigurationSnapshot build(
             ConfigurationSnapshot last,
             ConfigurationSnapshot config,
-            Map<ClusterName, Map<DirectorName, DirectorWithCurrentState>> directorViews) {
+            Map<ClusterName, Map<DirectorName, DirectorWithCurrentState>> directorViews,
+            @Nullable LeavingDirectors leaving) {
         var listeners = new HashMap<ListenerName, ListenerPolicy>();
         config.listeners().forEach((name, listener) -> listeners.put(name, listener(last.listener(name), listener)));
         var clusters = new HashMap<ClusterName, Cluster>();
         config.clusters()
                 .forEach((name, cluster) -> clusters.put(
-                        name, cluster(last.cluster(name), cluster, directorViews.getOrDefault(name, Map.of()))));
+                        name,
+                        cluster(last.cluster(name), cluster, directorViews.getOrDefault(name, Map.of()), leaving)));
         boolean unchanged = sameObjects(last.listeners(), listeners)
                 && sameObjects(last.clusters(), clusters)
                 && last.complete() == config.complete()
@@ -62,7 +64,10 @@ final class SnapshotStateMerger {
     }
 
     private static Cluster cluster(
-            @Nullable Cluster before, Cluster declared, Map<DirectorName, DirectorWithCurrentState> directorViews) {
+            @Nullable Cluster before,
+            Cluster declared,
+            Map<DirectorName, DirectorWithCurrentState> directorViews,
+            @Nullable LeavingDirectors leaving) {
         var directors = new ArrayList<Director>(declared.directors().size());
         for (var director : declared.directors()) {
             var now = withCurrentState(director, directorViews.get(director.name()));
@@ -72,7 +77,7 @@ final class SnapshotStateMerger {
         var next = new Cluster(
                 declared.name(),
                 declared.enabled(),
-                directors,
+                before == null || leaving == null ? directors : leaving.addTo(before, directors),
                 reuse(before == null ? null : before.allowList(), declared.allowList()),
                 declared.tokensRequired(),
                 reuse(before == null ? null : before.tokens(), declared.tokens()),

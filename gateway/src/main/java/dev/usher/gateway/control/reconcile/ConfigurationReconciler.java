@@ -5,14 +5,17 @@ import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.control.channel.ServedClusters;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.DirectorHolds;
+import dev.usher.gateway.control.discovery.PoolDiscovery;
 import dev.usher.gateway.control.publish.SnapshotBuilder;
 import dev.usher.gateway.control.publish.SnapshotPublisher;
 import dev.usher.gateway.control.store.ClusterRow;
+import dev.usher.gateway.control.store.DirectorRow;
 import dev.usher.gateway.control.store.RowProblem;
 import dev.usher.gateway.control.store.StoreCopy;
 import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -54,6 +57,10 @@ public final class ConfigurationReconciler implements AutoCloseable {
     private final ExecutorService thread = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("reconciler").factory());
     private final AtomicBoolean reconcileRequested = new AtomicBoolean();
+    /// Not this object's monitor, which is held while the store is read: discovery must not wait for that.
+    private final Object publishLock = new Object();
+
+    private Runnable lastPublication = () -> {};
     private volatile boolean storeLoaded;
 
     /// Whether the store must be read again although it did not change: the control channel rejected the
@@ -76,6 +83,7 @@ public final class ConfigurationReconciler implements AutoCloseable {
     public record Targets(
             ClusterStateTracker clusterStates,
             DirectorHolds holds,
+            PoolDiscovery discovery,
             SnapshotPublisher publisher,
             RosterWatcherRegistry rosterWatchers,
             Predicate<ServedClusters> updateControlChannel,
@@ -93,6 +101,7 @@ public final class ConfigurationReconciler implements AutoCloseable {
     /// Applies the configuration and the store's rows; if the store cannot be read now, those of the saved
     /// copy. Blocks while reading.
     public void start(Timers timers) {
+        targets.discovery().onChanged(this::publishAgain);
         if (storeComponents == null) {
             reconcile();
             storeLoaded = true;
@@ -273,14 +282,35 @@ public final class ConfigurationReconciler implements AutoCloseable {
 
     private void publish(List<ClusterSettings> clusters, @Nullable StoreCopy copy, boolean complete) {
         retryNeeded = true;
-        var config = configBuilder.build(configuration.listeners(), clusters, complete);
+        var listeners = configuration.listeners();
+        synchronized (publishLock) {
+            lastPublication = () -> publishWithDiscovered(clusters, listeners, copy, complete);
+            lastPublication.run();
+        }
+        targets.rosterWatchers().updateClusters(clusters);
+    }
+
+    private void publishAgain() {
+        synchronized (publishLock) {
+            lastPublication.run();
+        }
+    }
+
+    private void publishWithDiscovered(
+            List<ClusterSettings> configured,
+            List<ListenerSettings> listeners,
+            @Nullable StoreCopy copy,
+            boolean complete) {
+        var rows = copy == null ? List.<DirectorRow>of() : copy.directors();
+        var clusters = targets.discovery()
+                .withDirectors(configured, rows.stream().map(DirectorRow::name).toList());
+        var config = configBuilder.build(listeners, clusters, complete);
         targets.publisher().updateConfig(config, () -> {
             targets.clusterStates().updateClusters(clusters);
             if (copy != null) {
                 targets.holds().onStoreCopy(copy.drains());
             }
         });
-        targets.rosterWatchers().updateClusters(clusters);
     }
 
     @Override

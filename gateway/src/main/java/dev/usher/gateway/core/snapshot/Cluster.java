@@ -10,6 +10,7 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.net.IpAllowList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +50,13 @@ public record Cluster(
         return policies.balancing();
     }
 
+    public Duration slowStart() {
+        var discover = policies.discover();
+        return discover != null && balancing().slowStart().isZero()
+                ? discover.slowStart()
+                : balancing().slowStart();
+    }
+
     public RebalanceSettings rebalance() {
         return balancing().rebalance();
     }
@@ -67,7 +75,10 @@ public record Cluster(
     }
 
     boolean hasDirectorWith(ServiceName service) {
-        return directors.stream().anyMatch(director -> director.services().containsKey(service));
+        var discover = policies.discover();
+        return discover != null
+                ? discover.serviceNames().contains(service)
+                : directors.stream().anyMatch(director -> director.services().containsKey(service));
     }
 
     public @Nullable Director director(DirectorName name) {

@@ -18,7 +18,18 @@ public record Director(
         DirectorSettings settings,
         Eligibility eligibility,
         long drainUntilNanos,
-        boolean inLocalZone) {
+        boolean inLocalZone,
+        Membership membership) {
+
+    /// A Director of a cluster with sidecars.
+    public Director(
+            ClusterName cluster,
+            DirectorSettings settings,
+            Eligibility eligibility,
+            long drainUntilNanos,
+            boolean inLocalZone) {
+        this(cluster, settings, eligibility, drainUntilNanos, inLocalZone, Membership.CLUSTER);
+    }
 
     public DirectorName name() {
         return settings.name();
@@ -45,7 +56,23 @@ public record Director(
     public Director withEligibility(Eligibility other, long otherDrainUntilNanos) {
         return eligibility == other && drainUntilNanos == otherDrainUntilNanos
                 ? this
-                : new Director(cluster, settings, other, otherDrainUntilNanos, inLocalZone);
+                : new Director(cluster, settings, other, otherDrainUntilNanos, inLocalZone, membership);
+    }
+
+    public boolean isLeaving() {
+        return membership == Membership.LEAVING_POOL;
+    }
+
+    public Director asLeaving() {
+        return new Director(cluster, settings, eligibility, drainUntilNanos, inLocalZone, Membership.LEAVING_POOL);
+    }
+
+    public enum Membership {
+        CLUSTER,
+        POOL,
+        /// It was removed from its pool, and stays in the snapshot until it is drained. Another cluster may have a
+        /// Director of that name meanwhile.
+        LEAVING_POOL
     }
 
     /// Whether operators and the Director's sidecar allow it to be picked.

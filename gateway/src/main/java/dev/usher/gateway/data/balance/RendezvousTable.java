@@ -1,7 +1,9 @@
 package dev.usher.gateway.data.balance;
 
 import dev.usher.gateway.core.exchange.HashKeys;
+import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.data.state.ServiceRotation;
+import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
 
 /// Ranks the Directors of a service for each hash key, by weighted rendezvous hashing (Schindelhauer and Schomaker
@@ -12,62 +14,73 @@ import java.util.function.Supplier;
 /// used. *Confined to one event loop.*
 final class RendezvousTable {
     /// With 15 Directors, their shares of the buckets deviate by 3 %.
-    private static final int BUCKETS = 1 << 14;
+    private static final int CLUSTER_BUCKETS = 1 << 14;
+    /// The same with 64. The number cannot follow the size of a pool, as another one would move most keys.
+    private static final int POOL_BUCKETS = 1 << 16;
 
-    private static final int INDEX_BITS = 4;
-    private static final int INDEX_MASK = (1 << INDEX_BITS) - 1;
+    private static final int CACHED_PLACES = 4;
 
-    private final ServiceRotation service;
     private final Supplier<int[]> shares;
+    private final int buckets;
+    private final long[] nameHashes;
 
-    /// For each bucket the indexes of the Directors, the best one in the lowest bits; 0 if not computed yet.
-    private long[] rankings = {};
+    /// For each bucket the best Directors in their order, each as its index plus one; 0 if not computed yet.
+    private byte[] rankings = {};
 
     private int[] rankedShares = {};
 
     RendezvousTable(ServiceRotation service, Supplier<int[]> shares) {
+        var directors = service.cluster().directors();
+        boolean pool = directors.stream().anyMatch(director -> director.membership() != Director.Membership.CLUSTER);
         this.shares = shares;
-        this.service = service;
+        this.buckets = pool ? POOL_BUCKETS : CLUSTER_BUCKETS;
+        this.nameHashes = directors.stream()
+                .mapToLong(director -> hash(director.name().value(), pool))
+                .toArray();
+    }
+
+    /// Names that are made of addresses can have equal hash codes. Clusters keep the hash of released gateways.
+    private static long hash(String name, boolean pool) {
+        return pool
+                ? HashKeys.of(name.getBytes(StandardCharsets.US_ASCII), 0, name.length())
+                : HashKeys.mix(name.hashCode());
     }
 
     /// The best Director for `key` among `candidates`, a bit set of indexes that is not empty.
-    int first(long key, long candidates) {
-        long ranking = ranking((int) key & BUCKETS - 1);
-        while ((candidates & 1L << (ranking & INDEX_MASK)) == 0) {
-            ranking >>>= INDEX_BITS;
-        }
-        return (int) ranking & INDEX_MASK;
-    }
-
     @SuppressWarnings("ReferenceEquality") // The array is replaced when a share changes.
-    private long ranking(int bucket) {
+    int first(long key, long candidates) {
         if (rankedShares != shares.get()) {
             rankedShares = shares.get();
-            rankings = new long[BUCKETS];
+            rankings = new byte[buckets * CACHED_PLACES];
         }
-        if (rankings[bucket] == 0) {
-            rankings[bucket] = rank(bucket);
+        int bucket = (int) key & buckets - 1;
+        long unranked = -1L >>> Long.SIZE - nameHashes.length;
+        for (int place = bucket * CACHED_PLACES; place < (bucket + 1) * CACHED_PLACES; place++) {
+            if (rankings[place] == 0) {
+                rankings[place] = (byte) (best(bucket, unranked) + 1);
+            }
+            int index = rankings[place] - 1;
+            if ((candidates & 1L << index) != 0) {
+                return index;
+            }
+            unranked &= ~(1L << index);
         }
-        return rankings[bucket];
+        return best(bucket, candidates);
     }
 
-    private long rank(int bucket) {
-        var scores = new double[rankedShares.length];
-        for (int i = 0; i < scores.length; i++) {
-            long name =
-                    HashKeys.mix(service.cluster().director(i).name().value().hashCode());
-            double uniform = ((HashKeys.mix(name + bucket) >>> 12) + 0.5) / (1L << 52);
+    private int best(int bucket, long directors) {
+        int best = -1;
+        double bestScore = -1;
+        for (long bits = directors; bits != 0; bits &= bits - 1) {
+            int index = Long.numberOfTrailingZeros(bits);
+            double uniform = ((HashKeys.mix(nameHashes[index] + bucket) >>> 12) + 0.5) / (1L << 52);
             // StrictMath gives the same bits on every processor.
-            scores[i] = rankedShares[i] / -StrictMath.log(uniform);
-        }
-        long ranking = 0;
-        for (int i = 0; i < scores.length; i++) {
-            int place = 0;
-            for (int other = 0; other < scores.length; other++) {
-                place += scores[other] > scores[i] || scores[other] == scores[i] && other < i ? 1 : 0;
+            double score = rankedShares[index] / -StrictMath.log(uniform);
+            if (score > bestScore) {
+                best = index;
+                bestScore = score;
             }
-            ranking |= (long) i << INDEX_BITS * place;
         }
-        return ranking;
+        return best;
     }
 }

@@ -20,9 +20,13 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +45,9 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
     private final HealthMonitorDependencies dependencies;
     private final ConcurrentHashMap<DirectorRuntimeState, DirectorHealthMonitor> monitors = new ConcurrentHashMap<>();
     private volatile List<ClusterRotationReader> rotations = List.of();
+    private volatile Set<DirectorRuntimeState> leaving = Set.of();
+    private volatile Set<DirectorRuntimeState> inPools = Set.of();
+    private volatile boolean wasReady;
 
     /// @param onChange called when the health of a Director or of one of its endpoints has changed; must not block
     /// @param timers schedules the next checks; the checks themselves block only virtual threads
@@ -58,8 +65,7 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
                 directorStates,
                 new HealthMonitorDependencies(
                         HealthCheckScheduler.overNetwork(
-                                new BatchingTimers(timers, ticker),
-                                () -> directorStates.all().size() > FEW_DIRECTORS),
+                                new BatchingTimers(timers, ticker), () -> directorStates.size() > FEW_DIRECTORS),
                         onChange,
                         ticker,
                         timers,
@@ -75,7 +81,18 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
     /// Checks the Directors of `snapshot` and no others; forgets the state of removed ones. Subscribe it to
     /// [dev.usher.gateway.core.snapshot.SnapshotHolder#onPublished].
     public synchronized void apply(ConfigurationSnapshot snapshot) {
+        inPools = statesOf(snapshot, director -> director.membership() != Director.Membership.CLUSTER);
+        var nowLeaving = statesOf(snapshot, Director::isLeaving);
+        // Readers take no lock, so the earlier ones stay hidden until the registry has dropped them.
+        leaving = Stream.concat(leaving.stream(), nowLeaving.stream()).collect(Collectors.toSet());
         directorStates.retain(snapshot);
+        leaving = nowLeaving;
+        long nowNanos = dependencies.ticker().nanos();
+        var readers = snapshot.clusters().values().stream()
+                .map(cluster -> new ClusterRotationReader(cluster, directorStates, nowNanos))
+                .toList();
+        // Begins the slow start of newcomers, whose first check may pass before any event loop has seen them.
+        readers.forEach(reader -> reader.services().values().forEach(service -> service.updateShares(nowNanos)));
         var present = new HashSet<DirectorRuntimeState>();
         for (var cluster : snapshot.clusters().values()) {
             for (var director : cluster.directors()) {
@@ -90,10 +107,14 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
                 stopMonitor(state);
             }
         }
-        long nowNanos = dependencies.ticker().nanos();
-        rotations = snapshot.clusters().values().stream()
-                .map(cluster -> new ClusterRotationReader(cluster, directorStates, nowNanos))
-                .toList();
+        rotations = readers;
+    }
+
+    private Set<DirectorRuntimeState> statesOf(ConfigurationSnapshot snapshot, Predicate<Director> test) {
+        return snapshot.directors().stream()
+                .filter(test)
+                .map(directorStates::of)
+                .collect(Collectors.toSet());
     }
 
     private void updateMonitor(DirectorRuntimeState state, Cluster cluster, Director director) {
@@ -142,10 +163,25 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
     }
 
     /// Whether every Director was found up or down at least once; the gateway is not ready before that.
+    /// Those that join a pool later do not count, or all gateways would stop being ready at the same moment.
     public boolean allDirectorsChecked() {
-        return monitors.keySet().stream().noneMatch(state -> state.checkedHealth() == DirectorHealth.UNKNOWN);
+        boolean checked = monitors.keySet().stream()
+                .filter(state -> !wasReady || !inPools.contains(state))
+                .noneMatch(state -> state.checkedHealth() == DirectorHealth.UNKNOWN);
+        if (checked) {
+            wasReady = true;
+        }
+        return checked;
     }
 
+    /// The health and load of one Director of the snapshot, without its weight in force.
+    public DirectorStatus statusOf(Director director) {
+        var ticker = dependencies.ticker();
+        return status(
+                directorStates.of(director), DirectorRotationStatus.NOT_CHECKED, ticker.epochMillis(), ticker.nanos());
+    }
+
+    /// Leaves out Directors that have left their pool, as their names need not be unique.
     @Override
     public List<DirectorStatus> directorStatuses() {
         long nowNanos = dependencies.ticker().nanos();
@@ -153,6 +189,7 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
         var current = new HashMap<DirectorRuntimeState, DirectorRotationStatus>();
         rotations.forEach(cluster -> current.putAll(cluster.read(dependencies.ticker())));
         return directorStates.all().stream()
+                .filter(state -> !leaving.contains(state))
                 .map(state -> status(
                         state, current.getOrDefault(state, DirectorRotationStatus.NOT_CHECKED), nowMillis, nowNanos))
                 .sorted(Comparator.comparing(DirectorStatus::cluster).thenComparing(DirectorStatus::director))

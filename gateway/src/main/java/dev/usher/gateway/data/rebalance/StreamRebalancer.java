@@ -17,6 +17,7 @@ import dev.usher.gateway.data.loop.ProcessCondition;
 import dev.usher.gateway.data.observability.GatewayMeters;
 import dev.usher.gateway.data.rebalance.RebalancePlanner.StreamLoad;
 import dev.usher.gateway.data.relay.http.exchange.RelayedExchange;
+import dev.usher.gateway.data.relay.tcp.TcpRelay;
 import dev.usher.gateway.data.state.ClusterRotationReader;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
@@ -71,7 +72,7 @@ public final class StreamRebalancer {
             Map<DirectorRuntimeState, Integer> weights,
             RebalanceSettings settings) {}
 
-    /// An HTTP stream or a syslog connection.
+    /// An HTTP stream or a TCP connection.
     private interface MovableStream {
         /// To be called on its event loop; does nothing if it can no longer move.
         void moveTo(DirectorRuntimeState target, long nowNanos);
@@ -213,6 +214,17 @@ public final class StreamRebalancer {
                 if (relay.canMove() && !director.equals(home)) {
                     census.movable.add((target, _) -> relay.moveTo(home == null ? target : home));
                 }
+                var pools = state.clusters.cluster(exchange.routed().cluster());
+                var cluster = pools == null ? null : pools.balancingState().cluster();
+                if (cluster == null || !cluster.rebalance().closeTcp()) {
+                    return;
+                }
+                var current = cluster.director(director.name());
+                if (current != null && drains(current, shared.ticker().nanos()) && relay.canReconnect(Duration.ZERO)) {
+                    relay.askToReconnect();
+                } else if (relay.canReconnect(cluster.rebalance().grace()) && !director.equals(home)) {
+                    census.movable.add((target, now) -> reconnect(exchange, relay, home == null ? target : null, now));
+                }
             }
         });
         return List.copyOf(counts.values());
@@ -243,6 +255,16 @@ public final class StreamRebalancer {
                 targets.add(exchange, target, now);
             }
             exchange.move();
+        }
+    }
+
+    private void reconnect(
+            AuthenticatedExchange exchange, TcpRelay relay, @Nullable DirectorRuntimeState target, long now) {
+        if (relay.canReconnect(Duration.ZERO)) {
+            if (target != null) {
+                targets.addForTcp(exchange.routed(), target, now);
+            }
+            relay.askToReconnect();
         }
     }
 

@@ -6,6 +6,7 @@ import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.core.status.ExclusionReason;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
 import java.util.function.Predicate;
 
 /// The balancer's view of one cluster of a snapshot: its Directors with their runtime state, and its retry
@@ -16,6 +17,7 @@ import java.util.function.Predicate;
 public final class ClusterBalancingState {
 
     private final Cluster cluster;
+    private final List<Director> directors;
     private final DirectorRuntimeState[] directorStates;
     private final long eligible;
     private final RetryBudget retryBudget;
@@ -26,7 +28,11 @@ public final class ClusterBalancingState {
         this.cluster = cluster;
         this.retryBudget = retryBudget;
         this.roundRobinPosition = roundRobinPosition;
-        this.directorStates = cluster.directors().stream().map(registry::of).toArray(DirectorRuntimeState[]::new);
+        // Only Directors that leave a pool make the list longer than a bit set. Those beyond it get nothing new.
+        this.directors = cluster.directors().size() > Long.SIZE
+                ? cluster.directors().subList(0, Long.SIZE)
+                : cluster.directors();
+        this.directorStates = directors.stream().map(registry::of).toArray(DirectorRuntimeState[]::new);
         this.eligible = matching(director -> director.eligibility() == Eligibility.ELIGIBLE);
     }
 
@@ -65,7 +71,27 @@ public final class ClusterBalancingState {
     }
 
     public Director director(int index) {
-        return cluster.directors().get(index);
+        return directors.get(index);
+    }
+
+    /// The Directors that have an index.
+    public List<Director> directors() {
+        return directors;
+    }
+
+    /// All Directors, as a bit set of their indexes.
+    long all() {
+        return directorStates.length == Long.SIZE ? -1 : (1L << directorStates.length) - 1;
+    }
+
+    /// Converts a bit set of indexes in `earlier`, the [#directors] of another snapshot.
+    public long reindex(long bits, List<Director> earlier) {
+        long converted = 0;
+        for (long left = bits; left != 0; left &= left - 1) {
+            var name = earlier.get(Long.numberOfTrailingZeros(left)).name();
+            converted |= matching(director -> director.name().equals(name));
+        }
+        return converted;
     }
 
     /// The Directors that may be picked now, as a bit set of their indexes: eligible, and well or
@@ -121,7 +147,7 @@ public final class ClusterBalancingState {
     }
 
     private long unchecked() {
-        return withHealth((1L << directorStates.length) - 1, DirectorHealth.UNKNOWN);
+        return withHealth(all(), DirectorHealth.UNKNOWN);
     }
 
     /// The position of the next exchange: one more with each call, never negative.

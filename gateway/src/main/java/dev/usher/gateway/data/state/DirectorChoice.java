@@ -1,7 +1,6 @@
 package dev.usher.gateway.data.state;
 
 import dev.usher.gateway.core.config.cluster.BalancingSettings;
-import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.status.ExclusionReason;
 import java.util.List;
@@ -14,8 +13,6 @@ import org.jspecify.annotations.Nullable;
 /// immutable from then on.
 public final class DirectorChoice {
     private static final ExclusionReason[] REASONS = ExclusionReason.values();
-    private static final int REASON_BITS = 4;
-    private static final int REASON_MASK = (1 << REASON_BITS) - 1;
 
     /// Not the cluster, whose tokens must not stay in memory with old choices.
     private final List<Director> directors;
@@ -24,20 +21,21 @@ public final class DirectorChoice {
     private final int[] shares;
     private long remaining;
 
-    /// A code for each of 16 Directors: 0, or its reason's ordinal plus one. These are the lower four bits of each.
-    private long reasons;
-
-    /// The fifth bit of each code.
-    private int highReasonBits;
+    // Each Director has a code of five bits: 0, or its reason's ordinal plus one. A field holds one bit of all codes.
+    private long codeBit0;
+    private long codeBit1;
+    private long codeBit2;
+    private long codeBit3;
+    private long codeBit4;
 
     private int picked = -1;
     private int runnerUp = -1;
 
-    DirectorChoice(Cluster cluster, int[] shares) {
+    DirectorChoice(ClusterBalancingState cluster, int[] shares) {
         this.directors = cluster.directors();
-        this.settings = cluster.balancing();
+        this.settings = cluster.cluster().balancing();
         this.shares = shares;
-        this.remaining = (1L << shares.length) - 1;
+        this.remaining = cluster.all();
     }
 
     public long remaining() {
@@ -51,11 +49,14 @@ public final class DirectorChoice {
     /// A Director that is already excluded keeps its first reason.
     @SuppressWarnings("EnumOrdinal") // Never leaves this object.
     public void excludeAllBut(long kept, ExclusionReason reason) {
-        for (long excluded = remaining & ~kept; excluded != 0; excluded &= excluded - 1) {
-            int index = Long.numberOfTrailingZeros(excluded);
+        long excluded = remaining & ~kept;
+        if (excluded != 0) {
             int code = reason.ordinal() + 1;
-            reasons |= (long) (code & REASON_MASK) << REASON_BITS * index;
-            highReasonBits |= code >>> REASON_BITS << index;
+            codeBit0 |= (code & 1) == 0 ? 0 : excluded;
+            codeBit1 |= (code & 2) == 0 ? 0 : excluded;
+            codeBit2 |= (code & 4) == 0 ? 0 : excluded;
+            codeBit3 |= (code & 8) == 0 ? 0 : excluded;
+            codeBit4 |= (code & 16) == 0 ? 0 : excluded;
         }
         remaining &= kept;
     }
@@ -85,9 +86,12 @@ public final class DirectorChoice {
 
     /// Null if the Director was not excluded.
     public @Nullable ExclusionReason reason(int index) {
-        int code =
-                (int) (reasons >>> REASON_BITS * index) & REASON_MASK | (highReasonBits >>> index & 1) << REASON_BITS;
-        return code == 0 ? null : REASONS[code - 1];
+        long code = (codeBit0 >>> index & 1)
+                | (codeBit1 >>> index & 1) << 1
+                | (codeBit2 >>> index & 1) << 2
+                | (codeBit3 >>> index & 1) << 3
+                | (codeBit4 >>> index & 1) << 4;
+        return code == 0 ? null : REASONS[(int) code - 1];
     }
 
     /// Whether `reason` was the first against some Director.

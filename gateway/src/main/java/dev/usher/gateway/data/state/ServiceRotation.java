@@ -58,7 +58,7 @@ public final class ServiceRotation {
     ///
     /// @param tried those that must not be picked again
     public DirectorChoice startChoice(long tried) {
-        var choice = new DirectorChoice(cluster.cluster(), shares);
+        var choice = new DirectorChoice(cluster, shares);
         long candidates = cluster.candidates();
         for (long out = choice.remaining() & ~candidates; out != 0; out &= out - 1) {
             choice.exclude(Long.lowestOneBit(out), cluster.reasonAgainst(Long.numberOfTrailingZeros(out)));
@@ -161,7 +161,7 @@ public final class ServiceRotation {
     /// Advances slow starts. A Director that is out is kept at the beginning of its own, so that it gets no burst
     /// between its return and the next call.
     public void updateShares(long nowNanos) {
-        if (settings.slowStart().isZero()) {
+        if (cluster.cluster().slowStart().isZero()) {
             return;
         }
         long candidates = fastEnough(cluster.candidates());
@@ -202,7 +202,8 @@ public final class ServiceRotation {
                 ? FULL_PERCENT
                 : FULL_PERCENT
                         - Math.ceilDiv(
-                                FULL_PERCENT * leftNanos, settings.slowStart().toNanos());
+                                FULL_PERCENT * leftNanos,
+                                cluster.cluster().slowStart().toNanos());
         return fullWeight(index) * (int) Math.max(SLOW_START_MIN_PERCENT, percent - percent % SLOW_START_STEP_PERCENT);
     }
 
@@ -211,7 +212,7 @@ public final class ServiceRotation {
         return hasService(index)
                 ? endpoints
                         .endpoint(index)
-                        .slowStartLeftNanos(settings.slowStart().toNanos(), nowNanos)
+                        .slowStartLeftNanos(cluster.cluster().slowStart().toNanos(), nowNanos)
                 : 0;
     }
 

@@ -21,6 +21,10 @@ public final class ReconnectTargets {
 
     /// @param path tells streams from short requests; empty for WebSockets
     private record Key(ClusterName cluster, ServiceName service, String path) {
+        static Key ofTcp(RoutedExchange routed) {
+            return new Key(routed.cluster().name(), routed.service(), "tcp");
+        }
+
         static Key of(RoutedExchange routed, HttpHead head) {
             return new Key(routed.cluster().name(), routed.service(), head.isWebSocketUpgrade() ? "" : head.path());
         }
@@ -30,7 +34,16 @@ public final class ReconnectTargets {
 
     /// Sends the next exchange that is like `moved` to `director`.
     public void add(RelayedExchange moved, DirectorRuntimeState director, long now) {
-        targets.compute(Key.of(moved.authenticated().routed(), moved.requestHead()), (_, existing) -> {
+        add(Key.of(moved.authenticated().routed(), moved.requestHead()), director, now);
+    }
+
+    /// Sends the next TCP connection without framing that is routed like `closed` to `director`.
+    public void addForTcp(RoutedExchange closed, DirectorRuntimeState director, long now) {
+        add(Key.ofTcp(closed), director, now);
+    }
+
+    private void add(Key key, DirectorRuntimeState director, long now) {
+        targets.compute(key, (_, existing) -> {
             var queue = existing == null ? new ArrayDeque<Target>() : existing;
             queue.add(new Target(director, now));
             return queue;
@@ -44,8 +57,16 @@ public final class ReconnectTargets {
         if (targets.isEmpty() || !request.mayBecomeStream()) {
             return 0;
         }
+        return find(Key.of(routed, request), cluster, take);
+    }
+
+    long takeForTcp(RoutedExchange routed, ClusterBalancingState cluster) {
+        return targets.isEmpty() ? 0 : find(Key.ofTcp(routed), cluster, true);
+    }
+
+    private long find(Key key, ClusterBalancingState cluster, boolean take) {
         var taken = new ArrayList<DirectorRuntimeState>();
-        targets.computeIfPresent(Key.of(routed, request), (_, queue) -> {
+        targets.computeIfPresent(key, (_, queue) -> {
             taken.add((take ? queue.remove() : queue.element()).director());
             return queue.isEmpty() ? null : queue;
         });

@@ -61,8 +61,15 @@ public final class ServiceDirectorSelector implements DirectorSelector {
             return null;
         }
         long lastResort = service.rotation().cluster().bitsOf(avoided);
-        lastChoice =
-                service.picker().choose(service.picker().query(traffic, key).tried(0, lastResort));
+        long target = traffic == Traffic.BYTES && avoided.isEmpty()
+                ? clusters.reconnectTargets.takeForTcp(
+                        exchange.routed(), service.rotation().cluster())
+                : 0;
+        lastChoice = service.picker()
+                .choose(service.picker()
+                        .query(traffic, key)
+                        .tried(0, lastResort)
+                        .reconnectingTo(target));
         int index = lastChoice.picked();
         return index < 0 ? null : service.endpoints().endpoint(index);
     }
@@ -101,8 +108,11 @@ public final class ServiceDirectorSelector implements DirectorSelector {
 
     @Override
     public boolean contains(EndpointHealth endpoint) {
-        var service = service();
-        return service != null && service.endpoints().bitOf(endpoint) != 0;
+        var cluster = cluster();
+        return cluster != null
+                && endpoint.director().cluster().equals(cluster.cluster().name())
+                && endpoint.address().service().equals(exchange.routed().service())
+                && endpoint.belongsTo(cluster.cluster());
     }
 
     @Override

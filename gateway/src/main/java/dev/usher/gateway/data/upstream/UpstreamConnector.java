@@ -39,7 +39,7 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
             return;
         }
         var balancing = cluster.balancingState();
-        if (exchange.triedDirectors().all() == 0) {
+        if (!exchange.triedDirectors().any()) {
             balancing.retryBudget().deposit();
             exchange.summary().countStart(cluster.traffic, exchange.requestHead());
         }
@@ -52,7 +52,7 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
                     service == null ? null : exchange.summary().choice())));
             return;
         }
-        if (exchange.triedDirectors().all() != 0) {
+        if (exchange.triedDirectors().any()) {
             exchange.summary().countRetry();
         }
         exchange.triedDirectors().add(index);
@@ -64,10 +64,11 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
     /// A Director that did not fail, but could not take the request, is picked again only if there is no other.
     private int choose(ServicePools service, boolean unusual) {
         var tried = exchange.triedDirectors();
+        tried.reindex(service.rotation().cluster());
         var request = exchange.requestHead();
         var query = service.query(exchange.authenticated(), request, unusual)
                 .tried(tried.all() & ~tried.selectableAgain(), tried.selectableAgain());
-        if (tried.all() == 0) {
+        if (!tried.any()) {
             var routed = exchange.authenticated().routed();
             query.reconnectingTo(clusters.reconnectTargets.find(
                     routed, request, service.rotation().cluster(), true));
@@ -84,7 +85,7 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
         if (failure != null) {
             return failure;
         }
-        if (exchange.triedDirectors().all() != 0) {
+        if (exchange.triedDirectors().any()) {
             return RejectionCause.DIRECTOR_RESET;
         }
 

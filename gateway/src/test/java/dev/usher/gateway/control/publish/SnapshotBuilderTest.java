@@ -96,6 +96,6 @@ class SnapshotBuilderTest {
                 cluster.tls(),
                 cluster.directors(),
                 cluster.access(),
-                new ClusterPolicies(defaults.balancing(), defaults.health(), defaults.retry(), services, null));
+                new ClusterPolicies(defaults.balancing(), defaults.health(), defaults.retry(), services, null, null));
     }
 }

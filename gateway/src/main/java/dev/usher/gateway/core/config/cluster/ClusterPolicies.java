@@ -13,12 +13,14 @@ import org.jspecify.annotations.Nullable;
 /// the keys of the configuration file. A request replaces each section that it has as a whole.
 ///
 /// @param update null for no rolling updates
+/// @param discover null if the Directors are listed
 public record ClusterPolicies(
         BalancingSettings balancing,
         HealthSettings health,
         RetrySettings retry,
         Map<ServiceName, ServiceSettings> services,
-        @Nullable RollingUpdateSettings update) {
+        @Nullable RollingUpdateSettings update,
+        @Nullable DiscoverSettings discover) {
 
     public static final Section<ClusterPolicies> KEYS = Section.of(
             ClusterPolicies.class,
@@ -37,7 +39,12 @@ public record ClusterPolicies(
                             + " the defaults apply."),
             Keys.optionalSection("update", RollingUpdateSettings.KEYS)
                     .removable()
-                    .doc("Rolling updates, one Director at a time. They need `store` and `control`."));
+                    .doc("Rolling updates, one Director at a time. They need `store` and `control`."),
+            Keys.optionalSection("discover", DiscoverSettings.KEYS)
+                    .removable()
+                    .tagged(Since.level(4))
+                    .doc("For a pool, in place of `directors`: finds them in DNS."
+                            + " [docs/traffic/discovery.md](../traffic/discovery.md) explains it."));
 
     public static final ClusterPolicies DEFAULTS = KEYS.defaults();
 
@@ -55,7 +62,7 @@ public record ClusterPolicies(
     }
 
     ClusterPolicies withHealth(HealthSettings value) {
-        return new ClusterPolicies(balancing, value, retry, services, update);
+        return new ClusterPolicies(balancing, value, retry, services, update, discover);
     }
 
     /// Whether the sidecars' health checks use TLS, as requests to the checked service do. With `check: tcp`

@@ -152,13 +152,17 @@ public record ClusterSettings(
     private static ClusterPolicies policiesOf(Values values) {
         return isPool(values)
                 ? PoolKeys.withHealthDefaults(
-                        values.get(POLICIES), PoolKeys.servicesOf(values.get(DIRECTORS)), values.source())
+                        values.get(POLICIES),
+                        serviceNames(values.get(POLICIES), values.get(DIRECTORS)),
+                        values.source())
                 : values.get(POLICIES);
     }
 
     private void checkPool(Values values) {
         if (isPool()) {
             PoolKeys.rejectSidecarKeys(values.source(), tls);
+        } else if (values.has("discover")) {
+            values.mistake("discover", "given (expected: none without type: pool)");
         }
     }
 
@@ -221,7 +225,7 @@ public record ClusterSettings(
 
     private static void checkCount(Values values) {
         var count = values.source().count("directors");
-        var problem = PoolKeys.sizeProblem(values.get(TYPE), count);
+        var problem = PoolKeys.sizeProblem(values.get(TYPE), count, values.has("discover"));
         if (problem != null) {
             values.mistake("directors", count + " Directors " + problem);
         }
@@ -238,6 +242,10 @@ public record ClusterSettings(
 
     /// Adds a mistake when a Director lacks `service`.
     public void checkService(ConfigSection section, String key, ServiceName service) {
+        var undiscovered = undiscoveredService(service);
+        if (undiscovered != null) {
+            section.addMistake(key, undiscovered);
+        }
         var lacking = directorsWithout(service);
         if (!lacking.isEmpty()) {
             section.addMistake(
@@ -245,6 +253,26 @@ public record ClusterSettings(
                     service + " (expected: a service of every Director of cluster " + name + "; " + lacking.getFirst()
                             + " does not have it)");
         }
+    }
+
+    /// The services that any of its Directors has, or will have once it is discovered.
+    public List<ServiceName> serviceNames() {
+        return serviceNames(policies, directors);
+    }
+
+    private static List<ServiceName> serviceNames(ClusterPolicies policies, List<DirectorSettings> directors) {
+        return policies.discover() == null
+                ? PoolKeys.servicesOf(directors)
+                : policies.discover().serviceNames();
+    }
+
+    /// What is wrong if discovered Directors will not have `service`; otherwise null.
+    public @Nullable String undiscoveredService(ServiceName service) {
+        return policies.discover() == null
+                        || serviceNames().isEmpty()
+                        || serviceNames().contains(service)
+                ? null
+                : service + " (expected: a service in discover of pool " + name + ": " + serviceNames() + ")";
     }
 
     public List<DirectorName> directorsWithout(ServiceName service) {
@@ -260,8 +288,7 @@ public record ClusterSettings(
 
     /// The services that have settings although no Director has them, each with what is wrong.
     public Map<ServiceName, String> unknownServices() {
-        var existing =
-                PoolKeys.servicesOf(directors).stream().map(ServiceName::value).toList();
+        var existing = serviceNames().stream().map(ServiceName::value).toList();
         var unknown = new TreeMap<ServiceName, String>();
         for (var service : policies.services().keySet()) {
             // Without any service, the Directors themselves had mistakes.

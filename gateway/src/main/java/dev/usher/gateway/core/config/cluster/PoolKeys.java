@@ -33,7 +33,10 @@ public final class PoolKeys {
     private PoolKeys() {}
 
     /// What is expected in place of `count` Directors; null if a cluster of that type can have them.
-    public static @Nullable String sizeProblem(ManagementMode type, int count) {
+    public static @Nullable String sizeProblem(ManagementMode type, int count, boolean discovers) {
+        if (discovers && type == ManagementMode.POOL) {
+            return count == 0 ? null : "(expected: none with discover, which finds them)";
+        }
         boolean fitsPool = count >= 1 && count <= SIZE_MAX;
         if (type == ManagementMode.POOL) {
             return fitsPool ? null : "(expected: 1.." + SIZE_MAX + ")";
@@ -46,7 +49,9 @@ public final class PoolKeys {
 
     /// The type of a cluster that names none.
     public static ManagementMode impliedType(ConfigSection cluster) {
-        return cluster.hasScalarItem("directors") ? ManagementMode.POOL : ManagementMode.SELF_MANAGED;
+        return cluster.hasScalarItem("directors") || cluster.hasValue("discover")
+                ? ManagementMode.POOL
+                : ManagementMode.SELF_MANAGED;
     }
 
     /// Parses the short form of a Director, `host:port`.

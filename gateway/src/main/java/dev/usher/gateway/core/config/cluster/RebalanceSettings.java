@@ -5,7 +5,8 @@ import dev.usher.foundation.setting.Section;
 import java.time.Duration;
 
 /// How long-lived streams move to a Director that returns or joins.
-public record RebalanceSettings(boolean automatic, int percentPerSecond, Duration delay, Duration grace) {
+public record RebalanceSettings(
+        boolean automatic, int percentPerSecond, Duration delay, Duration grace, boolean closeTcp) {
     static final Section<RebalanceSettings> KEYS = Section.of(
             RebalanceSettings.class,
             Keys.bool("automatic", true)
@@ -16,7 +17,16 @@ public record RebalanceSettings(boolean automatic, int percentPerSecond, Duratio
                     .doc("How long the Director must have been in rotation; up to 64 times as long if it keeps"
                             + " failing."),
             Keys.duration("grace", "30s", "1s", "1d")
-                    .doc("Younger gRPC streams and event streams are left to end by themselves."));
+                    .doc("Younger gRPC streams and event streams are left to end by themselves."),
+            Keys.bool("close_tcp", false)
+                    .tagged(Since.level(4))
+                    .doc(
+                            "Whether TCP connections without framing are closed, so that their senders connect to another"
+                                    + " Director: at this pace if they are older than `grace`, and when their Director is drained."));
 
     public static final RebalanceSettings DEFAULT = KEYS.defaults();
+
+    public RebalanceSettings(boolean automatic, int percentPerSecond, Duration delay, Duration grace) {
+        this(automatic, percentPerSecond, delay, grace, false);
+    }
 }

@@ -38,6 +38,11 @@ public final class ByteRelay implements TcpRelay {
     /// A connection that has passed nothing for this long is no load for the balancer.
     private static final long NO_LOAD_NANOS = Duration.ofSeconds(1).toNanos();
 
+    /// After a pause of this length the Director has probably acknowledged everything, so the Device repeats nothing.
+    private static final long PAUSE_NANOS = Duration.ofMillis(100).toNanos();
+
+    private static final long PAUSE_WAIT_NANOS = Duration.ofSeconds(2).toNanos();
+
     private final TcpPeer device;
     private final TcpRelayCallbacks callbacks;
     private final ListenerTimeouts timeouts;
@@ -56,6 +61,9 @@ public final class ByteRelay implements TcpRelay {
     private boolean ended;
     private long lastActivityNanos;
     private long reportedBytes;
+    private long startedNanos;
+    private @Nullable Long reconnectByNanos;
+    private boolean closedForReconnect;
 
     /// @param splicer that of the event loop; null if bytes cannot be spliced here
     public ByteRelay(
@@ -74,6 +82,7 @@ public final class ByteRelay implements TcpRelay {
     @Override
     public void start() {
         lastActivityNanos = callbacks.nowNanos();
+        startedNanos = lastActivityNanos;
         device.setReading(false);
         connectNext();
     }
@@ -169,7 +178,8 @@ public final class ByteRelay implements TcpRelay {
     private void endIfFinished() {
         var target = connectedDirector();
         if (target != null && target.isFinished() && device.isFinished()) {
-            end(null, deviceBroken ? "the client reset the connection" : null);
+            var detail = closedForReconnect ? "closed by rebalance.close_tcp" : null;
+            end(null, deviceBroken ? "the client reset the connection" : detail);
         }
     }
 
@@ -179,6 +189,15 @@ public final class ByteRelay implements TcpRelay {
         long idleNanos = nowNanos - lastActivityNanos;
         if (director != null) {
             director.slot.setIdle(pending == 0 && idleNanos >= NO_LOAD_NANOS);
+        }
+        if (reconnectByNanos != null
+                && !closedForReconnect
+                && !directorEnded
+                && !deviceEnded
+                && (idleNanos >= PAUSE_NANOS || nowNanos - reconnectByNanos >= 0)) {
+            closedForReconnect = true;
+            device.endTcpOutput();
+            onWritable();
         }
         boolean halfClosed = (deviceEnded || directorEnded) && pending == 0;
         if (idleNanos >= timeouts.idle().toNanos()
@@ -254,6 +273,18 @@ public final class ByteRelay implements TcpRelay {
     @Override
     public void moveTo(DirectorRuntimeState target) {}
 
+    @Override
+    public boolean canReconnect(Duration age) {
+        return connectedDirector() != null
+                && reconnectByNanos == null
+                && callbacks.nowNanos() - startedNanos >= age.toNanos();
+    }
+
+    @Override
+    public void askToReconnect() {
+        reconnectByNanos = callbacks.nowNanos() + PAUSE_WAIT_NANOS;
+    }
+
     private @Nullable TcpPeer connectedDirector() {
         return director != null && director.connected && !ended ? director.peer : null;
     }
@@ -319,7 +350,7 @@ public final class ByteRelay implements TcpRelay {
 
         @Override
         public void onData(ByteBuf data) {
-            if (deviceBroken) {
+            if (deviceBroken || closedForReconnect) {
                 data.release();
                 return;
             }
@@ -330,7 +361,7 @@ public final class ByteRelay implements TcpRelay {
 
         @Override
         public void onReadComplete() {
-            if (connected) {
+            if (connected && !closedForReconnect) {
                 splice(peer, device, callbacks::onSent);
             }
         }

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.relay.tcp;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /// Relays one authorised connection of a Device, whose events it receives. It ends with one call of
@@ -40,4 +41,12 @@ public interface TcpRelay extends TcpPeer.Listener {
 
     /// Continues at `target`, without the Device noticing.
     void moveTo(DirectorRuntimeState target);
+
+    /// Whether it has lasted for `age`, and [#askToReconnect] would have an effect.
+    default boolean canReconnect(Duration age) {
+        return false;
+    }
+
+    /// Ends the output to the Device soon. What the Device sends until it closes still reaches the Director.
+    default void askToReconnect() {}
 }

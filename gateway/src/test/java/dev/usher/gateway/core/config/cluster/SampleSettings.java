@@ -28,12 +28,12 @@ public final class SampleSettings {
     }
 
     public static ClusterPolicies policies(BalancingPolicy policy, HealthSettings health, RetrySettings retry) {
-        return new ClusterPolicies(balancing(policy), health, retry, Map.of(), null);
+        return new ClusterPolicies(balancing(policy), health, retry, Map.of(), null, null);
     }
 
     public static ClusterPolicies policies(
             BalancingSettings balancing, RebalanceSettings rebalance, HealthSettings health, RetrySettings retry) {
         var both = BalancingSettings.KEYS.fixed("rebalance", rebalance).readOver(balancing, ConfigSection.empty());
-        return new ClusterPolicies(both, health, retry, Map.of(), null);
+        return new ClusterPolicies(both, health, retry, Map.of(), null, null);
     }
 }

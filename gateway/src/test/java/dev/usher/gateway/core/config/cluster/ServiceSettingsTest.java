@@ -168,7 +168,7 @@ class ServiceSettingsTest {
 
     private static ClusterPolicies withServices(Map<ServiceName, ServiceSettings> services) {
         var defaults = ClusterPolicies.DEFAULTS;
-        return new ClusterPolicies(defaults.balancing(), defaults.health(), defaults.retry(), services, null);
+        return new ClusterPolicies(defaults.balancing(), defaults.health(), defaults.retry(), services, null, null);
     }
 
     private Map<ServiceName, ServiceSettings> read(String services) {

@@ -3,6 +3,7 @@ package dev.usher.gateway.control.api.resource.cluster;
 import dev.usher.gateway.control.api.json.RecordEncoder.Flattened;
 import dev.usher.gateway.control.api.resource.InventoryReader.InventoryView;
 import dev.usher.gateway.control.cluster.DirectorInventory.InventoryCluster;
+import dev.usher.gateway.control.cluster.PoolStatuses;
 import dev.usher.gateway.control.condition.Condition;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ManagementMode;
@@ -29,6 +30,8 @@ record ClusterResponse(
         long directorsDown,
         Quorum quorum,
         @Nullable Roster roster,
+        PoolStatuses.@Nullable Discovery discovery,
+        List<PoolStatuses.Leaving> leaving,
         @Flattened JsonObject settings,
         ClusterUpdateStatus.State clusterUpdateStatus) {
 
@@ -93,6 +96,8 @@ record ClusterResponse(
                 directors.size() - up,
                 quorum,
                 roster,
+                cluster.discovery(),
+                cluster.leaving(),
                 ClusterConfigurationJsonWriter.of(cluster),
                 current.updateStatus().state());
     }

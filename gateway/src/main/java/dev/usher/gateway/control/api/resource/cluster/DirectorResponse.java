@@ -116,7 +116,7 @@ record DirectorResponse(
                 cluster == null ? null : cluster.view().settings().name(),
                 cluster != null
                         || !view.context().configuredReasons(director.name()).isEmpty(),
-                row == null ? "yaml" : "api",
+                row != null ? "api" : cluster != null && cluster.discovery() != null ? "discovery" : "yaml",
                 row == null ? null : row.revision(),
                 row == null ? null : row.createdEpochMillis());
     }

@@ -1,5 +1,9 @@
 package dev.usher.gateway.data.relay.http.exchange;
 
+import dev.usher.gateway.core.snapshot.Director;
+import dev.usher.gateway.data.state.ClusterBalancingState;
+import java.util.List;
+
 /// The Directors to which one request was already sent, or that could not be connected, as bit sets of their
 /// indexes in the cluster. *Confined to one event loop.*
 public final class TriedDirectors {
@@ -10,13 +14,28 @@ public final class TriedDirectors {
     /// When a request was so often not processed, it is rejected.
     private static final int NOT_PROCESSED_MAX = 5;
 
+    private List<Director> indexed = List.of();
+    private boolean any;
     private long all;
     private long last;
     private long selectableAgain;
     private int broken;
     private int notProcessed;
 
+    /// Follows the indexes of `cluster`, which shift when Directors join or leave. Called before each attempt.
+    public void reindex(ClusterBalancingState cluster) {
+        all = cluster.reindex(all, indexed);
+        selectableAgain = cluster.reindex(selectableAgain, indexed);
+        indexed = cluster.directors();
+    }
+
+    /// Whether one was tried, even if it has left since.
+    public boolean any() {
+        return any;
+    }
+
     public void add(int index) {
+        any = true;
         last = 1L << index;
         all |= last;
         selectableAgain &= ~last;

@@ -1,0 +1,56 @@
+package dev.usher.gateway.control.discovery;
+
+import dev.usher.foundation.address.HostAndPort;
+import dev.usher.foundation.address.MemberLookup.Member;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
+import dev.usher.gateway.core.config.cluster.DiscoverSettings;
+import dev.usher.gateway.core.config.cluster.PoolKeys;
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.DirectorName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/// The Directors that an answer of DNS stands for. All gateways make the same ones of the same answer. *Immutable.*
+///
+/// @param addresses theirs, with the ports of SRV records
+/// @param ignored how many members are beyond the size of a pool, or would have the name of another Director
+record DiscoveredDirectors(List<DirectorSettings> directors, List<String> addresses, int ignored) {
+
+    static DiscoveredDirectors of(
+            ClusterName pool, DiscoverSettings settings, List<Member> members, Set<DirectorName> taken) {
+        var directors = new ArrayList<DirectorSettings>();
+        var addresses = new ArrayList<String>();
+        for (var member : members) {
+            var ports = settings.ports(member.port());
+            boolean srv = settings.srv() != null;
+            var address = new HostAndPort(
+                    member.address(), srv ? member.port() : ports.firstEntry().getValue());
+            var name = PoolKeys.director(pool, address, ports.firstKey()).name();
+            if (directors.size() < PoolKeys.SIZE_MAX && !taken.contains(name)) {
+                directors.add(DirectorSettings.of(name, member.address(), 0, ports)
+                        .withBalancing(weight(member, members), ""));
+                addresses.add(srv ? address.toString() : member.address());
+            }
+        }
+        return new DiscoveredDirectors(
+                List.copyOf(directors), List.copyOf(addresses), members.size() - directors.size());
+    }
+
+    /// Members of a later priority are standbys. The greatest weight becomes the default, so equal weights stay the
+    /// same while Kubernetes divides 100 among more or fewer pods.
+    private static int weight(Member member, List<Member> all) {
+        int priority = all.getFirst().priority();
+        if (member.priority() != priority) {
+            return 0;
+        }
+        int greatest = all.stream()
+                .filter(each -> each.priority() == priority)
+                .mapToInt(Member::weight)
+                .max()
+                .orElseThrow();
+        return greatest == 0
+                ? DirectorSettings.DEFAULT_WEIGHT
+                : Math.max(1, Math.round((float) DirectorSettings.DEFAULT_WEIGHT * member.weight() / greatest));
+    }
+}

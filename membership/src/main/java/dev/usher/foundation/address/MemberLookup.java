@@ -1,0 +1,166 @@
+package dev.usher.foundation.address;
+
+import dev.usher.foundation.address.AddressSource.Answer;
+import dev.usher.foundation.address.DnsTransport.ServiceRecord;
+import io.netty.handler.codec.dns.DnsRecordType;
+import io.netty.util.NetUtil;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+
+/// Finds all machines behind a name, by its A and AAAA records or by its SRV records. *Thread-safe: immutable.*
+public final class MemberLookup {
+    /// Each costs a query.
+    private static final int SERVICE_RECORDS_MAX = 256;
+
+    /// Pools have their own limit, so that silent name servers of theirs delay no host name.
+    private static final Semaphore RUNNING = new Semaphore(64, true);
+
+    private static final Comparator<Member> ORDER = Comparator.comparingInt(Member::priority)
+            .thenComparing(member -> member.address.contains(":"))
+            .thenComparing(member -> InetAddress.ofLiteral(member.address).getAddress(), Arrays::compareUnsigned)
+            .thenComparingInt(Member::port);
+
+    private final String name;
+    private final boolean srv;
+    private final List<HostAndPort> servers;
+    private final MachineAddressSource machine;
+
+    /// An IP address. The other values are those of its SRV record; without one they are 0 or empty.
+    public record Member(String address, int port, int priority, int weight, String target) {}
+
+    /// @param origin the full name that had them
+    /// @param members at least one, by priority and address, however the name server has ordered them
+    public record Members(String origin, List<Member> members) {}
+
+    /// @param servers IP addresses of name servers; none for the hosts file, servers and search list of this machine
+    public MemberLookup(String name, boolean srv, List<HostAndPort> servers) {
+        this(name, srv, servers, MachineAddressSource.DEFAULT);
+    }
+
+    MemberLookup(String name, boolean srv, List<HostAndPort> servers, MachineAddressSource machine) {
+        this.name = name;
+        this.srv = srv;
+        this.servers = servers;
+        this.machine = machine;
+    }
+
+    /// Blocks for a limited time.
+    ///
+    /// @param previous the last good answer, if there was one
+    /// @throws IOException if the answer is missing, empty or incomplete; its message says why
+    public Members find(@Nullable Members previous) throws IOException, InterruptedException {
+        var listed = srv || !servers.isEmpty() ? List.<Member>of() : members(machine.findInHostsFile(name));
+        if (!listed.isEmpty()) {
+            return sorted(Answer.HOSTS_FILE, listed);
+        }
+        RUNNING.acquire();
+        try {
+            return search(previous == null || previous.origin.equals(Answer.HOSTS_FILE) ? null : previous);
+        } finally {
+            RUNNING.release();
+        }
+    }
+
+    private Members search(@Nullable Members previous) throws IOException, InterruptedException {
+        var configuration = resolvConf();
+        var known = previous == null ? List.<Member>of() : previous.members;
+        var addresses = known.stream()
+                .map(member -> InetAddress.ofLiteral(member.address))
+                .toList();
+        var dns = new DnsSearch(
+                configuration,
+                previous == null ? null : new Answer(addresses, Duration.ZERO, previous.origin),
+                /* needsAllRecords= */ true);
+        var failure = new UnknownHostException(srv ? "DNS has no SRV record with an address" : "DNS has no address");
+        for (var fullName : configuration.fullNames(name)) {
+            try {
+                var found = srv ? askForServices(dns, fullName, known) : askForAddresses(dns, fullName);
+                if (!found.isEmpty()) {
+                    return sorted(fullName, found);
+                }
+            } catch (UnknownHostException serverError) {
+                failure = serverError;
+            }
+            // A service without members must not lead to another one, further down the search list.
+            if (previous != null && previous.origin.equals(fullName)) {
+                break;
+            }
+        }
+        throw failure;
+    }
+
+    private ResolvConf resolvConf() throws IOException {
+        var own = servers.stream()
+                .map(server -> new InetSocketAddress(InetAddress.ofLiteral(server.host()), server.port()))
+                .toList();
+        return own.isEmpty() ? machine.readResolvConf() : new ResolvConf(own, List.of(), 0);
+    }
+
+    private static List<Member> askForAddresses(DnsSearch dns, String fullName)
+            throws IOException, InterruptedException {
+        var answer = dns.askForBothFamilies(fullName);
+        return answer == null ? List.of() : members(answer.addresses());
+    }
+
+    private static List<Member> askForServices(DnsSearch dns, String fullName, List<Member> known)
+            throws IOException, InterruptedException {
+        var records = dns.ask(fullName, DnsRecordType.SRV).services().stream()
+                .filter(record -> record.port() != 0 && HostSyntax.isHostName(record.target()))
+                .sorted(Comparator.comparingInt(ServiceRecord::priority)
+                        .thenComparing(ServiceRecord::target)
+                        .thenComparingInt(ServiceRecord::port))
+                .limit(SERVICE_RECORDS_MAX)
+                .toList();
+        var targets = new HashMap<String, List<Member>>();
+        var found = new LinkedHashMap<String, Member>();
+        for (var record : records) {
+            var machines = targets.get(record.target());
+            if (machines == null) {
+                machines = askForTarget(dns, record.target(), known);
+                targets.put(record.target(), machines);
+            }
+            machines.forEach(each -> found.putIfAbsent(
+                    HostAndPort.format(each.address, record.port()),
+                    new Member(each.address, record.port(), record.priority(), record.weight(), record.target())));
+        }
+        return List.copyOf(found.values());
+    }
+
+    /// Its IPv4 addresses, or else those of IPv6. After an error or an empty answer it keeps those that it had.
+    private static List<Member> askForTarget(DnsSearch dns, String target, List<Member> known)
+            throws IOException, InterruptedException {
+        var before =
+                known.stream().filter(member -> member.target.equals(target)).toList();
+        try {
+            var v4 = dns.ask(target, DnsRecordType.A).addresses();
+            var found =
+                    members(v4.isEmpty() ? dns.ask(target, DnsRecordType.AAAA).addresses() : v4);
+            return found.isEmpty() ? before : found;
+        } catch (UnknownHostException _) {
+            return before;
+        }
+    }
+
+    /// Filtering name servers answer 0.0.0.0, which would lead to this machine.
+    private static List<Member> members(List<InetAddress> addresses) {
+        return addresses.stream()
+                .distinct()
+                .filter(address -> !address.isAnyLocalAddress() && !address.isMulticastAddress())
+                .map(address -> new Member(NetUtil.toAddressString(address), 0, 0, 0, ""))
+                .toList();
+    }
+
+    private static Members sorted(String origin, List<Member> members) {
+        return new Members(origin, members.stream().sorted(ORDER).toList());
+    }
+}
