@@ -496,6 +496,8 @@ clusters:
         delay: 10s
         # Younger gRPC streams and event streams are left to end by themselves. Default: 30s.
         grace: 30s
+        # Whether TCP connections without framing are closed, so that their senders connect again. Default: false.
+        close_tcp: false
     # The gateway's health checks. After a failed check the next one follows at once. If `services` below has tls for the
     # checked service, the checks use it too; a tcp check then includes the TLS handshake.
     health:

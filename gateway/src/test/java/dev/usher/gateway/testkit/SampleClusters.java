@@ -145,4 +145,11 @@ public final class SampleClusters {
                 director.drainUntilNanos(),
                 inLocalZone);
     }
+
+    public static List<Director> poolDirectors(int count) {
+        return directors(count).stream()
+                .map(each -> new Director(
+                        each.cluster(), each.settings(), each.eligibility(), 0, false, Director.Membership.POOL))
+                .toList();
+    }
 }

@@ -4,6 +4,8 @@ import static dev.usher.foundation.address.TestHostName.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usher.foundation.address.MemberLookup.Member;
+import dev.usher.foundation.address.MemberLookup.Members;
 import dev.usher.foundation.time.FreePorts;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -58,6 +60,9 @@ class NameServerIT {
                 host-record=d.test.svc.test,127.0.1.2
                 host-record=four.example,127.0.1.4
                 cname=alias.test,d.test,3
+                srv-host=_s._tcp.svc.test,d.test,81,2,5
+                srv-host=_s._tcp.svc.test,six.test,82,1,6
+                srv-host=_s._tcp.svc.test,gone.test,83,3,7
                 """ + many);
         dnsmasq = new ProcessBuilder(
                         "/usr/sbin/dnsmasq", "--no-daemon", "--port=" + port, "--conf-file=" + configuration)
@@ -145,6 +150,30 @@ class NameServerIT {
 
             assertThat(find("d.test")).startsWith(InetAddress.ofLiteral("127.0.1.1"));
         }
+    }
+
+    @Test
+    void membersAreCompleteDespiteTruncationAndNeverThoseOfALaterSearchDomain() throws Exception {
+        write("resolv.conf", SERVER + "search svc.test test\n");
+        var lookup = new MemberLookup("many", false, List.of(), source);
+
+        var found = lookup.find(null);
+
+        assertThat(found.members()).hasSize(100).extracting(Member::address).startsWith("127.0.3.1", "127.0.3.2");
+        assertThatThrownBy(() -> lookup.find(new Members("many.svc.test.", found.members())))
+                .hasMessage("DNS has no address");
+    }
+
+    @Test
+    void anSrvTargetWithoutAnAnswerKeepsItsAddress() throws Exception {
+        var gone = new Member("127.0.9.9", 83, 3, 7, "gone.test.");
+
+        var found = new MemberLookup("_s._tcp.svc.test", true, List.of(), source)
+                .find(new Members("_s._tcp.svc.test.", List.of(gone)));
+
+        assertThat(found.members())
+                .containsExactly(
+                        new Member("::1", 82, 1, 6, "six.test."), new Member("127.0.1.1", 81, 2, 5, "d.test."), gone);
     }
 
     private List<InetAddress> find(String name) throws Exception {

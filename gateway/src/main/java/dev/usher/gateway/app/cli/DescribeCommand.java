@@ -7,6 +7,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
 /// `usher describe KIND [NAME...]`: prints an object's state and settings, and what belongs to it.
@@ -48,6 +49,7 @@ final class DescribeCommand extends NamedObjectsCommand {
         if (kind == ResourceKind.CLUSTER) {
             var directors = AdminApiClient.objects(object, "directors");
             text.append(section("Directors", ResourceTable.format(ResourceKind.DIRECTOR, directors)));
+            text.append(poolSections(object));
             text.append(related("Tokens", ResourceKind.TOKEN, reader, kind.path(object) + "/tokens"));
         }
         if (kind.hasTraffic()) {
@@ -66,6 +68,33 @@ final class DescribeCommand extends NamedObjectsCommand {
                     "Activity", ResourceKind.ACTIVITY, reader, "/activity?object_type=" + type + "&object=" + name));
         }
         return text.toString();
+    }
+
+    private static String poolSections(JsonObject cluster) {
+        var text = "";
+        if (cluster.getValue("discovery") instanceof JsonObject discovery) {
+            var values = JsonObject.of(
+                            "STATE",
+                            discovery.getValue("state"),
+                            "PROBLEM",
+                            discovery.getValue("problem"),
+                            "NAME",
+                            discovery.getValue("name"),
+                            "LAST ANSWER",
+                            discovery.getValue("answered_at"))
+                    .put(
+                            "ADDRESSES",
+                            discovery.getJsonArray("addresses").stream()
+                                    .map(String::valueOf)
+                                    .collect(Collectors.joining(", ")))
+                    .put("IGNORED", discovery.getValue("ignored"));
+            values.getMap().values().removeIf(value -> value == null || value.equals(0));
+            text = section("Discovery at this gateway", TextTable.format(values));
+        }
+        var leaving = new JsonObject();
+        AdminApiClient.objects(cluster, "leaving")
+                .forEach(each -> leaving.put(each.getString("name"), each.getValue("in_flight") + " in flight"));
+        return leaving.isEmpty() ? text : text + section("Leaving", TextTable.format(leaving));
     }
 
     /// A list that the user may not read, or that needs the store, does not hide the rest.

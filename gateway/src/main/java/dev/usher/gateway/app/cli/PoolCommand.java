@@ -86,6 +86,10 @@ final class PoolCommand extends BaseCommand.Group {
             if (!ResourceSettings.isPool(current)) {
                 throw new IOException("cluster " + pool + " is " + current.getString("type") + " (expected: a pool)");
             }
+            if (current.getValue("discover") != null) {
+                throw new IOException(
+                        "pool " + pool + " discovers its Directors (expected: a change in DNS, or a drain)");
+            }
             var entries = after(AdminApiClient.objects(current, "directors")).map(PoolCommand::entry);
             var changed = apiClient()
                     .send("PATCH", path, JsonObject.of("directors", entries.toList()), current.getLong("revision"));

@@ -58,6 +58,7 @@ final class ResourceSettings {
                 .mergeIn(pick(cluster, ClusterSettings.API_KEYS))
                 .put("tls", pick(cluster.getJsonObject("tls"), ClusterTls.API_KEYS))
                 .put("directors", new JsonArray(directors.toList()));
+        settings.remove(cluster.getValue("discover") == null ? "discover" : "directors");
         if (isPool(cluster)) {
             List.of("port", "plaintext", "tls", "update").forEach(settings::remove);
         }
@@ -72,9 +73,11 @@ final class ResourceSettings {
                 : settings;
     }
 
-    /// Whether an object or a manifest entry has the type `pool`, by name or by a Director in the short form.
+    /// Whether an object or a manifest entry has the type `pool`, by name, by `discover` or by a Director in the short
+    /// form.
     static boolean isPool(JsonObject object) {
         return "pool".equals(object.getValue("type"))
+                || object.getValue("discover") != null
                 || (object.getValue("directors") instanceof JsonArray list
                         && list.stream().anyMatch(String.class::isInstance));
     }

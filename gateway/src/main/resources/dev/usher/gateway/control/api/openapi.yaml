@@ -1641,7 +1641,7 @@ components:
             installation_type: {enum: [standalone, cluster]}
             cluster: {type: [string, "null"]}
             configured: {type: boolean}
-            source: {enum: [api, yaml]}
+            source: {enum: [api, yaml, discovery]}
             revision: {type: [integer, "null"]}
             created_at: {$ref: "#/components/schemas/OptionalTime"}
     NewDirector:
@@ -1755,6 +1755,12 @@ components:
       additionalProperties: false
       properties:
         # keys and defaults of cluster.retry
+    Discover:
+      type: [object, "null"]
+      description: How a pool finds its Directors in DNS, in place of `directors`; a request replaces the whole section
+      additionalProperties: false
+      properties:
+        # keys and defaults of cluster.discover
     Update:
       type: [object, "null"]
       description: Rolling updates, which bring one Director at a time to `version`
@@ -1799,6 +1805,28 @@ components:
             ok: {type: boolean}
             forming: {type: boolean, description: Whether this gateway has not seen a majority yet}
         roster: {type: [object, "null"]}
+        discover: {$ref: "#/components/schemas/Discover"}
+        discovery:
+          type: [object, "null"]
+          description: What DNS last answered this gateway; null without `discover`
+          required: [state, problem, name, answered_at, addresses, ignored]
+          properties:
+            state: {enum: [pending, ok, failing]}
+            problem: {type: [string, "null"], description: Why the last look-up failed}
+            name: {type: [string, "null"], description: The full name that had the last good answer}
+            answered_at: {$ref: "#/components/schemas/OptionalTime"}
+            addresses: {type: array, items: {type: string}, description: Those of that answer that are in use}
+            ignored: {type: integer, description: How many further addresses it had}
+        leaving:
+          type: array
+          description: Directors that were removed from the pool, and that this gateway has not drained yet
+          items:
+            type: object
+            required: [name, address, in_flight]
+            properties:
+              name: {$ref: "#/components/schemas/Name"}
+              address: {type: string}
+              in_flight: {type: integer}
         tls:
           type: object
           required: [enabled, certificate, not_after, private_key_set]
@@ -1852,11 +1880,12 @@ components:
         balancing: {$ref: "#/components/schemas/Balancing"}
         health: {$ref: "#/components/schemas/Health"}
         retry: {$ref: "#/components/schemas/Retry"}
+        discover: {$ref: "#/components/schemas/Discover"}
         # keys of cluster
     ClusterCreate:
       allOf:
         - $ref: "#/components/schemas/ClusterUpdate"
-        - {type: object, required: [name, directors], properties: {name: {$ref: "#/components/schemas/NewName"}}}
+        - {type: object, required: [name], properties: {name: {$ref: "#/components/schemas/NewName"}}}
     TokenCreate:
       type: object
       additionalProperties: false

@@ -14,6 +14,8 @@ import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.DirectorEditor;
 import dev.usher.gateway.control.cluster.DirectorHolds;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
+import dev.usher.gateway.control.discovery.DiscoveryLog;
+import dev.usher.gateway.control.discovery.PoolDiscovery;
 import dev.usher.gateway.control.publish.SnapshotPublisher;
 import dev.usher.gateway.control.store.SecretEncryptor;
 import dev.usher.gateway.control.store.Store;
@@ -37,6 +39,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -98,12 +101,19 @@ class ConfigurationReconcilerIT {
                 ticker,
                 new SecureRandom());
         rosterWatchers.start();
+        var timers = Timers.on(scheduler);
         this.reconciler = new ConfigurationReconciler(
                 configuration,
                 storeComponents,
                 new ConfigurationReconciler.Targets(
                         clusterStates,
                         new DirectorHolds(clusterStates, store, ticker),
+                        new PoolDiscovery(
+                                clusterStates.pools(),
+                                new DiscoveryLog("it", store, clusterStates, timers),
+                                Map.of(),
+                                timers,
+                                ticker),
                         new SnapshotPublisher(clusterStates, snapshots),
                         rosterWatchers,
                         this::updateControlChannel,

@@ -378,6 +378,24 @@ class HealthMonitorTest {
         assertThat(statuses.getLast().reason()).isEqualTo("not checked yet");
     }
 
+    @Test
+    void aNewcomerOfAPoolStartsSlowlyAndLeavesTheGatewayReady() {
+        var balancing = SampleClusters.balancing("slow_start: 100s");
+        monitor.apply(
+                SampleClusters.snapshot(++version, SampleClusters.cluster(balancing, SampleClusters.poolDirectors(1))));
+        pass(1);
+        assertThat(monitor.allDirectorsChecked()).isTrue();
+        time.advance(Duration.ofSeconds(5));
+
+        monitor.apply(
+                SampleClusters.snapshot(++version, SampleClusters.cluster(balancing, SampleClusters.poolDirectors(2))));
+
+        assertThat(monitor.allDirectorsChecked()).isTrue();
+        assertThat(monitor.directorStatuses().getLast().rotation().weight()).isZero();
+        pass(2);
+        assertThat(monitor.directorStatuses().getLast().rotation().weight()).isEqualTo(10);
+    }
+
     private void apply(HealthSettings check, List<Director> directors) {
         monitor.apply(SampleClusters.snapshot(
                 ++version, SampleClusters.cluster(BalancingPolicy.LEAST_REQUESTS, check, directors)));

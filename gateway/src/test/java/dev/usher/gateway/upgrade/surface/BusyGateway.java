@@ -66,6 +66,7 @@ final class BusyGateway implements AutoCloseable {
                   - {name: west-1, address: 127.0.0.1, port: %5$d, zone: a, services: {http: %3$d, syslog: %4$d}}
                   - {name: west-2, address: 127.0.0.1, port: %6$d, services: {http: %3$d, syslog: %4$d}}
                   - {name: west-3, address: 127.0.0.1, port: %7$d, services: {http: %3$d, syslog: %4$d}}
+              - {name: wide, discover: {dns: localhost, services: {http: %3$d}}}
             """;
 
     private final Deque<AutoCloseable> started = new ArrayDeque<>();

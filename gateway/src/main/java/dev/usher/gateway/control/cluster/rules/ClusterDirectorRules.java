@@ -108,6 +108,10 @@ final class ClusterDirectorRules {
                         "missing, and " + director.name() + " has " + director.address()
                                 + " (expected: tls, loopback addresses, or plaintext: accepted)"));
         var service = settings.policies().health().service();
+        var undiscovered = settings.undiscoveredService(service);
+        if (undiscovered != null) {
+            violations.addAt("health.service", Code.SERVICE_MISSING, undiscovered);
+        }
         var lacking = settings.directorsWithout(service);
         if (!lacking.isEmpty()) {
             violations.addAt(

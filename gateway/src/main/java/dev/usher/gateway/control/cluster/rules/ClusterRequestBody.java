@@ -127,7 +127,8 @@ public record ClusterRequestBody(
         var directors = entries.isEmpty()
                 ? pool.directors()
                 : entries.stream().map(DirectorEntry::settings).toList();
-        return pool.withPolicies(PoolKeys.withHealthDefaults(pool.policies(), PoolKeys.servicesOf(directors), section));
+        return pool.withPolicies(PoolKeys.withHealthDefaults(
+                pool.policies(), pool.withDirectors(directors).serviceNames(), section));
     }
 
     private static DirectorEntry readEntry(

@@ -57,7 +57,8 @@ public final class ClusterRules {
 
     private static void checkDirectorCount(ClusterRequestBody body, RuleViolationCollector violations) {
         int count = Objects.requireNonNullElse(body.directorCount(), 0);
-        var problem = PoolKeys.sizeProblem(body.settings().type(), count);
+        var problem = PoolKeys.sizeProblem(
+                body.settings().type(), count, body.settings().policies().discover() != null);
         if (problem != null) {
             violations.addAt("directors", Code.DIRECTOR_COUNT, count + " " + problem);
         }
@@ -74,7 +75,12 @@ public final class ClusterRules {
         CommonRules.checkSameName(before.name(), given.name(), "", violations);
         CommonRules.checkSameType(before.settings().type(), given.type(), violations);
         CommonRules.checkSameEnabled(before.settings().enabled(), given.enabled(), violations);
-        var directors = body.directorCount() == null ? given.directors() : listedDirectors(context, body, violations);
+        // With `discover` the listed Directors leave, and without it a list is needed again.
+        boolean discovers = given.policies().discover() != null
+                || before.settings().policies().discover() != null;
+        var directors = body.directorCount() == null && !(discovers && given.isPool())
+                ? given.directors()
+                : listedDirectors(context, body, violations);
         var settings = given.withCoordination(given.coordinationPort(), tls, directors);
         ClusterDirectorRules.check(context, settings, body, violations);
         addWarnings(settings, violations);

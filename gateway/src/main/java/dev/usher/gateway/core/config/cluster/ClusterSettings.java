@@ -77,9 +77,9 @@ public record ClusterSettings(
                     "directors", new Shape.Nested(DIRECTOR_IN_FILE), ClusterSettings::readDirectors)
             .withShortItems()
             .check((_, values) -> checkCount(values))
-            .required()
             .doc("The Directors of the cluster, " + DirectorQuorum.SIZE_IN_WORDS + ". A pool has 1 to "
-                    + PoolKeys.SIZE_MAX + ", and with one service each can be written as `host:port`.");
+                    + PoolKeys.SIZE_MAX + ", and with one service each can be written as `host:port`."
+                    + " Required without `discover`.");
     private static final Key<ClusterPolicies> POLICIES = Keys.flat("policies", ClusterPolicies.KEYS);
     private static final Section<ClusterSettings> UNCHECKED = Section.of(
                     ClusterSettings.class,

@@ -9,6 +9,7 @@ import static dev.usher.gateway.testkit.Sockets.write;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usher.gateway.core.config.cluster.RebalanceSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
 import dev.usher.gateway.data.state.DirectorHealth;
@@ -278,6 +279,35 @@ class ByteRelayIT {
         var director = first.accept();
         expect(director, "x");
         return director;
+    }
+
+    @Test
+    void closeTcpSendsADeviceToADirectorThatJoinsAndLosesNoByte() throws Exception {
+        var options = gateway("")
+                .directors(second)
+                .rebalance(new RebalanceSettings(true, 100, Duration.ZERO, Duration.ZERO, true));
+        try (var gateway = options.weights(1, 1000).start()) {
+            gateway.setHealth(second.name(), DirectorHealth.DOWN);
+            try (var device = connect(gateway.port());
+                    var director = first.accept()) {
+                gateway.setHealth(second.name(), DirectorHealth.UP);
+                gateway.dataPlane()
+                        .rebalancer()
+                        .request(gateway.directorState(first.name()).cluster());
+
+                assertThat(readToEnd(device)).isEmpty();
+                write(director, "late acknowledgement");
+                write(device, "on its way");
+                device.shutdownOutput();
+                assertThat(readToEnd(director)).isEqualTo("on its way");
+            }
+            assertThat(gateway.logEntry(0).cause()).isNull();
+            try (var device = connect(gateway.port());
+                    var director = second.accept()) {
+                write(device, "again");
+                expect(director, "again");
+            }
+        }
     }
 
     private TestGatewayOptions gateway(String settings) {

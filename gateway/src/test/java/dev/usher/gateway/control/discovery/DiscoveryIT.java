@@ -1,0 +1,236 @@
+package dev.usher.gateway.control.discovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.foundation.time.Eventually;
+import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.testkit.Dnsmasq;
+import dev.usher.gateway.testkit.ExternalProgram;
+import dev.usher.gateway.testkit.GatewayProcess;
+import dev.usher.gateway.testkit.LocalPorts;
+import dev.usher.gateway.testkit.RawClient;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A gateway process whose pools follow a real name server.
+@Tag("full")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init") // Set before all tests.
+class DiscoveryIT {
+    private static final Duration LIMIT = CollectorFleet.LIMIT;
+    private static final String CLUSTERS = "/api/v1/clusters";
+
+    private final LocalPorts ports = new LocalPorts();
+    private final int agents = ports.findFree();
+    private final int devices = ports.findFree();
+    private final CollectorFleet fleet = new CollectorFleet(8);
+    private Dnsmasq dns;
+    private GatewayProcess gateway;
+
+    @BeforeAll
+    void start(@TempDir Path folder) throws IOException {
+        dns = new Dnsmasq(
+                folder,
+                hosts(1, 2),
+                "--host-record=a.test,127.0.8.1",
+                "--host-record=b.test,127.0.8.2",
+                "--srv-host=_otlp._tcp.c.test,a.test," + fleet.httpPort + ",1,10",
+                "--srv-host=_otlp._tcp.c.test,b.test," + fleet.httpPort + ",1,40");
+        gateway = GatewayProcess.start(folder, ports, "{ready_delay: 0s}", """
+                store: {}
+                listeners:
+                  - {name: agents, address: "127.0.0.1:%d", target: {cluster: edge, service: http}}
+                  - name: devices
+                    protocol: tcp
+                    address: 127.0.0.1:%d
+                    framing: auto
+                    messages: {balance: message}
+                    target: {cluster: edge, service: syslog}
+                clusters:
+                  - name: edge
+                    health: {timeout: 20s}
+                    discover: {dns: edge.test, services: {http: %d, syslog: %d}, refresh: 100ms, resolvers: ["%s"]}
+                """.formatted(
+                        agents, devices, fleet.httpPort, fleet.syslogPort, dns.address()));
+        gateway.awaitReady();
+    }
+
+    @AfterAll
+    void stop() {
+        gateway.close();
+        dns.close();
+        fleet.close();
+    }
+
+    @Test
+    void aPoolGrowsShrinksAndIsReplacedWithoutLoss() throws Exception {
+        scale(1, 2);
+        awaitNoneLeaving();
+        try (var _ = fleet.send(agents, devices);
+                var slow = RawClient.connect(agents)) {
+            slow.send("GET /held HTTP/1.1\r\nHost: a\r\n\r\n");
+            Eventually.holds("a request is held", LIMIT, () -> !fleet.held.isEmpty());
+            scale(1, 8);
+            Eventually.holds("all get each protocol", LIMIT, () -> fleet.reached.size() == 24);
+            scale(7, 8);
+            Eventually.holds(
+                    "only the busy one is left",
+                    LIMIT,
+                    () -> pool("edge").getJsonArray("leaving").size() == 1);
+            fleet.held.remove().end();
+            assertThat(slow.reply().status()).isEqualTo(200);
+            awaitNoneLeaving();
+            Eventually.holds(
+                    "no series is left",
+                    LIMIT,
+                    () -> gateway.adminApi().metrics().keySet().stream()
+                            .noneMatch(series -> series.matches(".*edge-127.0.8.[1-6].*")));
+
+            scale(3, 4);
+            dns.serve("");
+            awaitFailing();
+            assertThat(pool("edge").getJsonArray("directors")).hasSize(2);
+        }
+        assertThat(gateway.adminApi().get("/api/v1/activity?object=edge").body())
+                .contains("added: edge-127.0.8.3-");
+    }
+
+    @Test
+    void aStoredPoolFollowsSrvRecordsAndItsDirectorsCanBeDrained() {
+        var api = gateway.adminApi();
+        var created = api.post(CLUSTERS, """
+                {"name": "stored", "health": {"timeout": "20s"},
+                 "discover": {"srv": "_otlp._tcp.c.test", "resolvers": ["%s"]}}""".formatted(dns.address()));
+        assertThat(created.status()).as(created.body()).isEqualTo(201);
+        Eventually.holds("both are up", LIMIT, () -> pool("stored").getInteger("directors_up") == 2);
+        var name = "stored-127.0.8.1-" + fleet.httpPort;
+
+        assertThat(api.director(name).getMap()).containsEntry("weight", 25).containsEntry("source", "discovery");
+        assertThat(api.post("/api/v1/directors/" + name + "/drain", "{}").status())
+                .isBetween(200, 202);
+        assertThat(api.director(name).getString("state")).startsWith("drain");
+        assertThat(api.patch(CLUSTERS + "/stored", created.etag(), "{\"discover\": null}")
+                        .body())
+                .contains("0 (expected: 1..64)");
+        assertThat(api.delete(CLUSTERS + "/stored", created.etag()).status()).isBetween(200, 204);
+    }
+
+    @Test
+    @Tag("soak")
+    @Timeout(600)
+    void fiveMinutesWithoutAGoodAnswerFailNothing() throws Exception {
+        scale(1, 2);
+        try (var _ = fleet.send(agents, devices)) {
+            // The name does not exist; then only one below it does, which makes the answer empty.
+            for (var addresses : List.of("", "127.0.8.1 below.edge.test\n")) {
+                dns.serve(addresses);
+                sendWhileFailing();
+            }
+            dns.setSilent(true);
+            sendWhileFailing();
+        } finally {
+            dns.setSilent(false);
+        }
+    }
+
+    @Test
+    @Tag("soak")
+    void aTakeoverWhileDnsIsAwayKeepsTheDirectors() throws Exception {
+        scale(1, 2);
+        dns.serve("");
+        awaitFailing();
+
+        var replaced = gateway.process();
+        gateway = gateway.takeOver();
+        assertThat(replaced.exitCode(60)).isZero();
+
+        try (var client = RawClient.connect(agents)) {
+            assertThat(client.get("/").status()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    @Tag("soak")
+    @Timeout(900)
+    void aThousandChangesLeaveNoSocketAndNoSeries() throws Exception {
+        try (var _ = fleet.send(agents, devices)) {
+            for (int change = 0; change < 1_000; change++) {
+                var passing = "127.9." + change / 250 + "." + (1 + change % 250);
+                // Each change has a new address, and each collector stays away until it has left.
+                int collector = 3 + change / 5 % 6;
+                dns.serve(hosts(1, 2) + hosts(collector, collector) + passing + " edge.test\n");
+                Eventually.holds(passing, LIMIT, () -> addresses().contains(passing));
+            }
+            scale(1, 2);
+            awaitNoneLeaving();
+
+            Eventually.holds(
+                    "no series is left",
+                    LIMIT,
+                    () -> gateway.adminApi().metrics().keySet().stream()
+                            .noneMatch(series -> series.matches(".*edge-127\\.(9|0\\.8\\.[3-8]).*")));
+            var sockets = ExternalProgram.run(
+                    Objects.requireNonNull(gateway.accessLog().getParent()), "ss", "-Htnp");
+            assertThat(sockets.lines()
+                            .filter(line ->
+                                    line.contains("pid=" + gateway.process().pid() + ",")))
+                    .isNotEmpty()
+                    .noneMatch(line -> line.matches(".*127\\.(9|0\\.8\\.[3-8]).*"));
+        }
+    }
+
+    private void sendWhileFailing() {
+        awaitFailing();
+        long end = Ticker.system().nanos() + Duration.ofSeconds(100).toNanos();
+        Eventually.holds(
+                "the time is over", Duration.ofMinutes(3), () -> Ticker.system().nanos() - end >= 0);
+    }
+
+    private void scale(int first, int last) throws IOException {
+        dns.serve(hosts(first, last));
+        var expected =
+                IntStream.rangeClosed(first, last).mapToObj(n -> "127.0.8." + n).toList();
+        Eventually.holds("the pool has " + expected, LIMIT, () -> addresses().equals(expected));
+    }
+
+    private void awaitNoneLeaving() {
+        Eventually.holds(
+                "all have left",
+                LIMIT,
+                () -> pool("edge").getJsonArray("leaving").isEmpty());
+    }
+
+    private void awaitFailing() {
+        Eventually.holds(
+                "discovery fails",
+                LIMIT,
+                () -> pool("edge").getJsonObject("discovery").getString("state").equals("failing"));
+    }
+
+    private List<?> addresses() {
+        return pool("edge").getJsonObject("discovery").getJsonArray("addresses").getList();
+    }
+
+    private JsonObject pool(String name) {
+        return gateway.adminApi().get(CLUSTERS + "/" + name).json();
+    }
+
+    private static String hosts(int first, int last) {
+        return IntStream.rangeClosed(first, last)
+                .mapToObj(n -> "127.0.8." + n + " edge.test\n")
+                .collect(Collectors.joining());
+    }
+}
