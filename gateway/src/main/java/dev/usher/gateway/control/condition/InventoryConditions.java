@@ -74,7 +74,8 @@ public final class InventoryConditions {
                     cluster, CredentialExpiry.of(settings, declared.listenerSettings(), tokens.get(settings.name())));
             clusters.put(
                     settings.name(),
-                    MissingServiceRule.apply(of(settings.name()), settings, declared.listenerSettings()));
+                    MissingServiceRule.apply(
+                            DiscoveryRule.apply(of(settings.name()), cluster), settings, declared.listenerSettings()));
         }
         for (var director : inventory.directors()) {
             if (director.cluster() == null) {
@@ -149,7 +150,14 @@ public final class InventoryConditions {
             return;
         }
         var rules = new ClusterConditionRules(
-                view.settings().enabled(), members, serving, quorum, times.quorumLost(name), rollout, expiry);
+                view.settings().enabled(),
+                members,
+                serving,
+                view.settings().servingMin(),
+                quorum,
+                times.quorumLost(name),
+                rollout,
+                expiry);
         clusters.put(name, rules.condition(now));
         rollouts.put(name, rules.byRollout(now));
     }
@@ -157,6 +165,9 @@ public final class InventoryConditions {
     /// Whether a cluster of the inventory has a quorum, and whether it should.
     public Quorum quorum(InventoryCluster cluster) {
         var view = cluster.view();
+        if (view.settings().isPool()) {
+            return Quorum.UNUSED;
+        }
         if (view.hasQuorum()) {
             return Quorum.REACHED;
         }
@@ -192,7 +203,7 @@ public final class InventoryConditions {
             RolloutProgress.@Nullable Step step) {
         var name = director.settings().name();
         var status = statuses.get(name);
-        var reported = reported(director);
+        var reported = cluster.view().settings().isPool() ? DirectorRosterEntry.State.UNKNOWN : reported(director);
         boolean forming = quorum == Quorum.FORMING || quorum == Quorum.AWAITING_CONFIGURATION;
         boolean early = reported == DirectorRosterEntry.State.STARTING
                 || (forming && isRecent(cluster.row().createdEpochMillis()));

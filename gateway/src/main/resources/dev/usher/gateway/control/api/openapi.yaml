@@ -543,7 +543,7 @@ paths:
     post:
       operationId: createCluster
       summary: Create a cluster
-      description: Needs $CLUSTER_SIZE Directors of the type of the cluster, which are connected, in no other cluster and not configured yet. They cannot be changed while they are in the cluster.
+      description: Needs $CLUSTER_SIZE Directors of the type of the cluster, which are connected, in no other cluster and not configured yet. They cannot be changed while they are in the cluster. A pool takes 1 to 64 Directors, each a standalone one of any type, a new one with `address` and `services`, or `host:port`.
       tags: [Clusters]
       x-permissions: [CLUSTER_CREATE]
       parameters:
@@ -599,7 +599,7 @@ paths:
     patch:
       operationId: updateCluster
       summary: Change a cluster
-      description: Missing keys stay unchanged; the sections balancing, health, retry, services and update are replaced as a whole. `directors`, if present, must list all Directors of the cluster. These, the name and the type cannot be changed.
+      description: Missing keys stay unchanged; the sections balancing, health, retry, services and update are replaced as a whole. `directors`, if present, must list all Directors of the cluster. Only in a pool can that list add or remove Directors; those that leave are drained. The name and the type cannot be changed.
       tags: [Clusters]
       x-permissions: [CLUSTER_UPDATE]
       parameters:
@@ -1469,7 +1469,7 @@ components:
       minLength: 3
       maxLength: 64
       pattern: "^[A-Za-z0-9][A-Za-z0-9._-]*$"
-    Type: {enum: [managed, self_managed], description: Whether the gateway (managed) or the operator (self_managed) configures the sidecars}
+    Type: {enum: [managed, self_managed, pool], description: "Whether the gateway (managed) or the operator (self_managed) configures the sidecars. A pool has none; a Director of that type exists only as a member of its pool"}
     Time: {type: string, format: date-time}
     OptionalTime: {type: [string, "null"], format: date-time}
     Port: {type: integer, minimum: 1, maximum: 65535}
@@ -1678,7 +1678,7 @@ components:
             installation_type: {enum: [standalone, cluster]}
             cluster: {type: [string, "null"]}
             configured: {type: boolean}
-            source: {enum: [api, yaml]}
+            source: {enum: [api, yaml, discovery]}
             revision: {type: [integer, "null"]}
             created_at: {$ref: "#/components/schemas/OptionalTime"}
     NewDirector:
@@ -1716,7 +1716,7 @@ components:
       additionalProperties: false
       properties:
         name: {$ref: "#/components/schemas/Name"}
-        type: {$ref: "#/components/schemas/Type"}
+        type: {enum: [managed, self_managed], description: Who configures its sidecar}
         port: {$ref: "#/components/schemas/Port"}
         services: {$ref: "#/components/schemas/Services"}
         # keys of director
@@ -1792,6 +1792,12 @@ components:
       additionalProperties: false
       properties:
         # keys and defaults of cluster.retry
+    Discover:
+      type: [object, "null"]
+      description: How a pool finds its Directors in DNS, in place of `directors`; a request replaces the whole section
+      additionalProperties: false
+      properties:
+        # keys and defaults of cluster.discover
     Update:
       type: [object, "null"]
       description: Rolling updates, which bring one Director at a time to `version`
@@ -1819,7 +1825,7 @@ components:
         condition: {$ref: "#/components/schemas/Condition"}
         name: {$ref: "#/components/schemas/Name"}
         type: {$ref: "#/components/schemas/Type"}
-        port: {$ref: "#/components/schemas/Port"}
+        port: {type: integer, minimum: 0, maximum: 65535, description: The coordination port; 0 for a pool}
         source: {enum: [api, yaml]}
         revision: {type: integer}
         config_revision: {type: [integer, "null"], description: Revision of the configuration that its sidecars should run}
@@ -1832,10 +1838,32 @@ components:
           required: [have, need, ok, forming]
           properties:
             have: {type: integer}
-            need: {type: integer}
+            need: {type: integer, description: 0 for a pool}
             ok: {type: boolean}
             forming: {type: boolean, description: Whether this gateway has not seen a majority yet}
         roster: {type: [object, "null"]}
+        discover: {$ref: "#/components/schemas/Discover"}
+        discovery:
+          type: [object, "null"]
+          description: What DNS last answered this gateway; null without `discover`
+          required: [state, problem, name, answered_at, addresses, ignored]
+          properties:
+            state: {enum: [pending, ok, failing]}
+            problem: {type: [string, "null"], description: Why the last look-up failed}
+            name: {type: [string, "null"], description: The full name that had the last good answer}
+            answered_at: {$ref: "#/components/schemas/OptionalTime"}
+            addresses: {type: array, items: {type: string}, description: Those of that answer that are in use}
+            ignored: {type: integer, description: How many further addresses it had}
+        leaving:
+          type: array
+          description: Directors that were removed from the pool, and that this gateway has not drained yet
+          items:
+            type: object
+            required: [name, address, in_flight]
+            properties:
+              name: {$ref: "#/components/schemas/Name"}
+              address: {type: string}
+              in_flight: {type: integer}
         tls:
           type: object
           required: [enabled, certificate, not_after, private_key_set]
@@ -1873,14 +1901,15 @@ components:
         directors:
           type: array
           items:
-            type: object
+            type: [object, string]
+            description: In a pool with one service also `host:port`
             additionalProperties: false
             required: [name]
             properties:
               name: {$ref: "#/components/schemas/Name"}
               port: {$ref: "#/components/schemas/Port"}
               services: {$ref: "#/components/schemas/Services"}
-              enabled: {type: boolean, description: "Only for an existing cluster: true enables a Director that was disabled when it joined"}
+              enabled: {type: boolean, description: "In a pool, whether it gets traffic. Otherwise only for an existing cluster: true enables a Director that was disabled when it joined"}
               # keys of cluster.directors
         access: {$ref: "#/components/schemas/Access"}
         services: {$ref: "#/components/schemas/ServiceSettings"}
@@ -1888,11 +1917,12 @@ components:
         balancing: {$ref: "#/components/schemas/Balancing"}
         health: {$ref: "#/components/schemas/Health"}
         retry: {$ref: "#/components/schemas/Retry"}
+        discover: {$ref: "#/components/schemas/Discover"}
         # keys of cluster
     ClusterCreate:
       allOf:
         - $ref: "#/components/schemas/ClusterUpdate"
-        - {type: object, required: [name, directors], properties: {name: {$ref: "#/components/schemas/NewName"}}}
+        - {type: object, required: [name], properties: {name: {$ref: "#/components/schemas/NewName"}}}
     TokenCreate:
       type: object
       additionalProperties: false
