@@ -46,6 +46,7 @@ errors:
   director_unknown: The body names a Director that does not exist.
   enabled_elsewhere: The body changes `enabled`, which the operations `enable` and `disable` do.
   foreign_host: A login without TLS uses a host name other than `localhost`, and no IP address. Set `admin.tls`, or add the proxy to `admin.trusted_proxies`.
+  growth_running: The cluster is growing. A rollout, another growth and a change of its sidecars' configuration must wait.
   if_match_missing: The change needs the header `If-Match` with the object's ETag.
   internal: The gateway met a bug of its own; its log has the details.
   invalid_body: The body has mistakes, which `errors` lists.
@@ -55,13 +56,14 @@ errors:
   login_busy: The gateway is checking too many logins at once. Try again after `Retry-After`.
   login_refused: The e-mail address or the password is wrong.
   majority_required: The drain would leave fewer than a majority of the cluster's Directors. `force` overrides this.
-  members_fixed: The body adds a Director to a cluster or leaves one out; the Directors of a cluster cannot be changed through the API.
+  members_fixed: The body adds a Director to a cluster or leaves one out; only a growth adds Directors, and only deleting the cluster releases them.
   method_not_allowed: The path does not take this method; the header `Allow` lists those that it takes.
   missing: A required key is missing from the body.
   name_fixed: The body changes the name of the object, which cannot be changed.
   name_taken: Another object already has this name.
   name_too_short: The name of a new Director or cluster has fewer than three characters.
   no_control_channel: The operation needs `control` in the gateway's configuration.
+  no_growth: The cluster is not growing.
   no_rollout: The cluster has no rollout that this operation could apply to.
   no_store: The operation needs `store` in the gateway's configuration.
   no_update_driver: The sidecar of a Director has no `update` section, so it cannot install a version.
@@ -95,4 +97,5 @@ errors:
   unsupported_media_type: The `Content-Type` of the request is not `application/json`.
   version_not_adjacent: The new version is more than one minor version away from the current one. `allow_version_skip` overrides this.
   older_gateway: A running gateway of an older version cannot read the setting. Upgrade the gateway that the message names. As a warning, the cluster has such a setting already, and that gateway may not apply the change.
+  older_sidecar: A sidecar must be upgraded before its cluster can grow.
   written_by_newer_version: A newer gateway has stored settings that this gateway cannot read. Make the change through a gateway of the newer version.

@@ -8,6 +8,8 @@ import dev.usher.gateway.control.cluster.DeviceEditor;
 import dev.usher.gateway.control.cluster.DirectorEditor;
 import dev.usher.gateway.control.cluster.DirectorHolds;
 import dev.usher.gateway.control.cluster.RebalanceRequestBroadcaster;
+import dev.usher.gateway.control.growth.GrowthEditor;
+import dev.usher.gateway.control.growth.GrowthPoller;
 import dev.usher.gateway.control.publish.SnapshotPublisher;
 import dev.usher.gateway.control.reconcile.ConfigurationReconciler;
 import dev.usher.gateway.control.reconcile.RosterWatcherRegistry;
@@ -120,6 +122,14 @@ final class ControlPlaneBuilder {
         return repository;
     }
 
+    private GrowthEditor startGrowth(StoreComponents components, RolloutRepository rollouts) {
+        var poller = new GrowthPoller(components.copyCache(), ticker);
+        var editor = new GrowthEditor(
+                components.store(), context::declarations, rollouts, clusterStates::sidecarReport, poller::isReachable);
+        context.onStop(poller.start(editor, context.timers())::cancel);
+        return editor;
+    }
+
     /// What the management API needs to read and change the store.
     private StoreApiDependencies storeApi(
             StoreComponents components, SharedStoreHeartbeat heartbeat, RolloutRepository rollouts) {
@@ -136,6 +146,7 @@ final class ControlPlaneBuilder {
                 new ClusterEditor(store, components.secretEncryptor(), context::declarations, connected, ticker),
                 new DeviceEditor(store, context::declarations, ticker),
                 rollouts,
+                startGrowth(components, rollouts),
                 new AccessTokenLifecycle(store, declared, ticker, random),
                 heartbeat.revocationAwaiter(),
                 heartbeat.useRecorder(),

@@ -169,6 +169,17 @@ record PackageRules(String root) {
                             "membership.protocol",
                             "foundation.time")),
             Map.entry(
+                    "gateway.control.growth",
+                    List.of(
+                            "gateway.core",
+                            "gateway.control.store",
+                            "gateway.control.change",
+                            "gateway.control.cluster",
+                            "gateway.control.rollout",
+                            "membership.protocol",
+                            "foundation.probe",
+                            "foundation.time")),
+            Map.entry(
                     "gateway.control.publish",
                     List.of(
                             "gateway.core",

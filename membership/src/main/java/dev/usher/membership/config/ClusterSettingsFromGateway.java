@@ -49,7 +49,10 @@ public record ClusterSettingsFromGateway(
         var directors = received.getDirectorsList().stream()
                 .map(ClusterSettingsFromGateway::director)
                 .toList();
-        var cluster = new SidecarClusterSettings(received.getName(), revision, security, directors);
+        var joining = received.getJoiningList().stream()
+                .map(ClusterSettingsFromGateway::director)
+                .toList();
+        var cluster = new SidecarClusterSettings(received.getName(), revision, security, directors, joining);
         check(cluster, received.getPlaintextAccepted());
         var ownDirector = cluster.director(ownName)
                 .orElseThrow(() -> new IllegalArgumentException("cluster.directors: " + ownName
@@ -76,11 +79,15 @@ public record ClusterSettingsFromGateway(
     }
 
     private static void check(SidecarClusterSettings cluster, boolean plaintextAccepted) {
-        var directors = cluster.directors();
-        var count = directors.size();
+        var directors = cluster.directorsAndJoining();
+        var count = cluster.directors().size();
         require(
                 DirectorQuorum.isValidSize(count),
                 "cluster.directors: " + count + " (expected: " + DirectorQuorum.EXPECTED_SIZE + ")");
+        int joining = cluster.joining().size();
+        require(
+                joining == 0 || DirectorQuorum.isValidGrowth(count, joining),
+                "cluster.joining: " + joining + " (expected: " + DirectorQuorum.EXPECTED_GROWTH + ")");
         var names = new HashSet<String>();
         var ownerByAddress = new HashMap<String, String>();
         boolean plaintext = !cluster.usesMesh();
@@ -169,6 +176,9 @@ public record ClusterSettingsFromGateway(
                 .setName(cluster.name())
                 .setRevision(cluster.revision())
                 .addAllDirectors(cluster.directors().stream()
+                        .map(ClusterSettingsFromGateway::toProto)
+                        .toList())
+                .addAllJoining(cluster.joining().stream()
                         .map(ClusterSettingsFromGateway::toProto)
                         .toList())
                 .build();

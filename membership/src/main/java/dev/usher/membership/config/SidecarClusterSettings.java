@@ -22,11 +22,19 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A cluster as a sidecar knows it: name, revision, transport security and all Directors. *Immutable.*
+///
+/// @param directors those that count for the majority
+/// @param joining the newcomers while the cluster grows
 public record SidecarClusterSettings(
-        String name, long revision, SidecarToSidecarEncryption security, List<SidecarConfigDirectorEntry> directors) {
+        String name,
+        long revision,
+        SidecarToSidecarEncryption security,
+        List<SidecarConfigDirectorEntry> directors,
+        List<SidecarConfigDirectorEntry> joining) {
 
     private enum Plaintext {
         ACCEPTED
@@ -60,6 +68,10 @@ public record SidecarClusterSettings(
             .defaultNote("required")
             .doc("All Directors of the cluster, " + DirectorQuorum.SIZE_IN_WORDS + ".");
 
+    private static final Key<List<SidecarConfigDirectorEntry>> JOINING = list(
+                    "joining", SidecarConfigDirectorEntry.KEYS)
+            .doc("While the cluster grows, its two new Directors. Their sidecars may join, but count for no majority.");
+
     static final Section<SidecarClusterSettings> KEYS = Section.of(
                     SidecarClusterSettings.class,
                     value("name", NameSyntax.EXPECTED, NameSyntax::parse)
@@ -71,7 +83,8 @@ public record SidecarClusterSettings(
                                     "The revision of the cluster that this file describes. Gateways show a sidecar with another revision than theirs as drift."),
                     TLS,
                     PLAINTEXT,
-                    DIRECTORS)
+                    DIRECTORS,
+                    JOINING)
             .derive(
                     "security",
                     values ->
@@ -80,6 +93,21 @@ public record SidecarClusterSettings(
 
     public SidecarClusterSettings {
         directors = List.copyOf(directors);
+        joining = List.copyOf(joining);
+    }
+
+    /// A cluster that is not growing.
+    public SidecarClusterSettings(
+            String name,
+            long revision,
+            SidecarToSidecarEncryption security,
+            List<SidecarConfigDirectorEntry> directors) {
+        this(name, revision, security, directors, List.of());
+    }
+
+    /// All Directors whose sidecars may connect.
+    public List<SidecarConfigDirectorEntry> directorsAndJoining() {
+        return Stream.concat(directors.stream(), joining.stream()).toList();
     }
 
     public boolean usesMesh() {
@@ -88,7 +116,7 @@ public record SidecarClusterSettings(
 
     /// The Director with that name.
     public Optional<SidecarConfigDirectorEntry> director(String directorName) {
-        return directors.stream()
+        return directorsAndJoining().stream()
                 .filter(each -> each.name().equals(directorName))
                 .findFirst();
     }
@@ -116,8 +144,13 @@ public record SidecarClusterSettings(
     }
 
     private static void check(Values values) {
-        var directors = values.get(DIRECTORS);
-        checkCountAndNames(values.source(), directors);
+        checkCounts(
+                values.source(),
+                values.get(DIRECTORS).size(),
+                values.get(JOINING).size());
+        var directors = Stream.concat(values.get(DIRECTORS).stream(), values.get(JOINING).stream())
+                .toList();
+        checkNames(values.source(), directors);
         var usesPlaintext = !values.has("tls") || values.find(TLS) instanceof SidecarToSidecarEncryption.Plaintext;
         checkPorts(values.source(), directors, usesPlaintext ? 2 : 1);
         if (usesPlaintext) {
@@ -125,12 +158,18 @@ public record SidecarClusterSettings(
         }
     }
 
-    private static void checkCountAndNames(ConfigSection section, List<SidecarConfigDirectorEntry> directors) {
-        var count = directors.size();
+    private static void checkCounts(ConfigSection section, int count, int joining) {
         if (!DirectorQuorum.isValidSize(count)) {
             section.addMistake(
                     "directors", count + " valid Directors (expected: " + DirectorQuorum.EXPECTED_SIZE + ")");
         }
+        if (joining > 0 && !DirectorQuorum.isValidGrowth(count, joining)) {
+            section.addMistake(
+                    "joining", joining + " valid Directors (expected: " + DirectorQuorum.EXPECTED_GROWTH + ")");
+        }
+    }
+
+    private static void checkNames(ConfigSection section, List<SidecarConfigDirectorEntry> directors) {
         var names = new HashSet<String>();
         for (var director : directors) {
             if (!names.add(director.name())) {

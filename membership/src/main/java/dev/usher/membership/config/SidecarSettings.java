@@ -132,7 +132,7 @@ public record SidecarSettings(
             }
             return name;
         }
-        var candidates = cluster.directors().stream()
+        var candidates = cluster.directorsAndJoining().stream()
                 .filter(each -> name == null
                         ? isLocalAddress.test(each.address())
                         : each.name().equals(name))
@@ -220,10 +220,11 @@ public record SidecarSettings(
             return;
         }
         if (director != null && cluster.director(director).isEmpty()) {
-            section.addMistake("director", director + " (expected: one of " + names(cluster.directors()) + ")");
+            section.addMistake(
+                    "director", director + " (expected: one of " + names(cluster.directorsAndJoining()) + ")");
         }
         var service = probe == null ? null : probe.service();
-        cluster.directors().stream()
+        cluster.directorsAndJoining().stream()
                 .filter(each -> service != null && !each.services().containsKey(service))
                 .forEach(each -> section.addMistake(
                         "probe",
@@ -233,7 +234,7 @@ public record SidecarSettings(
 
     private static String ambiguousDirector(
             SidecarClusterSettings cluster, @Nullable String name, List<SidecarConfigDirectorEntry> candidates) {
-        var expected = " (expected: one of " + names(cluster.directors()) + ", here or with --director)";
+        var expected = " (expected: one of " + names(cluster.directorsAndJoining()) + ", here or with --director)";
         if (name != null) {
             return name + expected;
         }

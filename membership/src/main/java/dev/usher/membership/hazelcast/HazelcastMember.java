@@ -261,7 +261,7 @@ public final class HazelcastMember {
     }
 
     private static List<SidecarMeshAddress> peers(SidecarClusterSettings cluster) {
-        return cluster.directors().stream()
+        return cluster.directorsAndJoining().stream()
                 .map(each -> new SidecarMeshAddress(each.name(), each.address(), each.port()))
                 .toList();
     }

@@ -117,7 +117,7 @@ final class HazelcastMemberConfig {
 
     /// The addresses at which the members of a cluster look for each other.
     static List<String> memberAddresses(SidecarClusterSettings cluster) {
-        return cluster.directors().stream()
+        return cluster.directorsAndJoining().stream()
                 .map(each -> cluster.usesMesh()
                         ? MeshTrafficType.MEMBER.hazelcastAddress(cluster.name(), each.name(), each.port())
                         : HostAndPort.format(each.address(), each.port()))

@@ -6,6 +6,13 @@ public record DirectorQuorum(int present, int configured) {
     public static final int SIZE_MIN = 3;
     public static final int SIZE_MAX = 15;
 
+    /// How many Directors join a cluster at a time, so that their number stays odd.
+    public static final int GROWTH_STEP = 2;
+
+    /// Describes a valid number of joining Directors, for error messages.
+    public static final String EXPECTED_GROWTH =
+            GROWTH_STEP + " new Directors, for a cluster of at most " + SIZE_MAX + " with them";
+
     /// Which numbers between the limits are valid, in words.
     public static final String SIZE_RULE = "an odd number";
 
@@ -17,6 +24,10 @@ public record DirectorQuorum(int present, int configured) {
 
     public static boolean isValidSize(int directors) {
         return directors >= SIZE_MIN && directors <= SIZE_MAX && directors % 2 == 1;
+    }
+
+    public static boolean isValidGrowth(int directors, int joining) {
+        return joining == GROWTH_STEP && directors + joining <= SIZE_MAX;
     }
 
     public static int majorityOf(int directors) {

@@ -14,12 +14,14 @@ import dev.usher.membership.protocol.proto.UpdateStep;
 import dev.usher.membership.protocol.proto.UpdateStep.Phase;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// State of one sidecar. Each event changes it and gives the actions to perform; it uses neither clock nor
@@ -269,6 +271,8 @@ public final class SidecarStateMachine {
                         .setConfigRevision(cluster == null ? 0 : cluster.getRevision())
                         .setPresent(quorum.present())
                         .setConfigured(quorum.configured())
+                        .setCanGrow(true)
+                        .putAllJoining(presenceOfJoining())
                         .setHighestEpoch(persistedState.getEpoch())
                         .setHighestRevision(persistedState.getConfiguredRevision()))
                 .build();
@@ -332,11 +336,22 @@ public final class SidecarStateMachine {
 
     /// Ports of the own Director, by service name.
     private Map<String, Integer> services() {
-        return configuredDirectors().stream()
+        return Stream.concat(configuredDirectors().stream(), joiningDirectors().stream())
                 .filter(each -> each.getName().equals(settings.director()))
                 .findFirst()
                 .map(DirectorConfiguration::getServicesMap)
                 .orElse(Map.of());
+    }
+
+    private Map<String, Boolean> presenceOfJoining() {
+        var presence = new HashMap<String, Boolean>();
+        joiningDirectors().forEach(each -> presence.put(each.getName(), presentDirectors.contains(each.getName())));
+        return presence;
+    }
+
+    private List<DirectorConfiguration> joiningDirectors() {
+        var cluster = cluster();
+        return cluster == null ? List.of() : cluster.getJoiningList();
     }
 
     private List<DirectorConfiguration> configuredDirectors() {

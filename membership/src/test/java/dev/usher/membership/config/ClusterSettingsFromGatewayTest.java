@@ -72,6 +72,10 @@ class ClusterSettingsFromGatewayTest {
     @Test
     void rejectsEachMistakeWithItsField() {
         assertRejected(cluster -> cluster.setName("-"), "cluster.name: - (expected: 1 to 64 letters");
+        assertRejected(cluster -> cluster.addJoining(cluster.getDirectors(0)), "cluster.joining: 1 (expected: 2 new");
+        assertRejected(
+                cluster -> cluster.addJoining(cluster.getDirectors(0)).addJoining(cluster.getDirectors(1)),
+                "director-1: twice");
         assertRejected(cluster -> cluster.setRevision(0), "cluster.revision: 0 (expected: 1..");
         assertRejected(cluster -> cluster.setRevision(-1), "cluster.revision: 18446744073709551615");
         assertRejected(cluster -> cluster.removeDirectors(0), "cluster.directors: 2 (expected: an odd number, 3..15)");

@@ -25,6 +25,7 @@ import dev.usher.membership.statemachine.SidecarEvent.VersionRead;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +75,21 @@ class SidecarStateMachineTest {
         on(new Tick());
 
         assertThat(report().getState()).isEqualTo(DirectorState.HEALTHY);
+    }
+
+    @Test
+    void joiningDirectorsNeitherGiveNorCostTheQuorum() {
+        var newcomers = SimulatedGateway.cluster("it", 7, 5).getDirectorsList().subList(3, 5);
+        stateMachine = start(
+                CLUSTER.toBuilder().addAllJoining(newcomers).build(), Duration.ZERO, SidecarState.getDefaultInstance());
+
+        on(new MembersChanged(Set.of("director-0", "director-1")));
+        assertThat(report().getQuorum()).isTrue();
+
+        on(new MembersChanged(Set.of("director-0", "director-3")));
+        assertThat(report().getQuorum()).isFalse();
+        assertThat(stateMachine.hello().getStatus().getJoiningMap())
+                .isEqualTo(Map.of("director-3", true, "director-4", false));
     }
 
     @Test

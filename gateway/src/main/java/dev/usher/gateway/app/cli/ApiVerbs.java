@@ -28,6 +28,7 @@ public final class ApiVerbs {
                 new ClusterCommand.Rebalance(),
                 new EnableDisableCommand.Enable(),
                 new EnableDisableCommand.Disable(),
+                new GrowCommand(),
                 new RolloutCommand(),
                 new EnrolmentKeyCommand(),
                 new CompletionCommand());

@@ -5,7 +5,6 @@ import static dev.usher.gateway.app.client.AdminApiClient.objects;
 import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
 
 import dev.usher.gateway.app.client.AdminApiClient;
-import dev.usher.gateway.app.client.AdminApiException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.time.Duration;
@@ -25,7 +24,7 @@ record RolloutWatcher(
         Function<JsonObject, List<String>> lines) {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
-    private static final Duration OUTAGE_MAX = Duration.ofMinutes(2);
+
     private static final int HISTORY_MAX = 20;
 
     /// Gateways add their last counts to the ledger within this time after the end.
@@ -100,28 +99,7 @@ record RolloutWatcher(
     }
 
     private JsonObject get(String resource) throws IOException, InterruptedException {
-        long start = context.ticker().nanos();
-        for (boolean repeated = false; ; repeated = true) {
-            try {
-                var response = client.get(resource);
-                if (repeated) {
-                    progress.note("The gateway answers again.");
-                }
-                return response;
-            } catch (IOException problem) {
-                if (problem instanceof AdminApiException response && !response.isTemporary()) {
-                    throw problem;
-                }
-                var limit = OUTAGE_MAX.toMinutes() + " minutes";
-                if (context.ticker().nanos() - start >= OUTAGE_MAX.toNanos()) {
-                    throw new IOException("No status for " + limit + "; the rollout may still be running.", problem);
-                }
-                if (!repeated) {
-                    progress.note(escapeLine("Trying again for up to " + limit + ": " + problem.getMessage()));
-                }
-            }
-            context.sleeper().sleep(POLL_INTERVAL);
-        }
+        return new RetryingStatusReader(client, context, progress, "rollout").get(resource);
     }
 
     private static boolean sameRollout(JsonObject one, JsonObject other) {

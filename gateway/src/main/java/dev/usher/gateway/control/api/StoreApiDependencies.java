@@ -3,6 +3,7 @@ package dev.usher.gateway.control.api;
 import dev.usher.gateway.control.cluster.ClusterEditor;
 import dev.usher.gateway.control.cluster.DeviceEditor;
 import dev.usher.gateway.control.cluster.DirectorEditor;
+import dev.usher.gateway.control.growth.GrowthEditor;
 import dev.usher.gateway.control.rollout.RolloutRepository;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.StoreCopyCache;
@@ -22,6 +23,7 @@ public record StoreApiDependencies(
         ClusterEditor clusters,
         DeviceEditor devices,
         RolloutRepository rollouts,
+        GrowthEditor growth,
         AccessTokenLifecycle tokens,
         TokenRevocationAwaiter revocationAwaiter,
         TokenUseRecorder tokenUses,

@@ -21,6 +21,7 @@ import java.security.PublicKey;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -57,7 +58,7 @@ record SidecarConfigurations(
             var members = cluster.directorNames();
             directors.addAll(members);
             if (cluster.type() == ManagementMode.MANAGED) {
-                var configuration = sharedConfiguration(cluster, authority);
+                var configuration = sharedConfiguration(cluster, served.joining(cluster.name()), authority);
                 boolean isDeclared = served.declared().contains(cluster.name());
                 var declaredHash = isDeclared ? Sha256.text(bytes(configuration)) : "";
                 contents.put(cluster.name(), new Content(configuration, declaredHash));
@@ -117,12 +118,14 @@ record SidecarConfigurations(
         return configuration.build();
     }
 
-    private static ClusterConfiguration sharedConfiguration(ClusterSettings cluster, CertificateAuthority authority)
+    private static ClusterConfiguration sharedConfiguration(
+            ClusterSettings cluster, List<DirectorSettings> joining, CertificateAuthority authority)
             throws IOException, GeneralSecurityException {
         var configuration = ClusterConfiguration.newBuilder()
                 .setName(cluster.name().value())
                 .setProbe(probe(cluster.policies()));
         cluster.directors().forEach(director -> configuration.addDirectors(director(director)));
+        joining.forEach(director -> configuration.addJoining(director(director)));
         if (!cluster.tls().enabled()) {
             return configuration
                     .setPlaintextAccepted(cluster.plaintextAccepted())

@@ -1,10 +1,11 @@
 package dev.usher.gateway.control.channel;
 
+import dev.usher.membership.protocol.DirectorQuorum;
 import dev.usher.membership.protocol.proto.GatewayDrain;
 import dev.usher.membership.protocol.proto.Status;
 import java.util.regex.Pattern;
 
-/// Takes what rollouts need from a sidecar's status, and limits it, as its texts go into the store and the log.
+/// Takes what rollouts and growth need from a sidecar's status, and limits it, as its texts are stored and logged.
 final class SidecarUpdateStatusFilter {
     private static final int NAME_LENGTH_MAX = 64;
     private static final int PROBLEM_LENGTH_MAX = 1024;
@@ -22,6 +23,7 @@ final class SidecarUpdateStatusFilter {
                 .setConfigured(status.getConfigured())
                 .setChecksFail(status.getChecksFail())
                 .setCanUpdate(status.getCanUpdate())
+                .setCanGrow(status.getCanGrow())
                 .setUpdateProblem(line(status.getUpdateProblem(), PROBLEM_LENGTH_MAX))
                 .setDrainTimedOut(status.getDrainTimedOut());
         limited.getUpdateStepBuilder()
@@ -37,6 +39,9 @@ final class SidecarUpdateStatusFilter {
                 .forEach(drain -> limited.addGatewayDrains(GatewayDrain.newBuilder()
                         .setGateway(name(drain.getGateway()))
                         .setDrained(drain.getDrained())));
+        status.getJoiningMap().entrySet().stream()
+                .limit(DirectorQuorum.GROWTH_STEP)
+                .forEach(each -> limited.putJoining(name(each.getKey()), each.getValue()));
         return limited.build();
     }
 

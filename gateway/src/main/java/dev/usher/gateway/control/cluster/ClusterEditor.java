@@ -11,6 +11,7 @@ import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.control.cluster.rules.ClusterRequestBody;
 import dev.usher.gateway.control.cluster.rules.ClusterRules;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
+import dev.usher.gateway.control.cluster.rules.GrowthRules;
 import dev.usher.gateway.control.cluster.rules.OlderGatewayRule;
 import dev.usher.gateway.control.cluster.rules.ValidationContext;
 import dev.usher.gateway.control.store.ChangeTransaction;
@@ -255,7 +256,7 @@ public final class ClusterEditor {
                 gateways.add(address);
             }
             return new ChangeResult.Done<>(
-                    SidecarConfigWriter.write(row.settings(), List.copyOf(gateways)), false, List.of());
+                    SidecarConfigWriter.write(row.settings(), row.joining(), List.copyOf(gateways)), false, List.of());
         });
     }
 
@@ -282,11 +283,10 @@ public final class ClusterEditor {
         }
         boolean sameSidecarConfig =
                 ClusterRules.sidecarRelevantValues(before).equals(ClusterRules.sidecarRelevantValues(edited));
-        long revision = before.revision() + 1;
-        var settings = sameSidecarConfig
-                ? edited.settings()
-                : edited.settings().withRevision((int) Math.min(revision, Integer.MAX_VALUE));
-        var after = new ClusterRow(settings, revision, before.createdEpochMillis());
+        if (!sameSidecarConfig && before.isGrowing()) {
+            return ChangePlan.rejected(GrowthRules.checkNotGrowing(before));
+        }
+        var after = edited.nextRevision(!sameSidecarConfig);
         return ChangePlan.changed(
                 after,
                 violations.warnings(),
@@ -307,7 +307,9 @@ public final class ClusterEditor {
     }
 
     private static List<DirectorName> directorNames(ClusterRow row) {
-        return row.directors().stream().map(DirectorSettings::name).toList();
+        return row.grownSettings().directors().stream()
+                .map(DirectorSettings::name)
+                .toList();
     }
 
     private interface Change {

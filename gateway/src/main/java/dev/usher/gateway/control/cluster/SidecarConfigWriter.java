@@ -21,17 +21,19 @@ final class SidecarConfigWriter {
     private static final Duration PROBE_DURATION_MAX = Duration.ofMinutes(1);
 
     private final ClusterSettings cluster;
+    private final List<DirectorSettings> joining;
     private final List<String> gateways;
     private final List<String> requiredFiles = new ArrayList<>();
 
-    private SidecarConfigWriter(ClusterSettings cluster, List<String> gateways) {
+    private SidecarConfigWriter(ClusterSettings cluster, List<DirectorSettings> joining, List<String> gateways) {
         this.cluster = cluster;
+        this.joining = joining;
         this.gateways =
                 gateways.stream().map(TypedText::withoutOctalOctets).distinct().toList();
     }
 
-    static String write(ClusterSettings cluster, List<String> gateways) {
-        return new SidecarConfigWriter(cluster, gateways).render();
+    static String write(ClusterSettings cluster, List<DirectorSettings> joining, List<String> gateways) {
+        return new SidecarConfigWriter(cluster, joining, gateways).render();
     }
 
     private String render() {
@@ -54,9 +56,11 @@ final class SidecarConfigWriter {
         return "cluster:\n  name: " + quoted(cluster.name().value()) + "\n  port: " + cluster.coordinationPort()
                 + "\n  revision: "
                 + cluster.revision() + "\n" + tlsSection() + "  directors:\n"
-                + cluster.directors().stream()
-                        .map(SidecarConfigWriter::directorEntry)
-                        .collect(Collectors.joining());
+                + entries(cluster.directors()) + (joining.isEmpty() ? "" : "  joining:\n" + entries(joining));
+    }
+
+    private static String entries(List<DirectorSettings> directors) {
+        return directors.stream().map(SidecarConfigWriter::directorEntry).collect(Collectors.joining());
     }
 
     private String tlsSection() {

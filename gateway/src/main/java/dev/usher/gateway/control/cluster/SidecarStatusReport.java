@@ -11,7 +11,7 @@ import dev.usher.membership.protocol.proto.Status;
 /// @param configRevision revision of the configuration that it runs; 0 while there is none
 /// @param sidecarsPresent how many sidecars of its cluster it sees, itself included
 /// @param sidecarsConfigured how many sidecars its configuration lists
-/// @param updateStatus the part of its message that rollouts need
+/// @param updateStatus the part of its message that rollouts and growth need
 /// @param atNanos when it was received, by the monotonic clock
 public record SidecarStatusReport(
         DirectorRosterEntry.State state,

@@ -1,6 +1,7 @@
 package dev.usher.gateway.control.reconcile;
 
 import dev.usher.gateway.control.channel.ServedClusters;
+import dev.usher.gateway.control.store.ClusterGrowth;
 import dev.usher.gateway.control.store.ClusterOverrideRow;
 import dev.usher.gateway.control.store.ClusterRow;
 import dev.usher.gateway.control.store.DirectorRow;
@@ -17,6 +18,7 @@ import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.net.IpRange;
 import java.lang.System.Logger.Level;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -69,7 +71,18 @@ final class ClusterMerger {
                 clusters,
                 standalone,
                 declared.stream().map(ClusterSettings::name).collect(Collectors.toSet()),
-                understoodAssignments(copy));
+                understoodAssignments(copy),
+                growths(copy));
+    }
+
+    private Map<ClusterName, ClusterGrowth> growths(StoreCopy copy) {
+        var growths = new HashMap<ClusterName, ClusterGrowth>();
+        for (var row : copy.clusters()) {
+            if (row.growth() != null && !shadowed.contains(row.name())) {
+                growths.put(row.name(), row.growth());
+            }
+        }
+        return growths;
     }
 
     private void addDeclared(List<ClusterSettings> declared, StoreCopy copy, Map<ClusterName, CachedSettings> next) {

@@ -246,6 +246,7 @@ public final class ConfigurationReconciler implements AutoCloseable {
             served = merger.merge(configuration.clusters(), copy);
             removeRecreatedClusters(served, copy);
         }
+        targets.rosterWatchers().setGrowths(served.growths());
         publish(served.clusters(), copy, storeComponents == null || storeLoaded);
         retryNeeded = !targets.updateControlChannel().test(served);
         if (copy != null) {

@@ -3,6 +3,7 @@ package dev.usher.gateway.control.reconcile;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.roster.HazelcastRosterWatcher;
 import dev.usher.gateway.control.roster.RosterWatchTarget;
+import dev.usher.gateway.control.store.ClusterGrowth;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.ClusterTls;
 import dev.usher.gateway.core.model.ClusterName;
@@ -27,11 +28,13 @@ public final class RosterWatcherRegistry implements AutoCloseable {
     private final Consumer<LastReadClusterRoster> listener;
     private final Map<ClusterName, WatchedCluster> watchers = new HashMap<>();
     private List<ClusterSettings> clusters = List.of();
+    private Map<ClusterName, ClusterGrowth> growths = Map.of();
     private boolean started;
     private boolean closed;
 
     /// How to connect to a cluster's sidecars.
-    private record ConnectionSettings(List<SidecarMeshAddress> sidecars, ClusterTls tls) {}
+    private record ConnectionSettings(
+            List<SidecarMeshAddress> sidecars, List<SidecarMeshAddress> newcomers, ClusterTls tls) {}
 
     private record WatchedCluster(ConnectionSettings connection, HazelcastRosterWatcher watcher) {}
 
@@ -53,6 +56,11 @@ public final class RosterWatcherRegistry implements AutoCloseable {
         updateClusters(clusters);
     }
 
+    /// Sets the latest growths for the next [#updateClusters].
+    synchronized void setGrowths(Map<ClusterName, ClusterGrowth> next) {
+        growths = next;
+    }
+
     /// Watches the rosters of exactly these clusters.
     synchronized void updateClusters(List<ClusterSettings> next) {
         clusters = next;
@@ -61,7 +69,8 @@ public final class RosterWatcherRegistry implements AutoCloseable {
         }
         var unmatched = new HashMap<>(watchers);
         for (var cluster : clusters) {
-            var connection = new ConnectionSettings(RosterWatchTarget.sidecars(cluster), cluster.tls());
+            var connection = new ConnectionSettings(
+                    RosterWatchTarget.sidecars(cluster.directors()), newcomers(cluster), cluster.tls());
             var watched = unmatched.remove(cluster.name());
             if (watched == null || !watched.connection.equals(connection)) {
                 startOrUpdate(cluster, connection, watched);
@@ -73,12 +82,20 @@ public final class RosterWatcherRegistry implements AutoCloseable {
         });
     }
 
+    /// Also those of a growth that was given up: a self-managed sidecar stays until an operator stops it.
+    private List<SidecarMeshAddress> newcomers(ClusterSettings cluster) {
+        var growth = growths.get(cluster.name());
+        return growth == null || growth.state() == ClusterGrowth.State.COMPLETED
+                ? List.of()
+                : RosterWatchTarget.sidecars(growth.newcomers());
+    }
+
     private void startOrUpdate(ClusterSettings cluster, ConnectionSettings connection, @Nullable WatchedCluster old) {
         var keys = security.apply(cluster);
         if (keys == null) {
             return;
         }
-        var target = RosterWatchTarget.of(cluster, keys);
+        var target = new RosterWatchTarget(cluster.name(), connection.sidecars, connection.newcomers, keys);
         var watcher = old == null ? new HazelcastRosterWatcher(target, ticker, listener) : old.watcher;
         if (old == null) {
             watcher.start();

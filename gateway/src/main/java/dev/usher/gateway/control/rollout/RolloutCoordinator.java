@@ -66,8 +66,8 @@ final class RolloutCoordinator {
     /// The last view and what it was made of, if the cluster had neither sidecars nor a rollout then.
     private @Nullable Idle idle;
 
-    /// Whether the store had no such cluster, or one that this version does not understand. Nothing was recorded then.
-    private boolean lastRoundWithoutCluster;
+    /// Whether the cluster was growing, not in the store, or not understood by this version. Nothing was recorded then.
+    private boolean lastRoundSkipped;
 
     private long term;
     private long lastRoundNanos;
@@ -79,7 +79,7 @@ final class RolloutCoordinator {
 
     /// @param directive to send to the Director of the open step; null for none
     private record Round(
-            StoredClusterUpdate stored, @Nullable Directive directive, boolean withoutCluster) {}
+            StoredClusterUpdate stored, @Nullable Directive directive, boolean skipped) {}
 
     RolloutCoordinator(ClusterName name, RolloutDependencies dependencies, Executor ownThread) {
         this.name = name;
@@ -146,7 +146,7 @@ final class RolloutCoordinator {
 
     /// Tries the decision on what was read last; the one that counts is made again in the transaction.
     private boolean hasWork(ClusterUpdateRecord state, ClusterSettings cluster, ObservedCluster observed, long now) {
-        if (lastRoundWithoutCluster && ticker.nanos() - lastRoundNanos < ROUND_NANOS) {
+        if (lastRoundSkipped && ticker.nanos() - lastRoundNanos < ROUND_NANOS) {
             return false;
         }
         if (state.active() != null
@@ -215,7 +215,9 @@ final class RolloutCoordinator {
         unsaved.forEach((key, ledger) -> rows.putLedger(name, key.rollout(), key.step(), self.gateway(), ledger));
         var before = StoredClusterUpdate.read(transaction, name, ticker);
         var cluster = dependencies.repository().cluster(transaction, name).orElse(null);
-        if (cluster == null) {
+        boolean waitsForGrowth = before.state().active() == null
+                && !RolloutRepository.checkNotGrowing(transaction, name).isEmpty();
+        if (cluster == null || waitsForGrowth) {
             return new Round(before, null, true);
         }
         // There is no estate before a gateway has had a control channel, and then no sidecar to send an order to.
@@ -252,7 +254,7 @@ final class RolloutCoordinator {
         }
         stored = round.stored;
         missedChanges = false;
-        lastRoundWithoutCluster = round.withoutCluster;
+        lastRoundSkipped = round.skipped;
         term = state.lease().holder().equals(dependencies.self().toString())
                 ? state.lease().term()
                 : 0;

@@ -52,6 +52,10 @@ public record RolloutEditor(Store store, RolloutRepository repository, ClusterOb
                         .orElseGet(ChangePlan::notFound)
                         .outcome();
             }
+            var growing = RolloutRepository.checkNotGrowing(transaction, name);
+            if (!growing.isEmpty() && (action == Action.START || action == Action.UNDO)) {
+                return new ChangeResult.Rejected<>(growing);
+            }
             var stored = StoredClusterUpdate.read(transaction, name, ticker);
             var observed = observer.observe(cluster, stored, transaction);
             long now = stored.readMillis();

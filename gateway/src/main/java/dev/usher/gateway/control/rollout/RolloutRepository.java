@@ -1,8 +1,10 @@
 package dev.usher.gateway.control.rollout;
 
 import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.control.change.RuleViolation;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
+import dev.usher.gateway.control.cluster.rules.GrowthRules;
 import dev.usher.gateway.control.rollout.plan.Rollout;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.Store;
@@ -59,6 +61,17 @@ public final class RolloutRepository {
                 .filter(_ -> transaction.rowProblems().stream().noneMatch(row -> row.isAboutCluster(name.value())))
                 .map(row -> row.settings()
                         .withDirectors(served.orElse(row.settings()).directors()));
+    }
+
+    /// Whether the cluster has a rollout that has not ended, or a queued one.
+    public boolean hasOpenRollout(ReadTransaction transaction, ClusterName name) {
+        var state = StoredClusterUpdate.read(transaction, name, ticker).state();
+        return state.active() != null || state.queued() != null;
+    }
+
+    /// Why no rollout may begin: the cluster grows. Empty if it does not.
+    static List<RuleViolation> checkNotGrowing(ReadTransaction transaction, ClusterName name) {
+        return transaction.cluster(name).map(GrowthRules::checkNotGrowing).orElse(List.of());
     }
 
     /// Sets what [#view] returns while the store is away.

@@ -142,7 +142,7 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
         }
         try {
             if (mesh != null) {
-                mesh.updateDirectors(target.sidecars(), null);
+                mesh.updateDirectors(target.meshPeers(), null);
             }
         } catch (IOException e) {
             logMeshProblem(e);
@@ -300,7 +300,7 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
     private RosterClients openClients() throws IOException, InterruptedException {
         if (mesh == null && target.security() instanceof SidecarToSidecarEncryption.MutualTls(var keys)) {
             mesh = SidecarMeshNode.open(
-                    new SidecarMeshNode.Options(cluster.value(), "gateway", keys, target.sidecars()),
+                    new SidecarMeshNode.Options(cluster.value(), "gateway", keys, target.meshPeers()),
                     null,
                     meshRejections,
                     ticker);

@@ -1,7 +1,7 @@
 package dev.usher.gateway.control.roster;
 
 import dev.usher.foundation.address.HostAndPort;
-import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.membership.mesh.MeshTrafficType;
@@ -11,28 +11,39 @@ import dev.usher.membership.protocol.RosterConstants;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A cluster whose roster is watched. *Immutable.*
 ///
 /// @param sidecars those of its Directors; only their entries are read
+/// @param newcomers sidecars that may be Hazelcast members and so must be reachable, but are not counted
 /// @param security how the gateway connects to them
 public record RosterWatchTarget(
-        ClusterName cluster, List<SidecarMeshAddress> sidecars, SidecarToSidecarEncryption security) {
+        ClusterName cluster,
+        List<SidecarMeshAddress> sidecars,
+        List<SidecarMeshAddress> newcomers,
+        SidecarToSidecarEncryption security) {
 
     public RosterWatchTarget {
         sidecars = List.copyOf(sidecars);
+        newcomers = List.copyOf(newcomers);
     }
 
-    /// @param security that of the settings, or mutual TLS with keys that the estate's authority issued
-    public static RosterWatchTarget of(ClusterSettings settings, SidecarToSidecarEncryption security) {
-        return new RosterWatchTarget(settings.name(), sidecars(settings), security);
+    /// A cluster without newcomers.
+    public RosterWatchTarget(
+            ClusterName cluster, List<SidecarMeshAddress> sidecars, SidecarToSidecarEncryption security) {
+        this(cluster, sidecars, List.of(), security);
     }
 
-    /// The sidecars of the cluster's Directors.
-    public static List<SidecarMeshAddress> sidecars(ClusterSettings settings) {
-        return settings.directors().stream()
+    /// The sidecars of these Directors.
+    public static List<SidecarMeshAddress> sidecars(List<DirectorSettings> directors) {
+        return directors.stream()
                 .map(each -> new SidecarMeshAddress(each.name().value(), each.address(), each.coordinationPort()))
                 .toList();
+    }
+
+    List<SidecarMeshAddress> meshPeers() {
+        return Stream.concat(sidecars.stream(), newcomers.stream()).toList();
     }
 
     Set<DirectorName> directors() {

@@ -48,22 +48,40 @@ final class ClusterColumns implements RowFormat.Columns {
         var policies = new JsonObject().put(SIDECAR_REVISION, settings.revision());
         Since.stored(ClusterPolicies.KEYS, settings.policies()).forEach(policies::put);
         return RowFormat.columns(
-                "name", row.name(),
-                "type", settings.type(),
-                "port", settings.coordinationPort(),
-                "enabled", settings.enabled(),
-                "plaintext_accepted", settings.plaintextAccepted(),
-                "tls_enabled", tls.enabled(),
-                "tls_certificate", tls.certificate(),
-                "tls_authority", tls.authorityCertificate(),
-                "tls_key", tls.storedKey(),
-                "tls_also_trusted", tls.otherTrustedCertificates(),
-                "restricted", restriction.enabled(),
-                "sources", restriction.sources().stream().map(IpRange::text).toList(),
-                "tokens_demanded", settings.access().tokens().enabled(),
-                "settings", policies.encode(),
-                "revision", row.revision(),
-                "created", row.createdEpochMillis());
+                "name",
+                row.name(),
+                "type",
+                settings.type(),
+                "port",
+                settings.coordinationPort(),
+                "enabled",
+                settings.enabled(),
+                "plaintext_accepted",
+                settings.plaintextAccepted(),
+                "tls_enabled",
+                tls.enabled(),
+                "tls_certificate",
+                tls.certificate(),
+                "tls_authority",
+                tls.authorityCertificate(),
+                "tls_key",
+                tls.storedKey(),
+                "tls_also_trusted",
+                tls.otherTrustedCertificates(),
+                "restricted",
+                restriction.enabled(),
+                "sources",
+                restriction.sources().stream().map(IpRange::text).toList(),
+                "tokens_demanded",
+                settings.access().tokens().enabled(),
+                "settings",
+                policies.encode(),
+                "revision",
+                row.revision(),
+                "created",
+                row.createdEpochMillis(),
+                "growth",
+                row.growth() == null ? null : row.growth().encode());
     }
 
     static ClusterRow read(RowFormat.Columns stored) {
@@ -71,14 +89,17 @@ final class ClusterColumns implements RowFormat.Columns {
     }
 
     private ClusterRow row() {
-        var row = new ClusterRow(settings(), number("revision"), number("created"));
+        var growth = value("growth") == null
+                ? null
+                : understood("growth", ClusterGrowth::decode).orElse(null);
+        var row = new ClusterRow(settings(), null, growth, number("revision"), number("created"));
         if (problems.isEmpty()) {
             return row;
         }
         var columns = write(row);
         columns.replaceAll((name, _) -> value(name));
         var unreadable = new ClusterRow.Unreadable(String.join("; ", problems), policiesUsable, columns);
-        return new ClusterRow(row.settings(), unreadable, row.revision(), row.createdEpochMillis());
+        return new ClusterRow(row.settings(), unreadable, growth, row.revision(), row.createdEpochMillis());
     }
 
     private ClusterSettings settings() {

@@ -655,6 +655,89 @@ paths:
         "409": {$ref: "#/components/responses/Conflict"}
         "412": {$ref: "#/components/responses/Stale"}
         "503": {$ref: "#/components/responses/Unavailable"}
+  /clusters/{name}/growth:
+    parameters:
+      - {$ref: "#/components/parameters/Cluster"}
+    get:
+      operationId: getGrowth
+      summary: The latest growth of a cluster
+      description: What it waits for is shown as this gateway sees it.
+      tags: [Clusters]
+      x-permissions: [CLUSTER_READ]
+      responses:
+        "200":
+          description: The growth
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/GrowthStatus"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Conflict"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+  /clusters/{name}/growth/start:
+    parameters:
+      - {$ref: "#/components/parameters/Cluster"}
+    post:
+      operationId: startGrowth
+      summary: Grow a stored cluster by two Directors
+      description: The newcomers must meet the rules for a new cluster. They become members once both have joined and are healthy. It is refused during a rollout, for a pool, and for a cluster of the configuration file.
+      tags: [Clusters]
+      x-permissions: [CLUSTER_UPDATE]
+      parameters:
+        - {$ref: "#/components/parameters/IfMatchOptional"}
+        - {$ref: "#/components/parameters/DryRun"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/GrowthStart"}
+            example: {directors: [{name: north-6}, {name: north-7}], timeout: 30m}
+      responses:
+        "202":
+          description: Stored; the gateways carry it out
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/GrowthStatus"}
+        "200":
+          description: The result of the dry run
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/DryRun"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Conflict"}
+        "412": {$ref: "#/components/responses/Stale"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/MediaType"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+  /clusters/{name}/growth/cancel:
+    parameters:
+      - {$ref: "#/components/parameters/Cluster"}
+    post:
+      operationId: cancelGrowth
+      summary: Cancel the growth of a cluster
+      description: The cluster keeps its members, and the newcomers stay standalone.
+      tags: [Clusters]
+      x-permissions: [CLUSTER_UPDATE]
+      parameters:
+        - {$ref: "#/components/parameters/DryRun"}
+      responses:
+        "200":
+          description: The cancelled growth
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/GrowthStatus"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Conflict"}
+        "503": {$ref: "#/components/responses/Unavailable"}
   /clusters/{name}/disable:
     parameters:
       - {$ref: "#/components/parameters/Cluster"}
@@ -1923,6 +2006,53 @@ components:
               requests_per_second: {type: [number, "null"], description: In the last step; null if not measured}
               failures: {type: integer, description: In 15 minutes}
               trend: {type: array, minItems: 30, maxItems: 30, items: {type: [number, "null"]}, description: "Requests a second for each 30 s, oldest first; null if not measured"}
+    GrowthStart:
+      type: object
+      additionalProperties: false
+      required: [directors]
+      properties:
+        directors:
+          type: array
+          minItems: 2
+          maxItems: 2
+          description: The newcomers. What an entry leaves out comes from its Director.
+          items:
+            type: object
+            additionalProperties: false
+            required: [name]
+            properties:
+              name: {$ref: "#/components/schemas/Name"}
+              port: {$ref: "#/components/schemas/Port"}
+              services: {$ref: "#/components/schemas/Services"}
+              # keys of cluster.directors
+        timeout: {type: string, description: "The growth fails after this time, 1s to 24h. The default is 10m, or 1h for a self-managed cluster."}
+    GrowthStatus:
+      type: object
+      required: [cluster, growth]
+      properties:
+        cluster: {$ref: "#/components/schemas/Name"}
+        growth:
+          type: [object, "null"]
+          description: Null if the cluster never had one
+          required: [state, from, to, started_at, deadline, ended_at, reason, directors]
+          properties:
+            state: {enum: [preparing, joining, completed, cancelled, failed]}
+            from: {type: integer, description: The number of Directors before}
+            to: {type: integer, description: The number of Directors with the newcomers}
+            started_at: {$ref: "#/components/schemas/Time"}
+            deadline: {$ref: "#/components/schemas/Time"}
+            ended_at: {$ref: "#/components/schemas/OptionalTime"}
+            reason: {type: [string, "null"], description: "What it waits for, why it failed, or what is left for the operator"}
+            directors:
+              type: array
+              description: The newcomers
+              items:
+                type: object
+                required: [name, joined, healthy]
+                properties:
+                  name: {$ref: "#/components/schemas/Name"}
+                  joined: {type: boolean, description: Its sidecar and those of all members see each other}
+                  healthy: {type: boolean, description: "It passes its sidecar's checks, and this gateway can connect to it"}
     RolloutStart:
       type: object
       additionalProperties: false

@@ -40,6 +40,11 @@ public final class CommandTour extends CommandFixture {
             export
             edit device fw
             download-config made
+            create director n-4 --address 10.0.0.4 --service http=80
+            create director n-5 --address 10.0.0.5 --service http=80
+            grow north --directors n-4,n-5
+            grow north
+            grow north --cancel
             disable cluster north
             enable cluster north
             disable director alone

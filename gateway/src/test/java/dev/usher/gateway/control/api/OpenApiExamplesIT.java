@@ -63,6 +63,9 @@ class OpenApiExamplesIT {
             "listTokens",
             "getToken",
             "revokeToken",
+            "startGrowth",
+            "getGrowth",
+            "cancelGrowth",
             "startRollout",
             "pauseRollout",
             "resumeRollout",
@@ -89,7 +92,8 @@ class OpenApiExamplesIT {
 
     OpenApiExamplesIT(@TempDir Path folder) throws Exception {
         estate = new StoredTestEstate(folder);
-        List.of("north-1", "north-2", "north-3").forEach(name -> estate.director(name, name.charAt(6) - '0'));
+        List.of("north-1", "north-2", "north-3", "north-6", "north-7")
+                .forEach(name -> estate.director(name, name.charAt(6) - '0'));
         server = new TestAdminServer(estate);
     }
 

@@ -8,7 +8,9 @@ import dev.usher.gateway.control.cluster.ClusterEditor;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.DeviceEditor;
 import dev.usher.gateway.control.cluster.DirectorEditor;
+import dev.usher.gateway.control.cluster.SidecarStatusReport;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
+import dev.usher.gateway.control.growth.GrowthEditor;
 import dev.usher.gateway.control.rollout.ClusterObserver;
 import dev.usher.gateway.control.rollout.RolloutRepository;
 import dev.usher.gateway.control.store.InternalStateTransaction;
@@ -24,12 +26,15 @@ import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.gateway.core.status.DirectorRosterEntry;
 import dev.usher.gateway.core.status.TokenUsageProvider;
+import dev.usher.membership.protocol.proto.Status;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -58,6 +63,14 @@ public final class StoredTestEstate implements AutoCloseable {
             """.formatted("ab".repeat(32));
 
     private static final String GATEWAY_NAME = "edge-1";
+    private static final SidecarStatusReport IDLE_SIDECAR = new SidecarStatusReport(
+            DirectorRosterEntry.State.UNKNOWN,
+            "",
+            0,
+            0,
+            0,
+            Status.newBuilder().setCanGrow(true).build(),
+            0);
 
     private final Ticker ticker = Ticker.system();
     private final ScheduledExecutorService timerThread = Executors.newSingleThreadScheduledExecutor();
@@ -83,6 +96,12 @@ public final class StoredTestEstate implements AutoCloseable {
             }
         });
         var clusterStates = new ClusterStateTracker(configuration.clusters(), ticker);
+        var rollouts = new RolloutRepository(
+                store,
+                clusterStates,
+                this::declarations,
+                new ClusterObserver(GATEWAY_NAME, clusterStates, List::of, ticker),
+                ticker);
         this.storeDependencies = new StoreApiDependencies(
                 store,
                 copyCache,
@@ -90,12 +109,8 @@ public final class StoredTestEstate implements AutoCloseable {
                 new ClusterEditor(
                         store, SecretEncryptor.of(SecretEncryptor.newKey()), this::declarations, _ -> true, ticker),
                 new DeviceEditor(store, this::declarations, ticker),
-                new RolloutRepository(
-                        store,
-                        clusterStates,
-                        this::declarations,
-                        new ClusterObserver(GATEWAY_NAME, clusterStates, List::of, ticker),
-                        ticker),
+                rollouts,
+                new GrowthEditor(store, this::declarations, rollouts, _ -> Optional.of(IDLE_SIDECAR), _ -> true),
                 new AccessTokenLifecycle(
                         store,
                         () -> new AccessTokenLifecycle.DeclaredConfiguration(

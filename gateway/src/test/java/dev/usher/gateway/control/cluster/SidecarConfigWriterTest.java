@@ -156,7 +156,7 @@ class SidecarConfigWriterTest {
                 .withBalancing(1, "");
         var cluster = ClusterFixtures.cluster(3).withDirectors(List.of(director));
 
-        assertThat(SidecarConfigWriter.write(cluster, List.of("[::ffff:10.0.0.011]:1", "a.010.example:1")))
+        assertThat(SidecarConfigWriter.write(cluster, List.of(), List.of("[::ffff:10.0.0.011]:1", "a.010.example:1")))
                 .contains("\"10.0.100.10\"", "[::ffff:10.0.0.11]:1", "a.010.example:1");
     }
 

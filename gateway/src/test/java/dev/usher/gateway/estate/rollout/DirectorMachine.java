@@ -138,6 +138,10 @@ final class DirectorMachine implements AutoCloseable {
         EstateFiles.setPresent(folder.resolve("hold-requests"), holds);
     }
 
+    List<String> sidecarLog() {
+        return EstateFiles.lines(folder.resolve("sidecar.log"));
+    }
+
     List<String> events() {
         return EstateFiles.lines(folder.resolve("events"));
     }

@@ -72,11 +72,17 @@ final class MixedProtocolLoad implements AutoCloseable {
     private final Set<String> events = ConcurrentHashMap.newKeySet();
     private final Queue<Exchange> exchanges = new ConcurrentLinkedQueue<>();
     private final Queue<String> errors = new ConcurrentLinkedQueue<>();
+    private final String authorization;
     private volatile boolean directorsMayDie;
     private volatile boolean endlessCalls;
     private volatile boolean finishing;
 
     MixedProtocolLoad(List<RestartableGateway> gateways, String cluster) {
+        this(gateways, cluster, "unchecked");
+    }
+
+    MixedProtocolLoad(List<RestartableGateway> gateways, String cluster, String token) {
+        authorization = "Bearer " + token;
         var protocols = new ArrayList<>(List.of(Protocol.HTTP, Protocol.GRPC));
         protocols.addAll(Collections.nCopies(WEBSOCKETS_PER_GATEWAY, Protocol.WEBSOCKET));
         for (var gateway : gateways) {
@@ -186,6 +192,7 @@ final class MixedProtocolLoad implements AutoCloseable {
 
         private Outcome post() {
             var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/events"))
+                    .header("Authorization", authorization)
                     .POST(HttpRequest.BodyPublishers.ofString(nextEvent()))
                     .build();
             return ofHttp(
@@ -195,6 +202,7 @@ final class MixedProtocolLoad implements AutoCloseable {
         private Outcome call() {
             var request = future(grpc.request(SocketAddress.inetSocketAddress(port, "127.0.0.1"), SEND))
                     .join();
+            request.headers().set("authorization", authorization);
             var status = future(request.response().compose(response -> {
                 response.handler(message -> unacknowledged.remove(Long.toString(message.getLong(0))));
                 return response.end().map(_ -> response.status());
@@ -214,7 +222,10 @@ final class MixedProtocolLoad implements AutoCloseable {
         private Outcome useWebSocket(long start) {
             var listener = new AcknowledgementListener(unacknowledged);
             var uri = URI.create("ws://127.0.0.1:" + port + "/socket");
-            var socket = http.newWebSocketBuilder().buildAsync(uri, listener).join();
+            var socket = http.newWebSocketBuilder()
+                    .header("Authorization", authorization)
+                    .buildAsync(uri, listener)
+                    .join();
             try {
                 // The last event follows the gateway's close frame, like one that was on its way by then.
                 boolean last = false;

@@ -67,9 +67,14 @@ final class RolloutEstate implements AutoCloseable {
     }
 
     void addCluster(String cluster, int size, Driver driver) throws IOException {
-        var machines = new ArrayList<DirectorMachine>();
-        clusters.put(cluster, machines);
-        for (int index = 0; index < size; index++) {
+        createCluster(cluster, addMachines(cluster, size, driver), JsonObject.of());
+    }
+
+    /// Starts standalone Directors that are meant for `cluster`, and returns their entries for a request.
+    List<JsonObject> addMachines(String cluster, int count, Driver driver) throws IOException {
+        var machines = clusters.computeIfAbsent(cluster, _ -> new ArrayList<>());
+        int first = machines.size();
+        for (int index = first; index < first + count; index++) {
             var name = cluster + "-" + (char) ('a' + index);
             machines.add(new DirectorMachine(folder.resolve(cluster).resolve(name), gateways));
             machines.getLast().start(api(), driver);
@@ -77,13 +82,18 @@ final class RolloutEstate implements AutoCloseable {
         for (var machine : machines) {
             await(machine.name() + " is connected", () -> api().director(machine.name()), RolloutEstate::isConnected);
         }
-        var members = machines.stream()
+        return machines.stream()
+                .skip(first)
                 .map(machine -> JsonObject.of("name", machine.name()))
                 .toList();
-        var created = api().post("/api/v1/clusters", """
+    }
+
+    void createCluster(String cluster, List<JsonObject> members, JsonObject otherKeys) {
+        var body = new JsonObject("""
                 {"name": "%s", "type": "managed", "directors": %s, "balancing": {"policy": "round_robin"},
                  "health": {"interval": "250ms", "timeout": "10s"}}
                 """.formatted(cluster, members));
+        var created = api().post("/api/v1/clusters", body.mergeIn(otherKeys).encode());
         assertThat(created.status()).as(created.body()).isEqualTo(201);
     }
 

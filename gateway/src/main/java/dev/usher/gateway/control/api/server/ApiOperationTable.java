@@ -19,6 +19,7 @@ import dev.usher.gateway.control.api.resource.diagnostics.ExplainApiHandler;
 import dev.usher.gateway.control.api.resource.diagnostics.StatusApiHandler;
 import dev.usher.gateway.control.api.resource.diagnostics.TrafficApiHandlers;
 import dev.usher.gateway.control.api.resource.maintenance.DrainApiHandlers;
+import dev.usher.gateway.control.api.resource.maintenance.GrowthApiHandlers;
 import dev.usher.gateway.control.api.resource.maintenance.RebalanceApiHandler;
 import dev.usher.gateway.control.api.resource.maintenance.RolloutApiHandlers;
 import dev.usher.gateway.control.api.resource.session.EventStreamApiHandler;
@@ -48,6 +49,7 @@ final class ApiOperationTable {
         operations.addAll(new TokenApiHandlers(reader, store, dependencies.storeDependencies()).operations());
         operations.addAll(new TrafficApiHandlers(reader, dependencies).operations());
         operations.addAll(new RolloutApiHandlers(store).operations());
+        operations.addAll(new GrowthApiHandlers(store).operations());
         operations.addAll(new DeviceApiHandlers(reader, store).operations());
         operations.add(new DeviceAccountApiHandler(reader, dependencies).operation());
         operations.add(new ExplainApiHandler(vertx, reader, dependencies).operation());

@@ -66,7 +66,7 @@ final class ClusterDirectorRules {
                 violations.add(
                         path,
                         Code.MEMBERS_FIXED,
-                        entry.name() + " is not in the cluster (expected: the same Directors; none can be added)");
+                        entry.name() + " is not in the cluster (expected: the same Directors; usher grow adds some)");
             }
         }
 
@@ -94,7 +94,7 @@ final class ClusterDirectorRules {
             ClusterRequestBody body,
             RuleViolationCollector violations) {
         if (body.allEntriesValid()) {
-            checkAddresses(context, body.name(), settings, violations);
+            checkAddresses(context, body, settings, violations);
         }
 
         settings.directors().stream()
@@ -125,19 +125,26 @@ final class ClusterDirectorRules {
     /// Ignores addresses that the same Director has in another cluster, which [#checkSelectable] reports.
     private static void checkAddresses(
             ValidationContext context,
-            @Nullable ClusterName name,
+            ClusterRequestBody body,
             ClusterSettings settings,
             RuleViolationCollector violations) {
         var users = new HashMap<String, AddressUser>();
-        Stream.concat(context.clusters().stream().map(ClusterRow::settings), context.declared().clusters().stream())
-                .filter(cluster -> !cluster.name().equals(name))
+        Stream.concat(
+                        context.clusters().stream().map(ClusterRow::grownSettings),
+                        context.declared().clusters().stream())
+                .filter(cluster -> !cluster.name().equals(body.name()))
                 .forEach(cluster -> cluster.directors().forEach(director -> register(cluster, director, users)));
         for (int i = 0; i < settings.directors().size(); i++) {
             var director = settings.directors().get(i);
             var user = register(settings, director, users);
             if (user != null && !user.director.equals(director.name())) {
+                var path = body.directors().stream()
+                        .filter(entry -> entry.settings().equals(director))
+                        .map(DirectorEntry::path)
+                        .findFirst()
+                        .orElse("directors[" + i + "]");
                 violations.addAt(
-                        "directors[" + i + "].port",
+                        path + ".port",
                         Code.ADDRESS_TAKEN,
                         director.coordinationPort() + " of " + director.address()
                                 + " (expected: a free coordination address; " + user + " uses it"

@@ -44,7 +44,18 @@ public record ClusterRequestBody(
     /// What an entry leaves out comes from the Director's row, and a port that is missing there from the cluster.
     public static ClusterRequestBody create(ConfigSection section, Function<DirectorName, @Nullable DirectorRow> rows) {
         var settings = Objects.requireNonNull(OTHER_KEYS.readPart(ClusterSettings.BLANK, section));
-        var directors = section.list(
+        return of(section, ClusterSettings.NAME.read(section), settings, readNewEntries(section, settings, rows));
+    }
+
+    /// The newcomers of a growing cluster, read like the Directors of a new one.
+    static ClusterRequestBody grow(
+            ConfigSection section, ClusterSettings cluster, Function<DirectorName, @Nullable DirectorRow> rows) {
+        return of(section, cluster.name(), cluster, readNewEntries(section, cluster, rows));
+    }
+
+    private static List<DirectorEntry> readNewEntries(
+            ConfigSection section, ClusterSettings settings, Function<DirectorName, @Nullable DirectorRow> rows) {
+        return section.list(
                 "directors",
                 entry -> readEntry(entry, null, name -> {
                     var row = rows.apply(name);
@@ -53,7 +64,6 @@ public record ClusterRequestBody(
                             : row.settings().withEnabled(true);
                     return own.coordinationPort() == 0 ? own.withPort(settings.coordinationPort()) : own;
                 }));
-        return of(section, ClusterSettings.NAME.read(section), settings, directors);
     }
 
     /// When the cluster's port changes, the port of each Director that had the same one changes too.

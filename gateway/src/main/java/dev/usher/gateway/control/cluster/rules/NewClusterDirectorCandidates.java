@@ -35,7 +35,7 @@ public final class NewClusterDirectorCandidates {
         var clusters = new HashMap<DirectorName, ClusterName>();
         Stream.concat(
                         context.declared().clusters().stream(),
-                        context.clusters().stream().map(ClusterRow::settings))
+                        context.clusters().stream().map(ClusterRow::grownSettings))
                 .forEach(cluster ->
                         cluster.directors().forEach(director -> clusters.put(director.name(), cluster.name())));
         var devices = context.devices().stream()

@@ -13,6 +13,8 @@ import java.util.Map;
 /// cluster's row then, with all later changes of its allow-list and its tokens.
 public final class OlderGatewayRule {
 
+    private static final int GROWTH_LEVEL = 4;
+
     private OlderGatewayRule() {}
 
     /// A setting that the cluster has already only gives a warning: the change may well be one of its access rules.
@@ -31,6 +33,11 @@ public final class OlderGatewayRule {
             DirectorSettings after,
             RuleViolationCollector violations) {
         check(gateways, SettingsLevels.needed(before), SettingsLevels.needed(after), violations);
+    }
+
+    /// An older gateway would configure the sidecars without the newcomers, and could start a rollout meanwhile.
+    public static void checkGrowth(List<RunningGateway> gateways, RuleViolationCollector violations) {
+        check(gateways, Map.of(), Map.of("directors: a growth", GROWTH_LEVEL), violations);
     }
 
     private static void check(

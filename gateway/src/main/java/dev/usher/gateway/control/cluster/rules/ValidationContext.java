@@ -49,7 +49,7 @@ public record ValidationContext(
                 .orElse(null);
     }
 
-    /// The stored or declared cluster that a Director is in; null if it is standalone.
+    /// The stored or declared cluster that a Director is in or is joining; null if it is standalone.
     public @Nullable ClusterName clusterOf(DirectorName director) {
         return clusters.stream()
                 .filter(cluster -> contains(cluster, director))
@@ -92,6 +92,6 @@ public record ValidationContext(
     }
 
     private static boolean contains(ClusterRow cluster, DirectorName director) {
-        return cluster.settings().director(director) != null;
+        return cluster.grownSettings().director(director) != null;
     }
 }

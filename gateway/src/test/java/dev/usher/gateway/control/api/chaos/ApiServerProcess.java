@@ -18,6 +18,7 @@ import dev.usher.gateway.control.cluster.DeviceEditor;
 import dev.usher.gateway.control.cluster.DirectorEditor;
 import dev.usher.gateway.control.cluster.SidecarStatusReport;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
+import dev.usher.gateway.control.growth.GrowthEditor;
 import dev.usher.gateway.control.rollout.ClusterObserver;
 import dev.usher.gateway.control.rollout.RolloutRepository;
 import dev.usher.gateway.control.store.EncryptionKeyLoader;
@@ -126,6 +127,12 @@ public final class ApiServerProcess {
         var copyCache = new StoreCopyCache(store, ticker);
         store.addChangeListener((_, _) -> store.read(copyCache::readAllRows).thenAccept(copyCache::updateFromStore));
         var timers = Timers.on(Executors.newSingleThreadScheduledExecutor());
+        var rollouts = new RolloutRepository(
+                store,
+                clusterStates,
+                () -> declarations,
+                new ClusterObserver("api", clusterStates, List::of, ticker),
+                ticker);
         return new StoreApiDependencies(
                 store,
                 copyCache,
@@ -142,12 +149,8 @@ public final class ApiServerProcess {
                         name -> clusterStates.sidecarReport(name).isPresent(),
                         ticker),
                 new DeviceEditor(store, () -> declarations, ticker),
-                new RolloutRepository(
-                        store,
-                        clusterStates,
-                        () -> declarations,
-                        new ClusterObserver("api", clusterStates, List::of, ticker),
-                        ticker),
+                rollouts,
+                new GrowthEditor(store, () -> declarations, rollouts, clusterStates::sidecarReport, _ -> true),
                 new AccessTokenLifecycle(
                         store,
                         () -> new AccessTokenLifecycle.DeclaredConfiguration(
