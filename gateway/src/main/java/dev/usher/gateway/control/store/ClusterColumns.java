@@ -47,41 +47,25 @@ final class ClusterColumns implements RowFormat.Columns {
         var restriction = settings.access().restriction();
         var policies = new JsonObject().put(SIDECAR_REVISION, settings.revision());
         Since.stored(ClusterPolicies.KEYS, settings.policies()).forEach(policies::put);
+        var growth = row.growth() == null ? null : row.growth().encode();
         return RowFormat.columns(
-                "name",
-                row.name(),
-                "type",
-                settings.type(),
-                "port",
-                settings.coordinationPort(),
-                "enabled",
-                settings.enabled(),
-                "plaintext_accepted",
-                settings.plaintextAccepted(),
-                "tls_enabled",
-                tls.enabled(),
-                "tls_certificate",
-                tls.certificate(),
-                "tls_authority",
-                tls.authorityCertificate(),
-                "tls_key",
-                tls.storedKey(),
-                "tls_also_trusted",
-                tls.otherTrustedCertificates(),
-                "restricted",
-                restriction.enabled(),
-                "sources",
-                restriction.sources().stream().map(IpRange::text).toList(),
-                "tokens_demanded",
-                settings.access().tokens().enabled(),
-                "settings",
-                policies.encode(),
-                "revision",
-                row.revision(),
-                "created",
-                row.createdEpochMillis(),
-                "growth",
-                row.growth() == null ? null : row.growth().encode());
+                "name", row.name(),
+                "type", StoredType.column(settings.type()),
+                "port", settings.coordinationPort(),
+                "enabled", settings.enabled(),
+                "plaintext_accepted", settings.plaintextAccepted(),
+                "tls_enabled", tls.enabled(),
+                "tls_certificate", tls.certificate(),
+                "tls_authority", tls.authorityCertificate(),
+                "tls_key", tls.storedKey(),
+                "tls_also_trusted", tls.otherTrustedCertificates(),
+                "restricted", restriction.enabled(),
+                "sources", restriction.sources().stream().map(IpRange::text).toList(),
+                "tokens_demanded", settings.access().tokens().enabled(),
+                "settings", StoredType.settings(settings.type(), policies.encode()),
+                "revision", row.revision(),
+                "created", row.createdEpochMillis(),
+                "growth", growth);
     }
 
     static ClusterRow read(RowFormat.Columns stored) {
@@ -130,6 +114,7 @@ final class ClusterColumns implements RowFormat.Columns {
     }
 
     private ClusterPolicies policies(JsonObject json) {
+        json.remove(StoredType.POOL.name());
         var parsed = ClusterPolicies.parseWithMistakes(json.encode());
         parsed.mistakes().forEach(mistake -> report("settings." + mistake.path() + ": " + mistake.problem()));
         var policies = parsed.value();

@@ -100,7 +100,7 @@ class ClusterSettingsEditTest {
         editors.store
                 .change(changes -> {
                     changes.put(new ClusterRow(
-                            settings, new ClusterRow.Unreadable("policy: by_moon", true, Map.of()), 2, 1));
+                            settings, new ClusterRow.Unreadable("policy: by_moon", true, Map.of()), null, 2, 1));
                     changes.logActivity(AUTHOR.activityEntry("Cluster", "eu-west", "UpdatedCluster", ""));
                     return 0;
                 })

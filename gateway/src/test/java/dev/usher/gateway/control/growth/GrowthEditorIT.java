@@ -24,6 +24,8 @@ import dev.usher.membership.config.SidecarClusterSettings;
 import dev.usher.membership.config.SidecarSettings;
 import dev.usher.membership.protocol.proto.Status;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -150,6 +152,9 @@ class GrowthEditorIT {
         assertThat(refusal(start(4, 5))).contains("older_sidecar: the sidecar of n-2");
         reports.keySet().removeAll(List.of(name(1), name(5)));
         assertThat(refusal(start(4, 5))).contains("n-1 is not_connected", "n-5 is not_connected");
+        done(createCluster("south", "pool", 4));
+        assertThat(refusal(editor().start(AUTHOR, new ClusterName("south"), null, "{}", false)))
+                .contains("south is a pool", "usher edit cluster south");
     }
 
     @Test
@@ -163,6 +168,7 @@ class GrowthEditorIT {
         assertThat(refusal(api.clusters().update(AUTHOR, NORTH, null, "{\"port\": 9000}", false)))
                 .contains("growth_running");
         assertThat(refusal(createCluster("south", "managed", 5, 6, 7))).contains("n-5 is in cluster north");
+        assertThat(refusal(createCluster("south", "pool", 5))).contains("n-5 is in cluster north");
 
         done(editor().cancel(AUTHOR, NORTH, false));
         done(startRollout());
@@ -170,7 +176,7 @@ class GrowthEditorIT {
     }
 
     @Test
-    void theFileOfSelfManagedSidecarsCountsNewcomersOnlyAfterwards() {
+    void theFileOfSelfManagedSidecarsCountsNewcomersOnlyAfterwards() throws IOException {
         create("self_managed", 5);
 
         startAndPrepare();
@@ -185,11 +191,10 @@ class GrowthEditorIT {
         assertThat(assigned()).isEmpty();
     }
 
-    private SidecarClusterSettings sidecarFile() {
-        var text = done(api.clusters().sidecarConfig(NORTH, ""));
-        return Objects.requireNonNull(SidecarSettings.parse("sidecar.yaml", text, folder, _ -> null)
-                .value()
-                .cluster());
+    private SidecarClusterSettings sidecarFile() throws IOException {
+        var file = Files.writeString(
+                folder.resolve("sidecar.yaml"), done(api.clusters().sidecarConfig(NORTH, "")));
+        return Objects.requireNonNull(SidecarSettings.read(file).value().cluster());
     }
 
     private void create(String type, int directors) {

@@ -40,8 +40,7 @@ public final class GrowthRules {
         }
         var request = violations.read(
                 json,
-                section -> new Request(
-                        TIMEOUT.read(section), ClusterRequestBody.grow(section, cluster, context::director)));
+                section -> new Request(TIMEOUT.read(section), ClusterRequestBody.grow(section, cluster, context)));
         if (request == null) {
             return null;
         }
@@ -68,7 +67,14 @@ public final class GrowthRules {
 
     private static void checkCluster(ClusterRow row, RuleViolationCollector violations) {
         violations.addAll(checkNotGrowing(row));
-        if (!row.settings().enabled()) {
+        if (row.settings().isPool()) {
+            violations.add(
+                    "",
+                    Code.INVALID_VALUE,
+                    row.name()
+                            + " is a pool (expected: a managed or self_managed cluster; add Directors to a pool at any time with usher edit cluster "
+                            + row.name() + ")");
+        } else if (!row.settings().enabled()) {
             violations.add("", Code.INVALID_VALUE, "cluster " + row.name() + " is disabled (expected: enabled)");
         }
     }
