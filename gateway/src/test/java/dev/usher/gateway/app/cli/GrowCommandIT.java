@@ -21,7 +21,7 @@ class GrowCommandIT extends CommandFixture {
         assertThat(run("grow made --cancel").failed(1)).contains("is not growing");
         assertThat(run("grow made --timeout 1m").failed(2)).contains("--directors: missing");
         assertThat(run("grow made --directors alone,d-5 --timeout 25h").failed(1))
-                .contains("timeout: 25h");
+                .contains("--timeout", "25h", "1s..24h");
         sleeper = _ -> run("grow made --cancel").ok();
 
         var watched = run("grow made --directors alone,d-5 --watch");
