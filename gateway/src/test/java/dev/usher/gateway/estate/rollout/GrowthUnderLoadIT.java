@@ -9,6 +9,7 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /// Grows a managed cluster with TLS and real sidecars from 3 to 5 to 7, behind two gateways on PostgreSQL, while Agents
-/// send with one token. Any gateway may take the next step, so both are killed in each phase.
+/// send with one token. In each phase, the gateway that began it is killed.
 @Tag("soak")
 @Isolated
 class GrowthUnderLoadIT {
@@ -88,33 +89,45 @@ class GrowthUnderLoadIT {
     }
 
     private void growWhileGatewaysAreKilled(List<JsonObject> newcomers) {
+        var first = estate.gateways().getFirst();
+        var second = estate.otherThan(first);
         var member = estate.machine("west-a");
         var newcomer = estate.machine("west-e");
         newcomer.setHealthy(DirectorMachine.FIRST_VERSION, false);
         // The gateways take it for connected for some seconds more.
         member.cutOff();
         start(newcomers, "30m");
-        killEachGateway();
+        first.kill();
         awaitGrowth("state", "preparing");
 
         member.reconnect();
         awaitGrowth("state", "joining");
-        killEachGateway();
+        setUpdate(JsonObject.of("mode", "auto", "method", "immediate", "version", "2.5.0"));
+        first.recover();
         awaitGrowth("reason", "west-e is unhealthy");
         awaitSize(3);
         assertThat(estate.machine("west-d").events()).isEmpty();
+        assertThat(estate.api().get(PATH + "/rollout").json().getString("id"))
+                .as("an automatic rollout")
+                .isNull();
+        setUpdate(null);
 
+        second.kill();
         newcomer.setHealthy(DirectorMachine.FIRST_VERSION, true);
         awaitGrowth("state", "completed");
-        killEachGateway();
+        first.kill();
+        second.recover();
+        first.recover();
         awaitSize(5);
     }
 
-    private void killEachGateway() {
-        for (var gateway : estate.gateways()) {
-            gateway.kill();
-            gateway.recover();
-        }
+    private void setUpdate(@Nullable JsonObject update) {
+        var response = estate.api()
+                .patch(
+                        PATH,
+                        estate.api().get(PATH).etag(),
+                        JsonObject.of("update", update).encode());
+        assertThat(response.status()).as(response.body()).isEqualTo(200);
     }
 
     private void start(List<JsonObject> newcomers, String timeout) {
@@ -130,7 +143,9 @@ class GrowthUnderLoadIT {
         RolloutEstate.await(
                 text,
                 () -> {
-                    estate.gateways().forEach(GrowthUnderLoadIT::checkedQuorum);
+                    estate.gateways().stream()
+                            .filter(RestartableGateway::isUp)
+                            .forEach(GrowthUnderLoadIT::checkedQuorum);
                     return estate.api().get(PATH + "/growth").json().getJsonObject("growth");
                 },
                 growth -> String.valueOf(growth.getString(field)).contains(text));

@@ -55,7 +55,7 @@ final class ClusterDirectorRules {
         return first;
     }
 
-    /// Applies the changes in `body` to the Directors of a cluster, of which none can be added or removed.
+    /// Applies the changes in `body` to the Directors of a cluster, of which an edit adds and removes none.
     static List<DirectorSettings> applyChanges(
             List<DirectorSettings> before, ClusterRequestBody body, RuleViolationCollector violations) {
         var edits = new HashMap<DirectorName, DirectorEntry>();
