@@ -20,6 +20,7 @@ import dev.usher.gateway.control.api.resource.diagnostics.GatewayApiHandler;
 import dev.usher.gateway.control.api.resource.diagnostics.StatusApiHandler;
 import dev.usher.gateway.control.api.resource.diagnostics.TrafficApiHandlers;
 import dev.usher.gateway.control.api.resource.maintenance.DrainApiHandlers;
+import dev.usher.gateway.control.api.resource.maintenance.GrowthApiHandlers;
 import dev.usher.gateway.control.api.resource.maintenance.RebalanceApiHandler;
 import dev.usher.gateway.control.api.resource.maintenance.RolloutApiHandlers;
 import dev.usher.gateway.control.api.resource.session.EventStreamApiHandler;
@@ -53,6 +54,7 @@ final class ApiOperationTable {
         operations.add(new GatewayApiHandler(vertx, new GatewayDirectory(local)).operation());
         operations.addAll(new TrafficApiHandlers(reader, local, new TrafficSumReader(local)).operations());
         operations.addAll(new RolloutApiHandlers(store).operations());
+        operations.addAll(new GrowthApiHandlers(store).operations());
         operations.addAll(new DeviceApiHandlers(reader, store).operations());
         operations.add(new DeviceAccountApiHandler(reader, dependencies).operation());
         operations.add(new ExplainApiHandler(vertx, reader, dependencies).operation());

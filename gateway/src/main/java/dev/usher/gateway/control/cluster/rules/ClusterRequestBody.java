@@ -57,7 +57,17 @@ public record ClusterRequestBody(
                     withHealthDefaults(section, settings, entries),
                     entries);
         }
-        var directors = section.list(
+        return of(section, ClusterSettings.NAME.read(section), settings, readNewEntries(section, settings, context));
+    }
+
+    /// The newcomers of a growing cluster, read like the Directors of a new one.
+    static ClusterRequestBody grow(ConfigSection section, ClusterSettings cluster, ValidationContext context) {
+        return of(section, cluster.name(), cluster, readNewEntries(section, cluster, context));
+    }
+
+    private static List<DirectorEntry> readNewEntries(
+            ConfigSection section, ClusterSettings settings, ValidationContext context) {
+        return section.list(
                 "directors",
                 entry -> readEntry(entry, null, name -> {
                     var row = context.director(name);
@@ -66,7 +76,6 @@ public record ClusterRequestBody(
                             : row.settings().withEnabled(true);
                     return own.coordinationPort() == 0 ? own.withPort(settings.coordinationPort()) : own;
                 }));
-        return of(section, ClusterSettings.NAME.read(section), settings, directors);
     }
 
     /// When the cluster's port changes, the port of each Director that had the same one changes too.
