@@ -117,7 +117,8 @@ final class ControlPlaneBuilder {
 
         data.meters().rosterRejections(rosterWatchers::rejectionCounts);
         channel.registerCertificates(data.certificates());
-        return new Components(clusterStates, holds, channel, rosterWatchers, reconciler, discovery, heartbeat, storeApi);
+        return new Components(
+                clusterStates, holds, channel, rosterWatchers, reconciler, discovery, heartbeat, storeApi);
     }
 
     private PoolDiscovery newDiscovery() {

@@ -20,12 +20,14 @@ class ConsoleGatewaysIT extends BrowserTestCase {
         var form = new FormPage(page);
         assertThat(row(page, "edge-1")).containsText("Running");
 
-        link(page, "edge-1").click();
+        screenshot(page,"gws");
+link(page, "edge-1").click();
         assertThat(row(page, "Everything")).containsText("none / http No such cluster");
         assertThat(row(page, "unknown_cluster")).containsText(Pattern.compile("[1-9]"));
         assertUsable(page);
 
-        link(page, "Explain the last refusals").click();
+        screenshot(page,"gw");
+link(page, "Explain the last refusals").click();
         assertThat(page.locator("summary").first()).containsText("GET /lost from 127.0.0.1 on agents");
 
         form.field("Question").selectOption("hypothetical");
@@ -45,6 +47,7 @@ class ConsoleGatewaysIT extends BrowserTestCase {
         page.reload();
         form.assertShows("Would be refused: unknown_cluster");
         assertThat(form.row("Route")).containsText("Refused");
+screenshot(page,"explain");
         assertUsable(page);
     }
 }

@@ -1715,8 +1715,9 @@ components:
       type: object
       description: These fields of a Cluster and no others
       required: [name, type, enabled, source, revision, condition, directors_up, directors_down, cluster_update_status, directors]
-      maxProperties: 10
+      maxProperties: 11
       properties:
+        discovery: {type: object, description: Only for a pool with `discover`}
         condition: {$ref: "#/components/schemas/Condition"}
         directors: {type: array, items: {type: object, required: [name, state, condition, version, scheduled_version]}}
     Item:

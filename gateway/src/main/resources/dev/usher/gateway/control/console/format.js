@@ -2,7 +2,9 @@
 
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 
-export const TYPES = { managed: 'Managed', self_managed: 'Self-managed' };
+export const TYPES = { managed: 'Managed', self_managed: 'Self-managed', pool: 'Pool' };
+
+export const isPool = ({ type }) => type === 'pool';
 
 /** With thousands separators; a decimal only below 10. */
 export function number(value) {

@@ -1,22 +1,28 @@
 // The actions menu of a cluster, and its dialogs.
 import { can, get, send } from '../api.js';
-import { count, listing, number, objectUrl, sum } from '../format.js';
+import { SIZE } from '../cluster-sizes.js';
+import { count, isPool, listing, number, objectUrl, sum } from '../format.js';
 import { html, nothing } from '../lit.js';
 import { leaveFor, navigate, page } from '../page.js';
 import { checkbox, field } from '../ui/form.js';
 import { listUrl } from '../ui/list.js';
 import { openDialog, toast } from '../ui/overlays.js';
+import { askToGrow } from './growth.js';
 import { confirmDeletion } from './object-dialog.js';
+import { addAction } from './pool.js';
 
 const DEVICES_NAMED_MAX = 10;
 
 export function clusterActions(cluster) {
   const { name, enabled } = cluster;
   const update = can('CLUSTER_UPDATE');
+  const mayGrow = !isPool(cluster) && cluster.source === 'api' && cluster.directors.length < SIZE.max;
   return [
-    update && enabled && { label: 'Update Directors…', run: () => askForVersion(name) },
+    addAction(cluster),
+    update && enabled && !isPool(cluster) && { label: 'Update Directors…', run: () => askForVersion(name) },
+    update && enabled && mayGrow && can('DIRECTOR_READ') && { label: 'Grow cluster…', run: () => askToGrow(cluster) },
     update && enabled && { label: 'Rebalance streams…', run: () => askToRebalance(name) },
-    hasDownload(cluster) && { label: 'Download config', run: () => downloadConfig(name) },
+    downloadAction(cluster),
     update && enabled && { label: 'Disable cluster…', run: () => askToDisable(cluster) },
     update && !enabled && { label: 'Enable cluster', run: () => enable(name) },
     can('CLUSTER_DELETE') &&
@@ -25,6 +31,9 @@ export function clusterActions(cluster) {
 }
 
 export const hasDownload = (cluster) => cluster.type === 'self_managed' && cluster.source === 'api';
+
+export const downloadAction = (cluster) =>
+  hasDownload(cluster) && { label: 'Download config', run: () => downloadConfig(cluster.name) };
 
 export const isValidToken = (token) => !token.revoked_at && !(Date.parse(token.expires_at) <= Date.now());
 
@@ -49,8 +58,8 @@ const askToDisable = ({ name, directors }) =>
     title: `Disable ${name}?`,
     body: () => html`
       <p>
-        Its ${directors.length} Directors are disabled too, and Agents are told to try again later. Enabling it restores
-        the state of each Director.
+        Its ${count(directors.length, 'Director')} ${directors.length === 1 ? 'is' : 'are'} disabled too, and Agents are
+        told to try again later. Enabling it restores the state of each Director.
       </p>
     `,
     confirm: `Disable ${name}`,
@@ -111,7 +120,7 @@ async function askToDelete({ name }) {
   const listeners = listenersOf(name).map((listener) => listener.name);
   const consequences = html`
     <p>
-      Its ${directors.length} Directors become standalone.
+      ${isPool(cluster) ? 'Its collectors are not touched.' : `Its ${directors.length} Directors become standalone.`}
       ${
         tokens.length
           ? `${count(tokens.length, 'token')} will stop working, which closes ${count(connections, 'connection')}.`

@@ -34,6 +34,18 @@ export class ClusterForm extends Form {
     return { cluster, activity: activity?.items ?? [] };
   }
 
+  /** Those that the positions in the form's pointers stand for. Some may have joined or left since. */
+  get directors() {
+    return this.#base.cluster.directors;
+  }
+
+  /** The pointer of the same value in the latest revision. Nothing has it if its Director has left. */
+  #inLatest(pointer) {
+    return pointer.replace(/(?<=^\/directors\/)\d+/, (index) =>
+      this.#latest.cluster.directors.findIndex(({ name }) => name === this.directors[index].name),
+    );
+  }
+
   /** Whether the value at the pointer, or one below it, was edited. */
   edited(parent) {
     return this.#edits().some((pointer) => isWithin(pointer, parent));
@@ -88,7 +100,7 @@ export class ClusterForm extends Form {
   #merge() {
     const merged = this.#edits().map((pointer) => {
       const [before, theirs, mine] = [this.#base, this.#latest, this].map(({ values }) => values[pointer]);
-      if (!Array.isArray(mine)) return [pointer, mine];
+      if (!Array.isArray(mine)) return [this.#inLatest(pointer), mine];
       const kept = (item) => !before.includes(item) || (mine.includes(item) && theirs.includes(item));
       return [pointer, [...new Set([...theirs, ...mine])].filter(kept)];
     });
@@ -148,7 +160,8 @@ export class ClusterForm extends Form {
 
   #conflict(discard) {
     const { values: before, labels, activity: known } = this.#base;
-    const { values: theirs, activity } = this.#latest;
+    const { values, activity } = this.#latest;
+    const theirs = Object.fromEntries(Object.keys(before).map((id) => [id, values[this.#inLatest(id)]]));
     const rows = Object.keys(before)
       .filter((id) => !same(before[id], theirs[id]) || !same(before[id], this.values[id]))
       .map((id) => ({ id }));

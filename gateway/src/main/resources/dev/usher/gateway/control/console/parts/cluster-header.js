@@ -1,5 +1,5 @@
 // What the four tabs of a cluster have in common.
-import { objectUrl, TYPES } from '../format.js';
+import { isPool, objectUrl, TYPES } from '../format.js';
 import { html, nothing } from '../lit.js';
 import { button, conditionNotice, conditionStatus, facts, status } from '../ui/elements.js';
 import { listUrl } from '../ui/list.js';
@@ -38,13 +38,15 @@ export function clusterPage(cluster, currentTab, content) {
       ${facts({
         Status: cluster.enabled ? 'Enabled' : 'Disabled',
         Type: TYPES[cluster.type],
-        Port: cluster.port,
+        ...(!isPool(cluster) && { Port: cluster.port }),
         Listeners:
           listenersOf(name)
             .map((listener) => listener.name)
             .join(', ') || status('warning', 'None on this gateway'),
-        Quorum: `${quorum.have} of ${directors.length} present, ${quorum.need} needed`,
-        Configuration: configuration(cluster),
+        ...(isPool(cluster)
+          ? { Directors: directors.length }
+          : { Quorum: `${quorum.have} of ${directors.length} present, ${quorum.need} needed` }),
+        ...((!isPool(cluster) || cluster.source === 'yaml') && { Configuration: configuration(cluster) }),
       })}
     </div>
     <nav class="tabs" aria-label="Cluster ${name}">${Object.entries(TABS).map(tab)}</nav>

@@ -1,6 +1,6 @@
 // The actions menu of a Director, and its dialogs. A Director in a cluster can only be drained.
 import { can, get, send } from '../api.js';
-import { count } from '../format.js';
+import { count, isPool } from '../format.js';
 import { html, nothing } from '../lit.js';
 import { leaveFor } from '../page.js';
 import { link, muted } from '../ui/elements.js';
@@ -9,24 +9,29 @@ import { listUrl } from '../ui/list.js';
 import { openDialog, toast } from '../ui/overlays.js';
 import { askToEdit, confirmDeletion } from './object-dialog.js';
 
-export function directorActions(director) {
+/** The listed members of a stored pool can be disabled too. */
+export function directorActions(director, inListedPool = isPool(director) && director.source === 'api') {
   const { name, enabled, state } = director;
   const update = can('DIRECTOR_UPDATE');
   const post = (action, result) => async () => {
     await send('POST', `/directors/${name}/${action}`);
     toast(`${name} ${result}`);
   };
+  const switches = [
+    update && enabled && { label: 'Disable Director', run: post('disable', 'is disabled') },
+    update && !enabled && { label: 'Enable Director', run: post('enable', 'is enabled') },
+  ];
   if (director.cluster) {
     const drained = state === 'draining' || state === 'drained';
     return [
       update && enabled && !drained && { label: 'Drain…', run: () => askToDrain(director) },
       update && drained && { label: 'End drain', run: post('undrain', 'is no longer drained by an operator') },
+      ...(inListedPool ? switches : []),
     ];
   }
   return [
     update && { label: 'Edit…', run: () => askForChanges(director) },
-    update && enabled && { label: 'Disable Director', run: post('disable', 'is disabled') },
-    update && !enabled && { label: 'Enable Director', run: post('enable', 'is enabled') },
+    ...switches,
     can('DIRECTOR_DELETE') && { label: 'Delete Director…', run: () => askToDelete(director), apart: true },
   ];
 }
@@ -90,7 +95,7 @@ const askToDrain = ({ name, cluster }) =>
     body: (form) => html`
       <p>It gets no new requests until you end the drain. The other Directors of ${cluster} take over.</p>
       ${field(form, '/timeout', 'Timeout', { hint: 'Requests still open by then are cut' })}
-      ${'/force' in form.values ? checkbox(form, '/force', 'Force', 'Even if less than a majority remains') : nothing}
+      ${'/force' in form.values ? checkbox(form, '/force', 'Force', 'Even if too few Directors remain') : nothing}
     `,
     confirm: `Drain ${name}`,
     async run(form) {

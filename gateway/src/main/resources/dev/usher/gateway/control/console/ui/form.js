@@ -199,8 +199,8 @@ export function checkbox(form, pointer, label, hint) {
   `;
 }
 
-/** Managed or self-managed. */
-export function typeChoice(form, onChange) {
+/** Managed or self-managed; for a cluster also a pool. */
+export function typeChoice(form, onChange, withPool) {
   const choose = (type) => {
     form.set('/type', type);
     onChange?.();
@@ -217,6 +217,7 @@ export function typeChoice(form, onChange) {
       <div class="options">
         ${choice('managed', 'Managed', 'Usher sends the configuration to each Director')}
         ${choice('self_managed', 'Self-managed', 'You download the file and install it yourself')}
+        ${withPool ? choice('pool', 'Pool', 'Any number of collectors, without sidecars') : nothing}
       </div>
     </fieldset>
   `;

@@ -1,9 +1,11 @@
 // The second tab of a cluster: TLS, updates, health checks, balancing, and the addresses of its Directors.
+import { isPool } from '../format.js';
 import { html, nothing } from '../lit.js';
 import { healthBody, healthSection, tlsBody, tlsSection } from '../parts/cluster-fields.js';
 import { ClusterForm } from '../parts/cluster-form.js';
 import { clusterPage } from '../parts/cluster-header.js';
 import { parseServices, servicesText } from '../parts/director-actions.js';
+import { discoveryBody, discoveryFields, discoveryValues } from '../parts/pool-fields.js';
 import { setting, table } from '../ui/elements.js';
 import { checkbox, field } from '../ui/form.js';
 
@@ -38,13 +40,14 @@ export function clusterConfiguration(name) {
       clusterPage(
         data.cluster,
         'configuration',
-        form.render(data, () => sections(form, data.cluster)),
+        form.render(data, () => sections(form, { ...data.cluster, directors: form.directors })),
       ),
   };
 }
 
-function read({ port, tls, plaintext, update, health, balancing, directors }) {
+function read({ port, tls, plaintext, update, health, balancing, directors, discover }) {
   return {
+    ...(discover && discoveryValues(discover)),
     '/tls/enabled': ['TLS', tls.enabled],
     '/tls/certificate': ['Certificate', tls.certificate],
     '/tls/private_key': ['Private key', ''],
@@ -70,7 +73,7 @@ function read({ port, tls, plaintext, update, health, balancing, directors }) {
     '/balancing/hash_on': ['Hash on', balancing.hash_on],
     '/balancing/slow_start': ['Slow start', balancing.slow_start],
     ...Object.fromEntries(
-      directors.flatMap(({ name, address, port, weight, services, enabled }, index) => [
+      (discover ? [] : directors).flatMap(({ name, address, port, weight, services, enabled }, index) => [
         [`/directors/${index}/enabled`, [name, enabled]],
         [`/directors/${index}/address`, [`Address of ${name}`, address]],
         [`/directors/${index}/port`, [`Port of ${name}`, port]],
@@ -104,6 +107,7 @@ function write(form, cluster) {
     body.health = { ...cluster.health, ...healthBody(form), ...texts('health', ['interval', 'timeout']) };
   if (form.edited('/balancing'))
     body.balancing = { ...cluster.balancing, ...texts('balancing', ['policy', 'hash_on', 'slow_start']) };
+  if (form.edited('/discover')) body.discover = { ...cluster.discover, ...discoveryBody(form) };
   if (form.edited('/port')) body.port = form.integer('/port') ?? '';
   if (form.edited('/directors')) {
     body.directors = cluster.directors.map(({ name }, index) => ({
@@ -119,6 +123,7 @@ function write(form, cluster) {
 }
 
 function sections(form, cluster) {
+  const pool = isPool(cluster);
   const method = form.get('/update/method');
   const updateFields = (keys) =>
     Object.entries(keys).map(([key, [label, hint, placeholder]]) =>
@@ -141,7 +146,7 @@ function sections(form, cluster) {
       ? nothing
       : checkbox(form, `/directors/${index}/enabled`, `Enable ${name}`, 'It was disabled when it joined');
   return html`
-    ${setting(
+    ${pool ? nothing : setting(
       'Updates',
       'One Director at a time, while a majority stays healthy.',
       html`
@@ -157,26 +162,28 @@ function sections(form, cluster) {
       field(form, '/health/interval', 'Check interval'),
       field(form, '/health/timeout', 'Check timeout'),
     ])}
-    ${tlsSection(form, cluster)}
+    ${pool ? nothing : tlsSection(form, cluster)}
     ${setting(
       'Directors',
-      'Where the gateways reach them. To add or remove one, create a new cluster.',
+      'Where the gateways reach them, and how they share the traffic.',
       html`
-        ${table(
+        ${cluster.discover ? discoveryFields(form) : table(
           'Addresses',
           cluster.directors,
           [
             ['Name', (director) => director.name],
             column('Address', 'address', 'line'),
-            column('Port', 'port', 'line port'),
+            !pool && column('Port', 'port', 'line port'),
             column('Weight', 'weight', 'line port'),
             column('Services', 'services', 'line'),
           ],
           'inputs',
         )}
-        ${cluster.enabled && !form.readOnly ? cluster.directors.map(enabler) : nothing}
+        ${!pool && cluster.enabled && !form.readOnly ? cluster.directors.map(enabler) : nothing}
         <div class="fields">
-          ${field(form, '/port', 'Cluster port', { inputmode: 'numeric', hint: 'Directors with this port follow it' })}
+          ${pool
+            ? nothing
+            : field(form, '/port', 'Cluster port', { inputmode: 'numeric', hint: 'Directors with this port follow it' })}
           ${field(form, '/balancing/policy', 'Balancing', { options: POLICIES })}
           ${form.get('/balancing/policy') === 'consistent_hash'
             ? field(form, '/balancing/hash_on', 'Hash on', { hint: 'source, token or header:NAME', placeholder: 'source' })

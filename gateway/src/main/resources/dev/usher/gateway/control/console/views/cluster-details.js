@@ -1,42 +1,57 @@
 // The first tab of a cluster: its update, its traffic and its Directors.
 import { can, get, nullWithoutStore } from '../api.js';
-import { address, duration, number, sum } from '../format.js';
+import { address, duration, isPool, number, sum } from '../format.js';
 import { html, nothing } from '../lit.js';
+import { downloadAction } from '../parts/cluster-actions.js';
 import { clusterPage } from '../parts/cluster-header.js';
-import { directorActions } from '../parts/director-actions.js';
+import { directorActions, servicesText } from '../parts/director-actions.js';
+import { growthSection } from '../parts/growth.js';
+import { addAction, discoverySection, leavingDirectors, removeAction } from '../parts/pool.js';
 import { isRunning, rolloutHistory, rolloutSection, skipAction, stepCell, updateSpans } from '../parts/rollout.js';
-import { conditionCell, conditionStatus, link, muted, needsAttention, table } from '../ui/elements.js';
-import { actionsMenu } from '../ui/overlays.js';
+import { button, conditionCell, conditionStatus, link, muted, needsAttention, table } from '../ui/elements.js';
+import { actionsMenu, perform } from '../ui/overlays.js';
 import { trafficSection } from '../ui/traffic-chart.js';
 
 export const clusterDetails = (name) => ({
   title: name,
   group: name,
   async load() {
-    const [cluster, traffic, rollout, history] = await Promise.all([
+    const [cluster, traffic] = await Promise.all([
       get(`/clusters/${name}`),
       get(`/clusters/${name}/traffic`, { gateways: 'all' }),
+    ]);
+    if (isPool(cluster)) return { cluster, traffic, history: [] };
+    const [rollout, history, latest] = await Promise.all([
       get(`/clusters/${name}/rollout`).catch(nullWithoutStore),
       get(`/clusters/${name}/rollouts`, { limit: 5 }).catch(nullWithoutStore),
+      get(`/clusters/${name}/growth`).catch(nullWithoutStore),
     ]);
-    return { cluster, traffic, rollout, history: history?.items ?? [] };
+    return { cluster, traffic, rollout, history: history?.items ?? [], growth: latest?.growth };
   },
-  render: ({ cluster, traffic, rollout, history }) =>
+  render: ({ cluster, traffic, rollout, history, growth }) =>
     clusterPage(
       cluster,
       'details',
       html`
+        ${discoverySection(cluster)} ${growthSection(name, growth, actionButton(downloadAction(cluster)))}
         ${rollout ? rolloutSection(rollout, cluster) : nothing} ${trafficSection(traffic, history.flatMap(updateSpans))}
         <section>
-          <div class="head"><h2>Directors</h2></div>
-          ${directorTable(cluster, traffic, rollout)}
+          <div class="head">
+            <h2>Directors</h2>
+            <div class="end">${actionButton(addAction(cluster))}</div>
+          </div>
+          ${cluster.directors.length ? directorTable(cluster, traffic, rollout) : muted('None has been found yet.')}
+          ${leavingDirectors(cluster)}
         </section>
         ${rolloutHistory(history.filter((earlier) => earlier.id !== rollout?.id))}
       `,
     ),
 });
 
+const actionButton = (action) => (action ? button(action.label, () => perform(action.run)) : nothing);
+
 function directorTable(cluster, traffic, rollout) {
+  const pool = isPool(cluster);
   const updating = rollout && (isRunning(rollout) || cluster.condition.state === 'update_failed');
   const series = ({ name }) => traffic.directors.find((director) => director.name === name);
   const rate = (kind) => (director) => {
@@ -50,19 +65,21 @@ function directorTable(cluster, traffic, rollout) {
   const revision = ({ drift, config_revision: running }) =>
     drift ? `Outdated${running ? `: revision ${running}` : ''}` : muted(drift === null ? '–' : 'Current');
   const actions = (director) => [
-    ...directorActions({ ...director, cluster: cluster.name }),
+    ...directorActions({ ...director, cluster: cluster.name }, pool && cluster.source === 'api' && !cluster.discover),
     skipAction(rollout, director),
+    removeAction(cluster, director),
   ];
   return table('Directors', cluster.directors, [
     ['Name', ({ name }) => (can('DIRECTOR_READ') ? link('directors', name) : name)],
     ['Health', health, 'grow'],
-    [
+    !pool && [
       'Connection',
       ({ connection }) => (connection === 'connected' ? muted('Connected') : 'Not connected'),
       'wide-only',
     ],
-    ['Sidecar address', address, 'wide-only'],
-    [
+    [pool ? 'Address' : 'Sidecar address', address, 'wide-only'],
+    pool && ['Services', ({ services }) => servicesText(services), 'grow wide-only'],
+    !pool && [
       'Version',
       ({ version, scheduled_version: next }) => `${version ?? '–'}${next && next !== version ? ` → ${next}` : ''}`,
     ],

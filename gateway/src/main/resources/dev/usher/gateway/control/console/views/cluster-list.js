@@ -5,12 +5,13 @@ import { count, inWords, TYPES } from '../format.js';
 import { html, nothing } from '../lit.js';
 import { page } from '../page.js';
 import { clusterActions } from '../parts/cluster-actions.js';
+import { discoveryStatus } from '../parts/pool.js';
 import { conditionCell, link, muted, notice, status, table } from '../ui/elements.js';
 import { filterSelect, PagedList, RequestRates, searchBox, STATUSES } from '../ui/list.js';
 import { actionsMenu } from '../ui/overlays.js';
 
 export function clusterList() {
-  const list = new PagedList('/clusters', 'cluster', ['search', 'status', 'attention'], {
+  const list = new PagedList('/clusters', 'cluster', ['search', 'status', 'type', 'attention'], {
     sort: 'attention',
     view: 'summary',
   });
@@ -45,7 +46,8 @@ export function clusterList() {
             </div>
             ${page.status?.routes_to_unknown_clusters.map(brokenRoute)}
             <div class="filters" role="search">
-              ${searchBox('Search clusters')} ${filterSelect('Status', 'status', STATUSES)} ${list.summary(result)}
+              ${searchBox('Search clusters')} ${filterSelect('Status', 'status', STATUSES)}
+              ${filterSelect('Type', 'type', TYPES)} ${list.summary(result)}
             </div>
             ${result.items.length ? table('Clusters', list.steadyRows(result), columns()) : list.nothingFound()}
             ${list.pager(result)}
@@ -63,7 +65,7 @@ const createButton = () =>
   can('CLUSTER_CREATE') ? html`<a class="button primary" href="/clusters/new">Create cluster</a>` : nothing;
 
 /** One mark for each Director, and "2 up 1 down". */
-function directorMarks({ directors }) {
+function directorMarks({ directors, discovery }) {
   const kinds = {
     healthy: 'up',
     draining: 'draining',
@@ -78,7 +80,11 @@ function directorMarks({ directors }) {
   const counts = [...Object.values(kinds), 'down']
     .filter((kind) => marks.includes(kind))
     .map((kind) => `${marks.filter((mark) => mark === kind).length} ${kind}`);
-  return html`<span class="marks">${marks.map((mark) => html`<i class=${mark}></i>`)}</span>${counts.join(' ')}`;
+  const drawn = marks.length > SIZE.max ? [] : marks.map((mark) => html`<i class=${mark}></i>`);
+  return html`
+    ${drawn.length ? html`<span class="marks">${drawn}</span>` : nothing}${counts.join(' ') || 'None'}
+    ${discovery ? html`<p>${discoveryStatus(discovery)}</p>` : nothing}
+  `;
 }
 
 function versions({ directors }) {
@@ -90,6 +96,12 @@ function versions({ directors }) {
   const current = [...running].sort().join(', ') || '–';
   return pending ? `${current} → ${target}` : (target ?? current);
 }
+
+const POOL_OFFER = html`
+  <p class="empty">
+    For any number of collectors without sidecars, <a href="/clusters/new?type=pool">create a pool</a>.
+  </p>
+`;
 
 function firstSteps(directors) {
   const available = (type) => directors.filter((director) => director.selectable && director.type === type).length;
@@ -113,6 +125,7 @@ function firstSteps(directors) {
       A cluster is ${SIZE.min} to ${SIZE.max} Directors that take over for each other. Agents connect to the cluster,
       not to one Director.
     </p>
+    ${can('CLUSTER_CREATE') ? POOL_OFFER : nothing}
     <ol class="first">
       <li aria-current=${ready ? nothing : 'step'}>
         <h2>Connect ${inWords(SIZE.min)} Directors</h2>

@@ -1,4 +1,4 @@
-// Creates a cluster in three steps. Each step is checked by a dry run of the API.
+// Creates a cluster or a pool in three steps. Each step is checked by a dry run of the API.
 import { ApiError, can, get, send } from '../api.js';
 import { MAJORITIES, SIZE } from '../cluster-sizes.js';
 import { capitalised, inWords, number, TYPES } from '../format.js';
@@ -16,6 +16,14 @@ import {
   tlsSection,
   tokensSection,
 } from '../parts/cluster-fields.js';
+import {
+  addressesField,
+  addressesOf,
+  atAddresses,
+  discoveryBody,
+  discoveryFields,
+  MEMBER_SOURCES,
+} from '../parts/pool-fields.js';
 import { button, muted, notice, table } from '../ui/elements.js';
 import { errorText, field, Form, integer, onSubmit, otherErrors, submitButton, typeChoice } from '../ui/form.js';
 import { listUrl, searchBox } from '../ui/list.js';
@@ -30,6 +38,7 @@ const DEFAULTS = {
   '/port': '8081',
   '/type': 'managed',
   '/directors': [],
+  '/members': 'list',
   '/tls/enabled': true,
   '/health/check': 'http',
   '/health/service': 'http',
@@ -41,12 +50,15 @@ const DEFAULTS = {
   '/token/expires': '3_months',
 };
 
+const makesPool = (form) => form.get('/type') === 'pool';
+const discovers = (form) => makesPool(form) && form.get('/members') !== 'list';
 const currentStep = () => (['2', '3'].includes(query().step) ? Number(query().step) : 1);
 const stepOf = (error) => STEP_OF_SECTION[error.pointer.split('/')[1]] ?? 1;
 
 export function clusterWizard() {
   const form = new Form({ ...DEFAULTS, ...JSON.parse(sessionStorage.getItem(DRAFT_KEY)) });
   form.onChange = () => sessionStorage.setItem(DRAFT_KEY, JSON.stringify(form.values, withoutSecrets));
+  if (query().type === 'pool' && !makesPool(form)) Object.assign(form.values, startingValues('pool'));
   let created;
 
   async function next() {
@@ -78,6 +90,14 @@ export function clusterWizard() {
   };
 }
 
+/** Nothing is known about the collectors of a pool, so the API chooses the service to check. */
+const startingValues = (type) => ({
+  '/type': type,
+  '/directors': [],
+  '/health/check': type === 'pool' ? 'tcp' : 'http',
+  '/health/service': type === 'pool' ? '' : 'http',
+});
+
 /** A key may also have been pasted into the wrong field, or together with its certificate. */
 const withoutSecrets = (key, value) =>
   key === '/tls/private_key' || (typeof value === 'string' && value.includes('PRIVATE KEY')) ? undefined : value;
@@ -89,15 +109,21 @@ async function goTo(step) {
 
 const requestBody = (form) => ({
   name: form.text('/name'),
-  port: form.integer('/port'),
   type: form.get('/type'),
-  directors: form
-    .get('/directors')
-    .map(({ name, address, port }) => ({ name, address: address?.trim() || undefined, port: integer(port) })),
-  ...tlsBody(form, form.get('/type')),
+  ...(!makesPool(form) && { port: form.integer('/port'), ...tlsBody(form, form.get('/type')) }),
+  ...(discovers(form) ? { discover: discoveryBody(form) } : { directors: directorsBody(form) }),
   health: healthBody(form),
   access: accessBody(form),
 });
+
+function directorsBody(form) {
+  const chosen = form.get('/directors').map(({ name, address, port }) => ({
+    name,
+    address: address?.trim() || undefined,
+    port: makesPool(form) ? undefined : integer(port),
+  }));
+  return makesPool(form) ? [...chosen, ...addressesOf(form)] : chosen;
+}
 
 const firstToken = (form) =>
   form.get('/access/tokens/enabled') &&
@@ -117,6 +143,7 @@ async function check(form) {
     errors.push(...error.errors);
   });
   const chosen = form.get('/directors').length;
+  if (makesPool(form)) return errors.map((error) => atAddresses(error, chosen));
   const wording = {
     director_count: `Choose ${SIZE.rule} of Directors, ${SIZE_RANGE}. You have chosen ${chosen}.`,
     plaintext_not_accepted: 'These Directors are on other machines. Enable TLS, or accept plain text.',
@@ -150,7 +177,7 @@ function wizard(form, candidates, next) {
     <form novalidate @submit=${onSubmit(form, next)}>
       ${[detailsStep, configurationStep, accessStep][step - 1](form, candidates)}
       <div class="save">
-        ${otherErrors(form)} ${submitButton(form, step < STEPS.length ? 'Next' : 'Create cluster')}
+        ${otherErrors(form)} ${submitButton(form, step < STEPS.length ? 'Next' : `Create ${makesPool(form) ? 'pool' : 'cluster'}`)}
         ${step > 1 ? button('Back', back) : nothing} ${button('Cancel', cancel, 'quiet')}
         <span class="muted wide-only"
           >${[form.text('/name'), TYPES[form.get('/type')], chosen].filter(Boolean).join(' · ')}</span
@@ -160,31 +187,51 @@ function wizard(form, candidates, next) {
   `;
 }
 
-function detailsStep(form, { items, total }) {
-  const chosen = form.get('/directors');
-  const rows = [...chosen.filter(({ name }) => !items.some((item) => item.name === name)), ...items];
+function detailsStep(form, candidates) {
   const changeType = () => {
+    Object.assign(form.values, startingValues(form.get('/type')));
     form.set('/directors', []);
     reload();
   };
+  const port = field(form, '/port', 'Port', { inputmode: 'numeric', hint: 'For coordination' });
   const [awaited] = page.status?.routes_to_unknown_clusters ?? [];
-  const tooFew = !query().search && items.filter((item) => item.selectable).length < SIZE.min;
-  const add = can('DIRECTOR_CREATE')
-    ? html`<a href="/directors/new">Add a Director</a>; this form keeps what you typed.`
-    : nothing;
   return html`
     <section class="fields basics" aria-label="Basics">
       ${field(form, '/name', 'Cluster name', {
         autofocus: true,
         hint: awaited && `The listener ${awaited.listener} expects a cluster ${awaited.cluster}`,
       })}
-      ${field(form, '/port', 'Port', { inputmode: 'numeric', hint: 'For coordination' })}
-      ${typeChoice(form, changeType)}
+      ${makesPool(form) ? html`<div class="wide-only"></div>` : port}
+      ${typeChoice(form, changeType, true)}
     </section>
+    ${makesPool(form) ? poolSection(form) : nothing}
+    ${discovers(form) ? nothing : candidateSection(form, candidates)}
+  `;
+}
+
+const poolSection = (form) => html`
+  <section class="stack" aria-label="Members">
+    <div class="fields">${field(form, '/members', 'Directors come from', { options: MEMBER_SOURCES })}</div>
+    ${discovers(form) ? discoveryFields(form) : html`<div class="fields">${addressesField(form)}</div>`}
+  </section>
+`;
+
+function candidateSection(form, { items, total }) {
+  const pool = makesPool(form);
+  const chosen = form.get('/directors');
+  const rows = [...chosen.filter(({ name }) => !items.some((item) => item.name === name)), ...items];
+  const tooFew = !pool && !query().search && items.filter((item) => item.selectable).length < SIZE.min;
+  const add = can('DIRECTOR_CREATE')
+    ? html`<a href="/directors/new">Add a Director</a>; this form keeps what you typed.`
+    : nothing;
+  const hint = pool
+    ? 'Standalone ones can be members too. Any member can be removed later.'
+    : `${countHint(chosen.length)} It can grow later, but none can be removed.`;
+  return html`
     <section>
       <div class="head">
         <h2>Directors</h2>
-        ${muted(`${countHint(chosen.length)} None can be added or removed later.`)}
+        ${muted(hint)}
         <div class="end">${searchBox('Search Directors')}</div>
       </div>
       ${errorText(form.claimErrors('/directors', false))}
@@ -256,7 +303,7 @@ function candidateTable(form, rows) {
     [
       ['Name', select],
       ['IP address', editable('address', 'Address'), 'line host'],
-      ['Port', editable('port', 'Port'), 'line port'],
+      !makesPool(form) && ['Port', editable('port', 'Port'), 'line port'],
       ['Version', (row) => row.version ?? '–', 'wide-only'],
       ['Availability', availability, 'grow'],
     ],
@@ -279,7 +326,7 @@ const obstacles = ({ name, type, reasons }) =>
     .join('. ');
 
 const configurationStep = (form) => [
-  tlsSection(form, { type: form.get('/type'), name: form.get('/name') }),
+  makesPool(form) ? nothing : tlsSection(form, { type: form.get('/type'), name: form.get('/name') }),
   healthSection(form),
 ];
 

@@ -1,6 +1,6 @@
 // One Director: its state, its traffic, and a new enrolment key.
 import { can, get, send } from '../api.js';
-import { address, TYPES, words } from '../format.js';
+import { address, isPool, TYPES, words } from '../format.js';
 import { html, nothing } from '../lit.js';
 import { redraw } from '../page.js';
 import { clusterOf, directorActions, servicesText } from '../parts/director-actions.js';
@@ -32,7 +32,7 @@ export function directorDetails(name) {
 
   function render([director, traffic]) {
     const { condition, cluster } = director;
-    const mayEnrol = can('DIRECTOR_UPDATE') && director.source === 'api';
+    const mayEnrol = can('DIRECTOR_UPDATE') && director.source === 'api' && !isPool(director);
     const actions = [mayEnrol && { label: 'New enrolment key…', run: askForKey }, ...directorActions(director)];
     const advice =
       mayEnrol && condition.state === 'never_connected' ? button('Get the commands', askForKey, 'link') : nothing;
@@ -44,7 +44,7 @@ export function directorDetails(name) {
       </div>
       ${facts({
         Status: director.enabled ? 'Enabled' : 'Disabled',
-        Connection: words(director.connection),
+        ...(!isPool(director) && { Connection: words(director.connection) }),
         Cluster: clusterOf(director),
         Type: TYPES[director.type],
         Address: address(director),
@@ -68,7 +68,7 @@ export function directorDetails(name) {
       <p class="empty muted">
         ${
           cluster
-            ? html`It is changed, updated and disabled only through its cluster, ${clusterOf(director)}.`
+            ? html`It is changed only through its ${isPool(director) ? 'pool' : 'cluster'}, ${clusterOf(director)}.`
             : 'It gets traffic once it is in a cluster.'
         }
         <a href="/activity?object_type=Director&object=${name}">Show its activity</a>

@@ -1,6 +1,7 @@
 package dev.usher.gateway.control.api.resource.cluster;
 
 import dev.usher.gateway.control.api.json.RecordEncoder.Flattened;
+import dev.usher.gateway.control.api.json.RecordEncoder.OmittedIfNull;
 import dev.usher.gateway.control.api.resource.InventoryReader.InventoryView;
 import dev.usher.gateway.control.cluster.DirectorInventory.InventoryCluster;
 import dev.usher.gateway.control.cluster.PoolStatuses;
@@ -56,6 +57,7 @@ record ClusterResponse(
             long directorsUp,
             long directorsDown,
             ClusterUpdateStatus.State clusterUpdateStatus,
+            @OmittedIfNull PoolStatuses.@Nullable Discovery discovery,
             List<DirectorResponse.Summary> directors) {}
 
     static ClusterResponse of(InventoryCluster cluster, InventoryView view) {
@@ -117,6 +119,7 @@ record ClusterResponse(
                 up,
                 directors.size() - up,
                 current.updateStatus().state(),
+                cluster.discovery(),
                 directors.stream()
                         .map(each -> DirectorResponse.summary(each, current, view))
                         .toList());
