@@ -82,6 +82,30 @@ admin:
       password_hash: "$argon2id$v=19$m=65536,t=3,p=1$YWFhYWFhYWFhYWFhYWFhYQ$iJ/eUZorhPBDwV4V46aJZ4BdVZuIZun8DGvYoVOtW+k"
       # As for api_tokens. Required.
       permissions: [CLUSTER_READ, CLUSTER_CREATE, CLUSTER_UPDATE, CLUSTER_DELETE, DIRECTOR_READ, DIRECTOR_CREATE]
+  # Single sign-on by OpenID Connect, beside the local users. Default: none.
+  oidc:
+    # The provider's URL. Required.
+    issuer: https://id.example.com/realms/company
+    # As registered at the provider. Required.
+    client_id: usher
+    # Default: none, for a public client.
+    # client_secret: ${file:oidc.secret}
+    # The console's page /login as browsers reach it. Required.
+    redirect_url: https://gateway.example.com:8480/login
+    # Asked for beside openid and email. Default: none.
+    scopes: [groups]
+    # Default: email.
+    email_claim: email
+    # Default: groups.
+    groups_claim: groups
+    # Who may log in. Required.
+    groups:
+        # As the provider names it. Required.
+      - name: support
+        # As for api_tokens. Required.
+        permissions: [CLUSTER_READ, DIRECTOR_READ, DEVICE_READ]
+    # PEM. The authorities to verify the provider with. Default: those that Java trusts.
+    # ca: ${file:provider-ca.crt}
   # When login sessions end.
   sessions:
     # After this time without a request. Default: 30m.

@@ -93,6 +93,10 @@
       <groupId>com.cronutils</groupId>
       <artifactId>cron-utils</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.nimbusds</groupId>
+      <artifactId>oauth2-oidc-sdk</artifactId>
+    </dependency>
     <!-- Sends what libraries log through SLF4J to java.util.logging. -->
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -52,8 +52,10 @@ errors:
   invalid_value: A value in the body has the wrong type or is out of range.
   limit_reached: The store already has as many objects of this kind as it may.
   listener_unknown: The token names a listener that does not exist.
+  no_oidc: The gateway's file has no `admin.oidc`.
+  provider_unavailable: The OpenID provider cannot be reached, or its answer cannot be used. Local users can log in.
   login_busy: The gateway is checking too many logins at once. Try again after `Retry-After`.
-  login_refused: The e-mail address or the password is wrong.
+  login_refused: The e-mail address or the password is wrong, or a single sign-on was refused.
   majority_required: The drain would leave fewer than a majority of the cluster's Directors. `force` overrides this.
   members_fixed: The body adds a Director to a cluster or leaves one out; the Directors of a cluster cannot be changed through the API.
   method_not_allowed: The path does not take this method; the header `Allow` lists those that it takes.

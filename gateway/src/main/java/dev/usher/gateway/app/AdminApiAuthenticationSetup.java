@@ -61,7 +61,7 @@ final class AdminApiAuthenticationSetup implements AutoCloseable {
                 store == null || storeComponents == null ? null : firstUser(configuration, store, storeComponents);
         this.onFirstUserCreated = onFirstUserCreated;
         try {
-            this.logins = new LoginAuthenticator(new OperatorAccounts(loadUsers(settings)), sessions);
+            this.logins = new LoginAuthenticator(new OperatorAccounts(loadUsers(settings), settings.oidc()), sessions);
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }
@@ -69,6 +69,7 @@ final class AdminApiAuthenticationSetup implements AutoCloseable {
         this.trustedProxies = IpAllowList.of(settings.trustedProxies());
         if (firstUser == null
                 && settings.users().isEmpty()
+                && settings.oidc() == null
                 && settings.apiTokens().isEmpty()) {
             LOG.log(Level.INFO, "nobody can log in: the console and commands need admin.users or admin.api_tokens");
         }
@@ -116,7 +117,7 @@ final class AdminApiAuthenticationSetup implements AutoCloseable {
         if (firstUserPending) {
             firstUserPending = false;
             try {
-                logins.replaceAccounts(new OperatorAccounts(loadUsers(settings)));
+                logins.replaceAccounts(new OperatorAccounts(loadUsers(settings), settings.oidc()));
             } catch (IOException problem) {
                 firstUserPending = true;
                 LOG.log(Level.WARNING, "{0}", problem.getMessage());
@@ -126,7 +127,7 @@ final class AdminApiAuthenticationSetup implements AutoCloseable {
 
     /// Replaces all users and API tokens.
     void replaceOperators(AdminSettings settings, List<UserSettings> users) {
-        logins.replaceAccounts(new OperatorAccounts(users));
+        logins.replaceAccounts(new OperatorAccounts(users, settings.oidc()));
         apiTokens.replaceTokens(settings.apiTokens());
         // The store may have become reachable after `users` was loaded without it.
         firstUserPending = firstUser != null && users.isEmpty();

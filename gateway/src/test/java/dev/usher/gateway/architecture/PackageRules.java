@@ -102,6 +102,7 @@ record PackageRules(String root) {
                     "gateway.control.authentication",
                     List.of(
                             "gateway.core",
+                            "foundation.configreader",
                             "gateway.control.store",
                             "gateway.control.change",
                             "foundation.files",
@@ -260,6 +261,7 @@ record PackageRules(String root) {
 
     private static final Map<String, List<String>> LIBRARY_IMPORTERS = Map.ofEntries(
             Map.entry("com.cronutils", List.of("gateway.core.config")),
+            Map.entry("com.nimbusds", List.of("gateway.control.authentication")),
             Map.entry(
                     "com.hazelcast", List.of("gateway.control.roster", "membership.discovery", "membership.hazelcast")),
             Map.entry("java.sql", List.of("gateway.control.store.sql")),

@@ -41,6 +41,7 @@ final class ConsoleGateway implements AutoCloseable {
     private final String moreListeners;
     private String target = NO_TARGET;
     private String declarations = "";
+    private String moreAdminKeys = "";
     private ChildJvm process;
 
     /// Starts the gateway and waits until it is ready.
@@ -147,6 +148,16 @@ final class ConsoleGateway implements AutoCloseable {
         }
         target = newTarget;
         declarations = yaml;
+        reload();
+    }
+
+    /// @param line a key of `admin` with its value; empty for none
+    void configureAdmin(String line) {
+        moreAdminKeys = "\n  " + line;
+        reload();
+    }
+
+    private void reload() {
         var before = api.get("/status").getJsonObject("configuration");
         writeConfiguration();
         api.await("/status", status -> !status.getJsonObject("configuration").equals(before));
@@ -175,7 +186,7 @@ final class ConsoleGateway implements AutoCloseable {
                         adminPort,
                         apiToken.digest(),
                         ConsoleUser.ADMIN.permissions(),
-                        users,
+                        users + moreAdminKeys,
                         controlPort,
                         agentPort,
                         target,

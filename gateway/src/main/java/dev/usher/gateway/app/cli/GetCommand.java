@@ -4,6 +4,7 @@ import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeText;
 
 import dev.usher.foundation.address.NameSyntax;
 import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.gateway.control.api.resource.diagnostics.ActivityExportFormat;
 import dev.usher.gateway.core.config.process.LogSettings.Format;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -26,6 +27,7 @@ final class GetCommand extends ApiCommand {
     private static final int ACTIVITY_DEFAULT = 100;
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final int FAILED_POLLS_MAX = 300;
+    private static final int EXPORT_PAGES_MAX = 200_000;
 
     @Parameters(
             index = "0",
@@ -49,6 +51,12 @@ final class GetCommand extends ApiCommand {
             description = "Goes on to print each row that changes, until Ctrl-C.")
     private boolean watch;
 
+    @Option(
+            names = "--export",
+            paramLabel = "FORMAT",
+            description = "Prints the whole activity log, or what the filters leave, as jsonl or csv.")
+    private @Nullable ActivityExportFormat export;
+
     @Mixin
     private ListFilterOptions filters = new ListFilterOptions();
 
@@ -70,12 +78,33 @@ final class GetCommand extends ApiCommand {
         if (watch && kind == ResourceKind.STATUS) {
             throw wrongUsage("--watch: with status (expected: another kind)");
         }
+        if (export != null) {
+            return export(export, query);
+        }
         var reader = new ResourceReader(apiClient(), filters.cluster());
         if (kind == ResourceKind.STATUS) {
             return print(
                     reader.client().get("/status"), status -> TextTable.format(SettingsDifference.flatten(status)));
         }
         return watch ? watch(reader, query) : printOnce(reader, read(reader, query), !query.isEmpty());
+    }
+
+    /// Prints page by page, as the log may be larger than the memory.
+    private int export(ActivityExportFormat file, String query) throws IOException {
+        if (kind != ResourceKind.ACTIVITY || watch || format != Format.TABLE) {
+            throw wrongUsage("--export (expected: only with activity, and without --watch or --output)");
+        }
+        var client = apiClient();
+        out().print(file.header());
+        client.forEachPage(
+                "/activity" + query, Objects.requireNonNullElse(limit, Integer.MAX_VALUE), EXPORT_PAGES_MAX, page -> {
+                    AdminApiClient.items(page)
+                            .forEach(entry -> out().print(escapeText(file.line(entry)) + file.lineEnd()));
+                    if (out().checkError()) {
+                        throw new IOException("standard output: closed or full; the export is incomplete");
+                    }
+                });
+        return 0;
     }
 
     private JsonObject read(ResourceReader reader, String query) throws IOException {

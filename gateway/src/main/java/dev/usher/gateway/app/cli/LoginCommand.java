@@ -28,8 +28,22 @@ final class LoginCommand extends ApiCommand {
     @Option(names = "--token-stdin", description = "Reads an API token from standard input, in place of a user.")
     private boolean tokenFromInput;
 
+    @Option(
+            names = "--sso",
+            description = "Logs in with a browser, by single sign-on. Default: only to renew such a session.")
+    private boolean sso;
+
+    @Option(names = "--no-browser", description = "As --sso, but only prints the address to open.")
+    private boolean noBrowser;
+
+    @Option(
+            names = "--callback-port",
+            paramLabel = "PORT",
+            description = "As --sso, and waits for the browser at this port of 127.0.0.1. Default: any.")
+    private int callbackPort;
+
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
         url = first(address, url);
         var saved = SavedContexts.read(context().environment());
         var target = target(saved);
@@ -37,7 +51,9 @@ final class LoginCommand extends ApiCommand {
         if (passwordFromInput && tokenFromInput) {
             throw wrongUsage("--password-stdin and --token-stdin (expected: only one of them)");
         }
-        var credential = tokenFromInput ? checkToken(target) : startSession(target);
+        boolean singleSignOn = usesSingleSignOn(target);
+        var credential =
+                tokenFromInput ? checkToken(target) : singleSignOn ? startBrowserSession(target) : startSession(target);
         var name = first(contextName, target.name(), uri.getAuthority());
         var authorities = target.caFile().isEmpty()
                 ? ""
@@ -49,6 +65,31 @@ final class LoginCommand extends ApiCommand {
         note("Logged in to " + uri + (tokenFromInput ? " with an API token" : " as " + email) + ".");
         ContextCommand.noteCurrent(this, name);
         return 0;
+    }
+
+    private boolean usesSingleSignOn(Login target) {
+        boolean asked = sso || noBrowser || callbackPort != 0;
+        boolean local = tokenFromInput || passwordFromInput || !email.isEmpty();
+        if (asked && local) {
+            throw wrongUsage("--sso (expected: without --email, --password-stdin or --token-stdin)");
+        }
+        if (callbackPort < 0 || callbackPort > 0xffff) {
+            throw wrongUsage("--callback-port: " + callbackPort + " (expected: 1..65535)");
+        }
+        // Only the cookie of a single sign-on has dots, before its groups.
+        return asked
+                || (!local && target.credential().getOrDefault("Cookie", "").contains("."));
+    }
+
+    private Map<String, String> startBrowserSession(Login target) throws IOException, InterruptedException {
+        Map<String, String> credential;
+        try (var client = newClient(target, Map.of())) {
+            credential = new BrowserLogin(this, client).logIn(callbackPort, !noBrowser);
+        }
+        try (var client = newClient(target, credential)) {
+            email = AdminApiClient.requireText(client.get("/sessions/current"), "email");
+        }
+        return credential;
     }
 
     private Map<String, String> checkToken(Login target) throws IOException {

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -118,7 +119,12 @@ public final class AdminApiClient implements AutoCloseable {
 
     /// Starts a login session and returns its credential.
     public Map<String, String> logIn(String email, String password) throws IOException {
-        var response = exchange("POST", "/sessions", JsonObject.of("email", email, "password", password), null);
+        return logIn("/sessions", JsonObject.of("email", email, "password", password));
+    }
+
+    /// The same with any operation that starts a session.
+    public Map<String, String> logIn(String path, JsonObject proof) throws IOException {
+        var response = exchange("POST", path, proof, null);
         var cookie = response.headers().allValues("set-cookie").stream()
                 .map(header -> header.replaceFirst(";.*", ""))
                 .filter(pair -> pair.matches("(__Host-)?usher_session=.+"))
@@ -173,26 +179,45 @@ public final class AdminApiClient implements AutoCloseable {
     /// Reads the first `limit` items of a list, page by page, and returns them as one page. Its
     /// `next_cursor` is null when there are no more.
     public JsonObject getList(String path, int limit) throws IOException {
-        var query = path + (path.contains("?") ? "&" : "?") + "limit=";
-        var list = get(query + Math.min(limit, PAGE_MAX));
-        if (!(list.getValue("items") instanceof JsonArray items)) {
-            throw unexpected("a list without items");
+        var pages = new ArrayList<JsonObject>();
+        forEachPage(path, limit, PAGES_MAX, pages::add);
+        var list = pages.getFirst();
+        for (var page : pages.subList(1, pages.size())) {
+            list.getJsonArray("items").addAll(page.getJsonArray("items"));
+            list.put("next_cursor", page.getString("next_cursor"));
         }
+        return list;
+    }
+
+    @FunctionalInterface
+    public interface PageConsumer {
+        void accept(JsonObject page) throws IOException;
+    }
+
+    /// Reads the pages that hold the first `limit` items of a list.
+    public void forEachPage(String path, int limit, int pagesMax, PageConsumer consumer) throws IOException {
+        var query = path + (path.contains("?") ? "&" : "?") + "limit=";
         var seen = new HashSet<String>();
-        while (list.getString("next_cursor") != null && items.size() < limit) {
-            var cursor = list.getString("next_cursor");
+        var after = "";
+        int left = limit;
+        while (seen.size() < pagesMax) {
+            var page = get(query + Math.min(left, PAGE_MAX) + after);
+            if (!(page.getValue("items") instanceof JsonArray items)) {
+                throw unexpected("a list without items");
+            }
+            consumer.accept(page);
+            left -= items.size();
+            var cursor = page.getString("next_cursor");
+            if (cursor == null || left <= 0) {
+                return;
+            }
             // An earlier cursor would lead to the same pages for ever.
             if (!seen.add(cursor) || !cursor.matches("[A-Za-z0-9_-]+")) {
                 throw new IOException("next_cursor: " + escapeLine(cursor) + " (expected: that of another page)");
             }
-            if (seen.size() == PAGES_MAX) {
-                throw unexpected("a list of more than " + PAGES_MAX + " pages");
-            }
-            var page = get(query + Math.min(limit - items.size(), PAGE_MAX) + "&cursor=" + cursor);
-            items.addAll(page.getJsonArray("items"));
-            list.put("next_cursor", page.getString("next_cursor"));
+            after = "&cursor=" + cursor;
         }
-        return list;
+        throw unexpected("a list of more than " + pagesMax + " pages");
     }
 
     /// Closes the connection; a later call opens another.

@@ -1,15 +1,15 @@
 package dev.usher.gateway.control.authentication;
 
+import static dev.usher.gateway.control.authentication.SessionSecrets.csrf;
+import static dev.usher.gateway.control.authentication.SessionSecrets.digest;
+
 import dev.usher.gateway.control.store.LoginSessionRow;
 import dev.usher.gateway.core.config.process.UserSettings;
 import dev.usher.gateway.core.model.EnrolmentKeyGenerator;
 import dev.usher.gateway.core.net.IpRange;
 import java.lang.System.Logger.Level;
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -18,8 +18,6 @@ import java.util.SequencedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.regex.Pattern;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /// Logs operators in and out; finds the session of a cookie. *Thread-safe.*
 ///
@@ -28,8 +26,7 @@ import javax.crypto.spec.SecretKeySpec;
 public final class LoginAuthenticator implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(LoginAuthenticator.class.getName());
-    private static final int COOKIE_BYTES = 32;
-    private static final Pattern COOKIE = Pattern.compile("[A-Za-z0-9_-]{43}");
+    private static final Pattern COOKIE = Pattern.compile("[A-Za-z0-9_-]{43}(?<groups>[.0-9a-f]*)");
 
     private final SecureRandom random = new SecureRandom();
     private final PasswordVerifier passwordVerifier = new PasswordVerifier();
@@ -90,7 +87,7 @@ public final class LoginAuthenticator implements AutoCloseable {
                     emailThrottle.attemptSucceeded(accountKey);
                 }
                 rememberSource(source);
-                return openSession(account.get(), ip);
+                return openSession(SessionGrant.of(account.get()), "", ip);
             });
         } catch (RejectedExecutionException _) {
             throttleKeys.forEach(FailedLoginThrottle::attemptCancelled);
@@ -118,12 +115,14 @@ public final class LoginAuthenticator implements AutoCloseable {
         passwordVerifier.close();
     }
 
-    private CompletableFuture<LoginResult> openSession(UserSettings account, String ip) {
-        var bytes = new byte[COOKIE_BYTES];
-        random.nextBytes(bytes);
-        var cookie = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+    OperatorAccounts accounts() {
+        return accounts;
+    }
+
+    CompletableFuture<LoginResult> openSession(SessionGrant account, String groupTags, String ip) {
+        var cookie = SessionSecrets.generate(random) + groupTags;
         long now = sessions.ticker.epochMillis();
-        var row = new LoginSessionRow(digest(cookie), account.email(), csrf(cookie, account), now, now);
+        var row = new LoginSessionRow(digest(cookie), account.email(), csrf(cookie, account.credential()), now, now);
         return sessions.open(row).thenApply(_ -> {
             LOG.log(Level.INFO, "{0} logged in from {1}", account.email(), ip);
             return new LoginResult.LoggedIn(cookie, toSession(row, account));
@@ -132,16 +131,17 @@ public final class LoginAuthenticator implements AutoCloseable {
 
     /// Does not find a session whose operator was removed or has a new password.
     private CompletableFuture<Optional<LoginSession>> find(String cookie, boolean renew) {
-        if (!COOKIE.matcher(cookie).matches()) {
+        var parts = COOKIE.matcher(cookie);
+        if (!parts.matches()) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         var session = sessions.find(digest(cookie), renew);
-        return session.thenApply(found -> found.flatMap(row -> accounts.find(row.email())
-                .filter(account -> EnrolmentKeyGenerator.digestsEqual(row.csrf(), csrf(cookie, account)))
+        return session.thenApply(found -> found.flatMap(row -> accounts.grant(row.email(), parts.group("groups"))
+                .filter(account -> EnrolmentKeyGenerator.digestsEqual(row.csrf(), csrf(cookie, account.credential())))
                 .map(account -> toSession(row, account))));
     }
 
-    private LoginSession toSession(LoginSessionRow row, UserSettings account) {
+    private LoginSession toSession(LoginSessionRow row, SessionGrant account) {
         var user = new ApiUser(account.email(), account.email(), account.permissions());
         return new LoginSession(row.digest(), user, row.csrf(), sessions.expiresEpochMillis(row));
     }
@@ -177,22 +177,5 @@ public final class LoginAuthenticator implements AutoCloseable {
         } catch (IllegalArgumentException _) {
             return ip;
         }
-    }
-
-    private static String csrf(String cookie, UserSettings account) {
-        try {
-            var mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(cookie.getBytes(StandardCharsets.US_ASCII), "HmacSHA256"));
-            mac.update("usher session\n".getBytes(StandardCharsets.US_ASCII));
-            var token = mac.doFinal(account.hash().reveal().getBytes(StandardCharsets.US_ASCII));
-            return Base64.getUrlEncoder().withoutPadding().encodeToString(token);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has HmacSHA256", e);
-        }
-    }
-
-    /// SHA-256 in hexadecimal digits, without the prefix that other digests have.
-    private static String digest(String cookie) {
-        return EnrolmentKeyGenerator.digest(cookie).substring("sha256:".length());
     }
 }

@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.authentication;
 
+import dev.usher.gateway.core.config.process.OidcSettings;
 import dev.usher.gateway.core.config.process.UserSettings;
 import dev.usher.gateway.core.model.PasswordHash;
 import java.util.Comparator;
@@ -9,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Accounts of operators who may log in, by e-mail address in any case. *Immutable.*
 public final class OperatorAccounts {
@@ -16,7 +18,15 @@ public final class OperatorAccounts {
     private final Map<String, UserSettings> accounts = new HashMap<>();
     private final List<PasswordHash> dummyHashes;
 
+    private final @Nullable OidcSettings oidc;
+
     public OperatorAccounts(List<UserSettings> users) {
+        this(users, null);
+    }
+
+    /// @param oidc null without single sign-on
+    public OperatorAccounts(List<UserSettings> users, @Nullable OidcSettings oidc) {
+        this.oidc = oidc;
         users.forEach(user -> accounts.put(accountKey(user.email()), user));
         // Without accounts there is none to hide, and a small heap may have no room for the usual cost.
         var costs = users.isEmpty()
@@ -25,6 +35,19 @@ public final class OperatorAccounts {
         this.dummyHashes = costs.sorted(Comparator.comparingInt(cost -> cost.memoryKib() * cost.passes()))
                 .map(cost -> PasswordHash.of(cost, new byte[16], new byte[32]))
                 .toList();
+    }
+
+    Optional<OidcSettings> oidc() {
+        return Optional.ofNullable(oidc);
+    }
+
+    /// A session by single sign-on never gets the permissions of a local user with the same address.
+    ///
+    /// @param groupTags empty for the session of a local user
+    Optional<SessionGrant> grant(String email, String groupTags) {
+        return groupTags.isEmpty()
+                ? find(email).map(SessionGrant::of)
+                : oidc().flatMap(settings -> SessionGrant.of(settings, email, groupTags));
     }
 
     Optional<UserSettings> find(String email) {

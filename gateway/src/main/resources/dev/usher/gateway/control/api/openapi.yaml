@@ -138,6 +138,75 @@ paths:
         "415": {$ref: "#/components/responses/MediaType"}
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/Patience"}
+  /sessions/oidc:
+    get:
+      operationId: getOidc
+      summary: Whether there is single sign-on
+      tags: [Gateway]
+      security: []
+      x-permissions: []
+      responses:
+        "200":
+          description: The provider is not asked
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/OidcOffer"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+  /sessions/oidc/start:
+    post:
+      operationId: startOidcLogin
+      summary: Start a login by OpenID Connect
+      tags: [Gateway]
+      security: []
+      x-permissions: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/OidcStart"}
+            example: {callback_port: 49152}
+      responses:
+        "200":
+          description: Where to send the browser
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/OidcStarted"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "409": {$ref: "#/components/responses/Conflict"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/MediaType"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+  /sessions/oidc/finish:
+    post:
+      operationId: finishOidcLogin
+      summary: Finish a login by OpenID Connect, at any gateway
+      tags: [Gateway]
+      security: []
+      x-permissions: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/OidcFinish"}
+            example: {response: "code=SplxlOBe&state=af0ifjsl", verifier: dBjftJeZ4CVP-mB92K27uhbUJU1p1r_wW1gFWFOEjXk}
+      responses:
+        "201":
+          description: The session, with its cookie
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Session"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "409": {$ref: "#/components/responses/Conflict"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/MediaType"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/Patience"}
+        "503": {$ref: "#/components/responses/Unavailable"}
   /sessions/current:
     get:
       operationId: getSession
@@ -163,6 +232,34 @@ paths:
         "400": {$ref: "#/components/responses/BadRequest"}
         "401": {$ref: "#/components/responses/Unauthorized"}
         "404": {$ref: "#/components/responses/NotFound"}
+  /activity/export:
+    get:
+      operationId: exportActivity
+      summary: The activity log as a file
+      tags: [Gateway]
+      x-permissions: [CLUSTER_READ, DEVICE_READ, DIRECTOR_READ]
+      parameters:
+        - {$ref: "#/components/parameters/ExportFormat"}
+        - {$ref: "#/components/parameters/User"}
+        - {$ref: "#/components/parameters/Action"}
+        - {$ref: "#/components/parameters/ObjectType"}
+        - {$ref: "#/components/parameters/Object"}
+        - {$ref: "#/components/parameters/Text"}
+        - {$ref: "#/components/parameters/From"}
+        - {$ref: "#/components/parameters/Until"}
+      responses:
+        "200":
+          description: All entries that the list has, newest first. In CSV, an apostrophe precedes a cell that begins like a formula
+          content:
+            application/jsonl:
+              schema: {type: string}
+            text/csv:
+              schema: {type: string}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "409": {$ref: "#/components/responses/Conflict"}
+        "503": {$ref: "#/components/responses/Unavailable"}
   /activity:
     get:
       operationId: listActivity
@@ -1381,6 +1478,7 @@ components:
     DryRun: {name: dry_run, in: query, schema: {type: boolean, default: false}, description: Only show what would change}
     Cursor: {name: cursor, in: query, schema: {type: string}, description: next_cursor of the previous page}
     Limit: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+    ExportFormat: {name: format, in: query, description: JSON Lines or CSV, schema: {enum: [jsonl, csv], default: jsonl}}
     ActivityLimit: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 500, default: 100}}
     Search: {name: search, in: query, schema: {type: string, maxLength: 64}, description: "Part of the name, in any case"}
     Enabled: {name: status, in: query, schema: {enum: [enabled, disabled]}}
@@ -1563,6 +1661,32 @@ components:
               reason: {$ref: "#/components/schemas/ExclusionReason"}
               detail: {type: string}
               until: {$ref: "#/components/schemas/OptionalTime"}
+    OidcOffer:
+      type: object
+      additionalProperties: false
+      required: [enabled]
+      properties:
+        enabled: {type: boolean}
+    OidcStart:
+      type: object
+      additionalProperties: false
+      properties:
+        callback_port: {type: integer, minimum: 1, maximum: 65535, description: The console passes the provider's response on to this port of 127.0.0.1}
+    OidcStarted:
+      type: object
+      additionalProperties: false
+      required: [url, state, verifier]
+      properties:
+        url: {type: string}
+        state: {type: string, description: The provider's response repeats it}
+        verifier: {type: string, description: The secret that finishes this login}
+    OidcFinish:
+      type: object
+      additionalProperties: false
+      required: [response, verifier]
+      properties:
+        response: {type: string, writeOnly: true, description: The query with which the provider sent the browser back}
+        verifier: {type: string, writeOnly: true}
     Login:
       type: object
       additionalProperties: false

@@ -59,7 +59,12 @@ export function nullWithoutStore(error) {
   throw error;
 }
 
-async function request(method, path, { query, body, revision }) {
+/**
+ * @param {string} method
+ * @param {string} path
+ * @param {{query?: object, body?: object, revision?: number}} options
+ */
+export async function request(method, path, { query, body, revision }) {
   const user = session.user;
   const headers = {};
   if (user && method !== 'GET') headers['X-CSRF-Token'] = user.csrf;

@@ -5,6 +5,7 @@ import { listenForKeys } from './keys.js';
 import { render } from './lit.js';
 import { startLiveUpdates } from './live-updates.js';
 import { attach, page, reload, showLocation } from './page.js';
+import { finishSingleSignOn, readSingleSignOnOffer, singleSignOn } from './single-sign-on.js';
 import { closeOverlays } from './ui/overlays.js';
 import { activity } from './views/activity.js';
 import { clusterAccess } from './views/cluster-access.js';
@@ -16,7 +17,7 @@ import { deviceList } from './views/device-list.js';
 import { directorDetails } from './views/director-details.js';
 import { directorList } from './views/director-list.js';
 import { directorNew } from './views/director-new.js';
-import { loginPage } from './views/login.js';
+import { commandLoginPage, loginPage } from './views/login.js';
 
 // Path, permission, view. An object that is called "new" is at "…/new/details".
 const ROUTES = [
@@ -72,6 +73,7 @@ function draw() {
   const loginAppears = !session.user && !document.querySelector('main.login');
   renderKeepingScrollPosition(session.user ? frame() : loginPage(email, sessionProblem, onLogin));
   if (loginAppears) document.querySelector('[autofocus]').focus();
+  if (loginAppears) readSingleSignOnOffer().then(draw);
   document.querySelector('dialog:not([open])')?.showModal();
 }
 
@@ -99,4 +101,6 @@ async function resumeSession() {
 attach({ draw, createView, closeOverlays });
 listenForKeys();
 addEventListener('focus', () => email && !session.user && resumeSession());
-resumeSession();
+finishSingleSignOn().then(() =>
+  singleSignOn.commandUrl ? render(commandLoginPage(), document.body) : resumeSession(),
+);

@@ -27,6 +27,9 @@ class AuthorisationIT {
     /// One of several permissions is enough. A new operation needs an entry.
     private static final Map<String, String> REQUIRED_PERMISSIONS = Map.ofEntries(
             Map.entry("POST /sessions", ANONYMOUS),
+            Map.entry("GET /sessions/oidc", ANONYMOUS),
+            Map.entry("POST /sessions/oidc/start", ANONYMOUS),
+            Map.entry("POST /sessions/oidc/finish", ANONYMOUS),
             Map.entry("GET /sessions/current", ANY_USER),
             Map.entry("DELETE /sessions/current", ANY_USER),
             Map.entry("GET /status", ANY_USER),
@@ -77,6 +80,7 @@ class AuthorisationIT {
             Map.entry("GET /devices/{name}", "DEVICE_READ"),
             Map.entry("PATCH /devices/{name}", "DEVICE_UPDATE"),
             Map.entry("DELETE /devices/{name}", "DEVICE_DELETE"),
+            Map.entry("GET /activity/export", "CLUSTER_READ or DIRECTOR_READ or DEVICE_READ"),
             Map.entry("GET /activity", "CLUSTER_READ or DIRECTOR_READ or DEVICE_READ"));
 
     private final TestAdminServer server;

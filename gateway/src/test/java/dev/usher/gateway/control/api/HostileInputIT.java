@@ -200,7 +200,9 @@ class HostileInputIT {
     private static void assertFound(String path, String parameter, String text, HttpResponse<String> response) {
         var freeText = "search cluster director device listener user names text object action request_id cursor";
         assertThat(freeText.split(" ", -1)).as(path).contains(parameter);
-        if (!parameter.equals("cursor")) {
+        if (path.startsWith("/activity/export")) {
+            assertThat(response.body().lines()).as(path).allMatch(line -> line.contains(text));
+        } else if (!parameter.equals("cursor")) {
             assertThat(new JsonObject(response.body()).getJsonArray("items"))
                     .as(path)
                     .allMatch(item -> item.toString().contains(text));

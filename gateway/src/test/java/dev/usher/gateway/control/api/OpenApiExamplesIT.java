@@ -34,6 +34,9 @@ class OpenApiExamplesIT {
             "login",
             "getSession",
             "logout",
+            "getOidc",
+            "startOidcLogin",
+            "finishOidcLogin",
             "createDirector",
             "listDirectors",
             "getDirector",
@@ -78,6 +81,7 @@ class OpenApiExamplesIT {
             "updateDevice",
             "deleteDevice",
             "deleteCluster",
+            "exportActivity",
             "listActivity");
 
     private final JsonObject document = OpenApiDocument.read();
@@ -141,10 +145,10 @@ class OpenApiExamplesIT {
     }
 
     /// The response must have the first success status in the document, and its schema. Only
-    /// `newEnrolmentKey` fails, as there is no control channel.
+    /// `newEnrolmentKey` and single sign-on fail, as there is no control channel and no provider.
     private void check(String id, JsonObject call, HttpResponse<String> response) {
         var expected = call.getJsonObject("responses").fieldNames().iterator().next();
-        var status = id.equals("newEnrolmentKey") ? "409" : expected;
+        var status = id.equals("newEnrolmentKey") || id.endsWith("OidcLogin") ? "409" : expected;
         assertThat(Integer.toString(response.statusCode()))
                 .as("%s: %s", id, response.body())
                 .isEqualTo(status);
@@ -158,7 +162,9 @@ class OpenApiExamplesIT {
             return;
         }
         var type = response.headers().firstValue("Content-Type").orElse("");
-        assertThat(content.fieldNames()).as(id).containsExactly(type);
+        assertThat(content.fieldNames())
+                .as(id)
+                .containsExactlyElementsOf(id.equals("exportActivity") ? List.of(type, "text/csv") : List.of(type));
         if (type.endsWith("json")) {
             var result = validator(content.getJsonObject(type).getJsonObject("schema"))
                     .validate(Json.decodeValue(response.body()));

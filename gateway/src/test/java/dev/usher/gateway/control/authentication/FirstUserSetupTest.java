@@ -131,6 +131,7 @@ class FirstUserSetupTest {
                 List.of(),
                 tokens,
                 users,
+                null,
                 new LoginSessionSettings(Duration.ofMinutes(30), Duration.ofHours(12)));
         return FirstUserSetup.configuredOrFirstUser(
                 settings, hashStore, random, (email, password) -> reported.add(email + " " + password));

@@ -23,6 +23,8 @@ import dev.usher.gateway.control.api.resource.maintenance.RebalanceApiHandler;
 import dev.usher.gateway.control.api.resource.maintenance.RolloutApiHandlers;
 import dev.usher.gateway.control.api.resource.session.EventStreamApiHandler;
 import dev.usher.gateway.control.api.resource.session.LoginApiHandlers;
+import dev.usher.gateway.control.api.resource.session.OidcApiHandlers;
+import dev.usher.gateway.control.authentication.OidcLogins;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +40,8 @@ final class ApiOperationTable {
         var store = new StoreApiHandlerFactory(vertx, dependencies.storeDependencies());
         var authentication = dependencies.authentication();
         var operations = new ArrayList<>(new LoginApiHandlers(vertx, authentication.logins()).operations());
+        operations.addAll(new OidcApiHandlers(vertx, new OidcLogins(authentication.logins(), dependencies.ticker()))
+                .operations());
         operations.add(new StatusApiHandler(vertx, reader, dependencies).operation());
         operations.add(get("/openapi.yaml", OperationAccessRule.ANY_USER, immediate(_ -> OpenApiYaml.RESPONSE)));
         operations.add(new EventStreamApiHandler(vertx, dependencies.events(), authentication).operation());
@@ -51,7 +55,7 @@ final class ApiOperationTable {
         operations.addAll(new DeviceApiHandlers(reader, store).operations());
         operations.add(new DeviceAccountApiHandler(reader, dependencies).operation());
         operations.add(new ExplainApiHandler(vertx, reader, dependencies).operation());
-        operations.add(new ActivityLogApiHandlers(store).operation());
+        operations.addAll(new ActivityLogApiHandlers(store).operations());
         return List.copyOf(operations);
     }
 }

@@ -24,6 +24,7 @@ public record AdminSettings(
         List<IpRange> trustedProxies,
         List<ApiTokenSettings> apiTokens,
         List<UserSettings> users,
+        @Nullable OidcSettings oidc,
         LoginSessionSettings sessions) {
 
     public static final Section<AdminSettings> KEYS = Section.of(
@@ -49,6 +50,8 @@ public record AdminSettings(
                             + " creates the user admin@localhost and prints its password once. The password's hash"
                             + " is stored in first-user.json beside a SQLite database, or in PostgreSQL for all"
                             + " gateways. This user is valid until this list has an entry."),
+            optionalSection("oidc", OidcSettings.KEYS)
+                    .doc("Single sign-on by OpenID Connect, beside the local `users`."),
             section("sessions", LoginSessionSettings.KEYS).needsRestart().doc("When login sessions end."));
 
     public AdminSettings {

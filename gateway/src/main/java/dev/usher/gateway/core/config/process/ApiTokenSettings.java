@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 /// One configured API token, with which a script calls the management API.
 public record ApiTokenSettings(TokenName name, String email, TokenDigest digest, Set<Permission> permissions) {
 
-    private static final Pattern EMAIL_SYNTAX = Pattern.compile("[^@\\s]{1,64}@[^@\\s]{1,255}");
+    public static final Pattern EMAIL_SYNTAX = Pattern.compile("[^@\\s]{1,64}@[^@\\s]{1,255}");
     private static final String PERMISSION_NAMES =
             Arrays.stream(Permission.values()).map(Permission::name).collect(Collectors.joining(", "));
 

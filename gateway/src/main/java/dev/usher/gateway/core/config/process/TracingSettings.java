@@ -50,7 +50,7 @@ public record TracingSettings(
         headers = Map.copyOf(headers);
     }
 
-    private static void checkAuthorities(SecretText authorities, Values values) {
+    static void checkAuthorities(SecretText authorities, Values values) {
         try {
             Pem.parse(authorities.reveal());
         } catch (IllegalArgumentException _) {

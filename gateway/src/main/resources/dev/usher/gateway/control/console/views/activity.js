@@ -1,5 +1,5 @@
 // The activity log: of everything, or as the fourth tab of a cluster.
-import { get } from '../api.js';
+import { get, withQuery } from '../api.js';
 import { clock, date, isToday } from '../format.js';
 import { html, nothing } from '../lit.js';
 import { query, urlWith } from '../page.js';
@@ -40,6 +40,11 @@ export function activity(name) {
   };
   const empty = (result) =>
     result.filtered ? list.nothingFound() : html`<p class="empty">Nothing has been changed yet.</p>`;
+  const exportLink = (format, label) => {
+    const chosen = Object.fromEntries(filters.map((filter) => [filter, query()[filter]?.trim()]));
+    const url = withQuery('/api/v1/activity/export', { ...chosen, ...list.fixed, format });
+    return html`<a class="button quiet" download href=${url}>Export ${label}</a>`;
+  };
   const log = (result) => html`
     <div class="filters" role="search">
       ${searchBox('Search activity', 'text')}
@@ -49,6 +54,7 @@ export function activity(name) {
           : filterSelect('Object type', 'object_type', options(['Cluster', 'Director', 'Device']))
       }
       ${filterSelect('User', 'user', userOptions(result))}
+      ${exportLink('csv', 'CSV')} ${exportLink('jsonl', 'JSON Lines')}
       ${
         result.filtered && result.items.length
           ? html`<a class="count" href=${location.pathname}>Clear filters</a>`

@@ -2,10 +2,27 @@
 import { logIn } from '../api.js';
 import { html, nothing } from '../lit.js';
 import { query } from '../page.js';
+import { singleSignOn, startSingleSignOn } from '../single-sign-on.js';
 import { logo, notice } from '../ui/elements.js';
 import { field, Form, onSubmit, otherErrors, submitButton } from '../ui/form.js';
 
 const form = new Form();
+const providerForm = new Form();
+
+const providerLogin = () => html`
+  <form class="stack" @submit=${onSubmit(providerForm, startSingleSignOn)}>
+    ${otherErrors(providerForm)} ${submitButton(providerForm, 'Use single sign-on', '')}
+  </form>
+`;
+
+/** Asks first, as any program on the browser's machine could be the one that waits. */
+export const commandLoginPage = () => html`
+  <main class="login">
+    <h1 class="brand">${logo}Log in to Usher</h1>
+    <p>Continue only if you have just run <code>usher login</code>. It gets your permissions.</p>
+    <a class="button primary" href=${singleSignOn.commandUrl}>Continue</a>
+  </main>
+`;
 
 /** `previousEmail` is that of a session that has ended in this tab. */
 export function loginPage(previousEmail, problem, onLogin) {
@@ -17,6 +34,7 @@ export function loginPage(previousEmail, problem, onLogin) {
       throw error;
     });
     form.values = {};
+    singleSignOn.problem = '';
     await onLogin();
   });
   return html`
@@ -24,6 +42,7 @@ export function loginPage(previousEmail, problem, onLogin) {
       <h1 class="brand">${logo}Log in to Usher</h1>
       ${problem ? notice('warn', `${problem} Trying again.`) : nothing}
       ${previousEmail ? html`<p>Your session has ended. Log in to go on where you were.</p>` : nothing}
+      ${singleSignOn.problem ? notice('bad', singleSignOn.problem) : nothing}
       <form class="stack" novalidate @submit=${submit}>
         ${field(form, '/email', 'E-mail', { type: 'email', autocomplete: 'username', autofocus: !known })}
         ${field(form, '/password', 'Password', {
@@ -33,6 +52,7 @@ export function loginPage(previousEmail, problem, onLogin) {
         })}
         ${otherErrors(form)} ${submitButton(form, 'Log in')}
       </form>
+      ${singleSignOn.enabled ? providerLogin() : nothing}
       <p class="hint">
         A new gateway prints its first password when it starts. Whoever runs it can set another one with
         <code>usher password</code>.

@@ -86,6 +86,10 @@ public final class TestAdminServer {
         return ApiOperationTable.all(vertx, dependencies);
     }
 
+    public LoginAuthenticator logins() {
+        return logins;
+    }
+
     public AdminServer adminServer() {
         return server;
     }

@@ -6,6 +6,7 @@ import static dev.usher.gateway.core.model.Permission.DEVICE_READ;
 import static dev.usher.gateway.core.model.Permission.DIRECTOR_READ;
 
 import dev.usher.gateway.control.api.StoreApiDependencies;
+import dev.usher.gateway.control.api.json.RecordEncoder;
 import dev.usher.gateway.control.api.json.RecordEncoder.NullIfEmpty;
 import dev.usher.gateway.control.api.operation.ApiOperation;
 import dev.usher.gateway.control.api.operation.ApiRequest;
@@ -19,6 +20,7 @@ import dev.usher.gateway.control.store.ActivityLogEntry;
 import dev.usher.gateway.core.model.Permission;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -26,7 +28,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
-/// API handler that lists and filters the activity log, newest entry first. Users see only the changes of
+/// API handler that lists and exports the activity log, newest entry first. Users see only the changes of
 /// object types that they may read. *Thread-safe.*
 public record ActivityLogApiHandlers(StoreApiHandlerFactory storeHandlers) {
 
@@ -38,6 +40,7 @@ public record ActivityLogApiHandlers(StoreApiHandlerFactory storeHandlers) {
     private static final String FROM = "from";
     private static final String UNTIL = "until";
 
+    private static final String FORMAT = "format";
     private static final int LIMIT_MAX = 500;
     private static final int CHARACTERS_MAX = 200;
 
@@ -55,20 +58,46 @@ public record ActivityLogApiHandlers(StoreApiHandlerFactory storeHandlers) {
             String description,
             long createdEpochMillis) {}
 
-    public ApiOperation operation() {
+    public List<ApiOperation> operations() {
         var mayRead = OperationAccessRule.of(CLUSTER_READ, DIRECTOR_READ, DEVICE_READ);
-        return get("/activity", mayRead, storeHandlers.queryHandler(ActivityLogApiHandlers::list))
-                .withPages(ACTION, OBJECT_TYPE, OBJECT, TEXT, USER, FROM, UNTIL);
+        String[] filters = {ACTION, OBJECT_TYPE, OBJECT, TEXT, USER, FROM, UNTIL};
+        return List.of(
+                get("/activity", mayRead, storeHandlers.queryHandler(ActivityLogApiHandlers::list))
+                        .withPages(filters),
+                get("/activity/export", mayRead, storeHandlers.queryHandler(this::export))
+                        .withQuery(filters)
+                        .withQuery(FORMAT));
     }
 
     private static CompletionStage<ApiResponse> list(StoreApiDependencies storeDependencies, ApiRequest request) {
+        var pagination = CursorPagination.of(request, LIMIT_MAX);
+        var query = query(request, beforeId(pagination.afterKey()), pagination.limit());
+        return storeDependencies.store().read(transaction -> page(transaction.activity(query)));
+    }
+
+    private CompletionStage<ApiResponse> export(StoreApiDependencies storeDependencies, ApiRequest request) {
+        var format = request.isChosen(FORMAT, "csv", "jsonl") ? ActivityExportFormat.CSV : ActivityExportFormat.JSONL;
+        var stream = new ActivityExportStream(storeHandlers.vertx().getOrCreateContext(), format, beforeId -> {
+            var query = query(request, beforeId, LIMIT_MAX);
+            return storeDependencies.store().read(transaction -> chunk(transaction.activity(query), format));
+        });
+        return stream.open();
+    }
+
+    private static ActivityExportStream.Chunk chunk(ActivityLogEntry.Page page, ActivityExportFormat format) {
+        var lines = page.entries().stream()
+                .map(entry -> format.line(RecordEncoder.encode(toResponse(entry))) + format.lineEnd())
+                .collect(Collectors.joining());
+        return new ActivityExportStream.Chunk(lines, page.nextBeforeId());
+    }
+
+    private static ActivityLogEntry.Query query(ApiRequest request, long beforeId, int limit) {
         var objectType = request.oneOf(OBJECT_TYPE, READ_PERMISSIONS.keySet());
         var readPermission = objectType == null ? null : READ_PERMISSIONS.get(objectType);
         if (readPermission != null) {
             OperationAccessRule.of(readPermission).check(request.user());
         }
-        var pagination = CursorPagination.of(request, LIMIT_MAX);
-        var query = new ActivityLogEntry.Query(
+        return new ActivityLogEntry.Query(
                 objectType == null ? readableObjectTypes(request.user()) : Set.of(objectType),
                 request.searchText(OBJECT, CHARACTERS_MAX),
                 request.searchText(ACTION, CHARACTERS_MAX),
@@ -76,9 +105,8 @@ public record ActivityLogApiHandlers(StoreApiHandlerFactory storeHandlers) {
                 request.searchText(USER, CHARACTERS_MAX),
                 epochMillis(request, FROM, 0),
                 epochMillis(request, UNTIL, Long.MAX_VALUE),
-                beforeId(pagination.afterKey()),
-                pagination.limit());
-        return storeDependencies.store().read(transaction -> page(transaction.activity(query)));
+                beforeId,
+                limit);
     }
 
     private static ApiResponse page(ActivityLogEntry.Page page) {

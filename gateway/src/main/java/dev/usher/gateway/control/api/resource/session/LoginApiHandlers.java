@@ -54,13 +54,11 @@ public record LoginApiHandlers(Vertx vertx, LoginAuthenticator logins) {
         return caller.session();
     }
 
-    private static ApiResponse toResponse(LoginResult result, boolean encrypted) {
+    static ApiResponse toResponse(LoginResult result, boolean encrypted) {
         return switch (result) {
             case LoginResult.LoggedIn(var cookie, var session) ->
                 toResponse(session).createdAt(SESSION_PATH).withHeader("Set-Cookie", setCookie(cookie, encrypted));
-            case LoginResult.WrongCredentials _ ->
-                new Problem(401, "login_refused", "The e-mail address or the password is wrong.")
-                        .withHeader("WWW-Authenticate", "Bearer realm=\"usher\"");
+            case LoginResult.WrongCredentials _ -> refused("The e-mail address or the password is wrong.");
             case LoginResult.TooManyFailures(var delay) ->
                 retryLater(429, "too_many_attempts", "Too many logins failed.", delay.plusSeconds(1));
             case LoginResult.Busy _ ->
@@ -68,7 +66,11 @@ public record LoginApiHandlers(Vertx vertx, LoginAuthenticator logins) {
         };
     }
 
-    private static Problem retryLater(int status, String code, String detail, Duration delay) {
+    static Problem refused(String detail) {
+        return new Problem(401, "login_refused", detail).withHeader("WWW-Authenticate", "Bearer realm=\"usher\"");
+    }
+
+    static Problem retryLater(int status, String code, String detail, Duration delay) {
         var seconds = Long.toString(delay.toSeconds());
         return new Problem(status, code, detail + " Try again in " + seconds + " s.")
                 .withHeader("Retry-After", seconds);

@@ -9,6 +9,7 @@ import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -23,10 +24,19 @@ public record LoginRequestBody(String email, String password) {
 
     /// Throws a [ProblemException] for an invalid body.
     static LoginRequestBody parse(ApiRequest request) {
+        var fields = fields(request);
+        var errors = new ArrayList<RuleViolation>();
+        var email = text("email", fields.remove("email"), EMAIL_MAX, errors);
+        var password = text("password", fields.remove("password"), PASSWORD_MAX, errors);
+        requireValid(fields, "email, password", errors);
+        return new LoginRequestBody(email, password);
+    }
+
+    static Map<String, Object> fields(ApiRequest request) {
         ApiRequest.requireJson(request.contentType());
         try {
             if (Json.decodeValue(request.body()) instanceof JsonObject json) {
-                return parse(new TreeMap<>(json.getMap()));
+                return new TreeMap<>(json.getMap());
             }
         } catch (DecodeException _) {
             throw ProblemException.badJson();
@@ -34,21 +44,17 @@ public record LoginRequestBody(String email, String password) {
         throw ProblemException.invalidBody(List.of(new RuleViolation("", Code.INVALID_VALUE, "expected: an object")));
     }
 
-    private static LoginRequestBody parse(TreeMap<String, Object> fields) {
-        var errors = new ArrayList<RuleViolation>();
-        var email = text("email", fields.remove("email"), EMAIL_MAX, errors);
-        var password = text("password", fields.remove("password"), PASSWORD_MAX, errors);
-        if (!fields.isEmpty()) {
+    static void requireValid(Map<String, Object> unread, String expectedKeys, List<RuleViolation> errors) {
+        if (!unread.isEmpty()) {
             errors.add(new RuleViolation(
-                    "", Code.UNKNOWN_KEY, fields.size() + " unknown keys (expected: email, password)"));
+                    "", Code.UNKNOWN_KEY, unread.size() + " unknown keys (expected: " + expectedKeys + ")"));
         }
         if (!errors.isEmpty()) {
             throw ProblemException.invalidBody(errors);
         }
-        return new LoginRequestBody(email, password);
     }
 
-    private static String text(String key, @Nullable Object value, int max, List<RuleViolation> errors) {
+    static String text(String key, @Nullable Object value, int max, List<RuleViolation> errors) {
         if (value instanceof String text && !text.isEmpty() && text.length() <= max) {
             return text;
         }

@@ -65,6 +65,10 @@ class ActivityIT {
 
     @Test
     void showsOnlyObjectTypesThatTheUserMayRead() throws Exception {
+        assertThat(server.call("GET", "/activity/export", "only-DEVICE_READ", null)
+                        .body())
+                .hasLineCount(2)
+                .doesNotContain("Cluster");
         assertThat(actions(items("/activity", "only-DEVICE_READ"))).containsExactly("UpdatedDevice", "CreatedDevice");
         assertThat(actions(items("/activity", "only-CLUSTER_READ")))
                 .containsExactly("UpdatedCluster", "CreatedCluster");

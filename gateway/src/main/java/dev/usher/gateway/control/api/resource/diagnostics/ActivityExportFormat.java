@@ -1,0 +1,50 @@
+package dev.usher.gateway.control.api.resource.diagnostics;
+
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// Writes entries of the activity log as the lines of a file, for the API and the command line.
+public enum ActivityExportFormat {
+    JSONL("application/jsonl", "\n"),
+    CSV("text/csv; charset=utf-8", "\r\n");
+
+    private static final List<String> COLUMNS =
+            List.of("id", "created_at", "user", "user_ip", "object_type", "object", "action", "description");
+
+    /// Spreadsheets skip leading blanks, and some also take the full-width signs.
+    private static final Pattern FORMULA = Pattern.compile("[\\t\\r\\n]|[\\p{Z}\\p{C}]*[-=+@－＝＋＠]");
+
+    final String mediaType;
+    private final String lineEnd;
+
+    ActivityExportFormat(String mediaType, String lineEnd) {
+        this.mediaType = mediaType;
+        this.lineEnd = lineEnd;
+    }
+
+    public String header() {
+        return this == CSV ? String.join(",", COLUMNS) + lineEnd : "";
+    }
+
+    /// @param entry as the API lists it
+    public String line(JsonObject entry) {
+        return switch (this) {
+            case JSONL -> entry.encode();
+            case CSV ->
+                COLUMNS.stream()
+                        .map(column -> cell(Objects.toString(entry.getValue(column), "")))
+                        .collect(Collectors.joining(","));
+        };
+    }
+
+    public String lineEnd() {
+        return lineEnd;
+    }
+
+    private static String cell(String text) {
+        return (FORMULA.matcher(text).lookingAt() ? "\"'" : "\"") + text.replace("\"", "\"\"") + "\"";
+    }
+}

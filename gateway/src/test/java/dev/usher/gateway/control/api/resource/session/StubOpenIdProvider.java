@@ -1,0 +1,91 @@
+package dev.usher.gateway.control.api.resource.session;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.JWSObject;
+import com.nimbusds.jose.Payload;
+import com.nimbusds.jose.crypto.ECDSASigner;
+import com.nimbusds.jose.jwk.Curve;
+import com.nimbusds.jose.jwk.ECKey;
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
+import com.sun.net.httpserver.HttpServer;
+import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.control.authentication.TestOperators;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/// An OpenID provider whose ID tokens a test chooses. The code of a login is its nonce.
+final class StubOpenIdProvider implements AutoCloseable {
+
+    private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    final String issuer = "http://127.0.0.1:" + server.getAddress().getPort();
+    private final ECKey key = new ECKeyGenerator(Curve.P_256).generate();
+
+    /// Replace those of a valid token.
+    volatile JsonObject claims = JsonObject.of();
+    volatile JsonObject userInfo = JsonObject.of("sub", "1");
+    volatile UnaryOperator<String> alterToken = token -> token;
+    volatile CompletableFuture<Integer> status = CompletableFuture.completedFuture(200);
+
+    StubOpenIdProvider() throws IOException, JOSEException {
+        serve(
+                "/.well-known/openid-configuration",
+                _ -> JsonObject.of("issuer", issuer, "subject_types_supported", List.of("public"))
+                        .put("authorization_endpoint", issuer + "/auth")
+                        .put("token_endpoint", issuer + "/token")
+                        .put("userinfo_endpoint", issuer + "/me")
+                        .put("jwks_uri", issuer + "/keys"));
+        serve("/keys", _ -> new JWKSet(key.toPublicJWK()));
+        serve("/me", _ -> userInfo);
+        serve(
+                "/token",
+                form -> JsonObject.of(
+                        "token_type",
+                        "Bearer",
+                        "access_token",
+                        "a",
+                        "id_token",
+                        idToken(form.replaceFirst(".*\\bcode=(\\w+).*", "$1"))));
+        server.start();
+    }
+
+    private String idToken(String nonce) {
+        long now = Ticker.system().epochMillis() / 1000;
+        var payload = JsonObject.of("iss", issuer, "aud", "usher", "sub", "1", "nonce", nonce, "iat", now)
+                .put("exp", now + 600)
+                .put("email", TestOperators.ADA)
+                .put("groups", List.of("readers", "other"))
+                .mergeIn(claims);
+        var token = new JWSObject(new JWSHeader(JWSAlgorithm.ES256), new Payload(payload.encode()));
+        assertDoesNotThrow(() -> token.sign(new ECDSASigner(key)));
+        return alterToken.apply(token.serialize());
+    }
+
+    private void serve(String path, Function<String, Object> answer) {
+        server.createContext(path, exchange -> {
+            try (exchange) {
+                var body = answer.apply(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+                exchange.getResponseHeaders().set("Content-Type", "application/json");
+                exchange.getResponseHeaders().set("Connection", "close");
+                exchange.sendResponseHeaders(status.join(), 0);
+                exchange.getResponseBody().write(body.toString().getBytes(StandardCharsets.UTF_8));
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        status.complete(200);
+        server.stop(0);
+    }
+}
