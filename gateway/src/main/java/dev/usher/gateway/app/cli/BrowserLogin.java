@@ -6,6 +6,7 @@ import dev.usher.gateway.app.client.AdminApiClient;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.BindException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -55,7 +56,7 @@ record BrowserLogin(ApiCommand command, AdminApiClient client) {
 
     private static HttpServer listen(int port) throws IOException {
         try {
-            var server = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0);
+            var server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port), 0);
             server.start();
             return server;
         } catch (BindException e) {

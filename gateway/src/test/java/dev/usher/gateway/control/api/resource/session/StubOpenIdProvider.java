@@ -17,6 +17,7 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.authentication.TestOperators;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -27,7 +28,7 @@ import java.util.function.UnaryOperator;
 /// An OpenID provider whose ID tokens a test chooses. The code of a login is its nonce.
 final class StubOpenIdProvider implements AutoCloseable {
 
-    private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     final String issuer = "http://127.0.0.1:" + server.getAddress().getPort();
     private final ECKey key = new ECKeyGenerator(Curve.P_256).generate();
 
