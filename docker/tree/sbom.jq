@@ -64,6 +64,9 @@ del(.serialNumber)
 | .metadata.properties += [{name: "usher:revision", value: $revision}]
 | .components |= map(in_file(jar))
 | (.components[] | select(.name == "hazelcast") | .components) = [shaded_by_hazelcast]
+| (.components[] | select(.name == "nimbus-jose-jwt") | .components) =
+    [{type: "library", "bom-ref": "nimbus/gson", group: "com.google.code.gson", name: "gson", version: $gson,
+      purl: "pkg:maven/com.google.code.gson/gson@\($gson)", licenses: [{license: {id: "Apache-2.0"}}]}]
 | [other_parts] as $others
 | .components += $others
 | .metadata.component["bom-ref"] as $application
