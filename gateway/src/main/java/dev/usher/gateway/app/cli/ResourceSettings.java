@@ -105,11 +105,12 @@ final class ResourceSettings {
         if (kind != ResourceKind.CLUSTER) {
             return entry;
         }
-        var values = Since.withoutNewDefaults(ClusterSettings.API_KEYS, entry.getMap(), Since.LAST_RELEASE);
+        // This comes first, as a section equals its default only while it has all of its keys.
+        var values = entry.getMap();
         if (values.get("balancing") instanceof Map<?, ?> balancing) {
             values.put("balancing", Since.withoutNewDefaults(BalancingSettings.KEYS, balancing, Since.FIRST_RELEASE));
         }
-        return new JsonObject(values);
+        return new JsonObject(Since.withoutNewDefaults(ClusterSettings.API_KEYS, values, Since.LAST_RELEASE));
     }
 
     /// JSON pointers to the values that `after` leaves out, and that the API would therefore keep.
