@@ -24,7 +24,7 @@ final class PoolCommand extends BaseCommand.Group {
     static final class MemberConverter implements ITypeConverter<String> {
         @Override
         public String convert(String value) {
-            return isAddress(value) ? TypedText.strip(value) : new ApiCommand.NameConverter().convert(value);
+            return isAddress(value) ? TypedText.strip(value) : new OutputCommand.NameConverter().convert(value);
         }
     }
 
