@@ -60,7 +60,10 @@ record ClusterStates(
                 .flatMap(cluster -> cluster.directors().stream())
                 .map(DirectorSettings::name)
                 .collect(Collectors.toSet());
-        var names = specs.stream().map(ClusterSettings::name).collect(Collectors.toSet());
+        var names = specs.stream()
+                .filter(cluster -> !cluster.isPool())
+                .map(ClusterSettings::name)
+                .collect(Collectors.toSet());
         var remainingHadQuorum = hadQuorum.stream().filter(names::contains).collect(Collectors.toSet());
         var remainingHolds = new HashMap<>(holds);
         remainingHolds.keySet().removeIf(hold -> !directors.contains(hold.director));
@@ -104,17 +107,18 @@ record ClusterStates(
                 state, new DrainResult.Draining(cluster.name(), name, Objects.requireNonNull(state.drain(name))));
     }
 
-    /// The rule that a majority of a cluster's Directors must remain: why `name` cannot be held, or null.
+    /// The rule that a majority of a cluster's Directors, or one of a pool, must remain: why `name` cannot be held, or
+    /// null.
     private DrainResult.@Nullable TooFewRemaining tooFewWithout(
             ClusterSettings cluster, DirectorName name, Set<DirectorName> unhealthy, long now) {
         int remaining = countRemaining(cluster, name, unhealthy, now);
-        return remaining >= cluster.majority()
+        return remaining >= cluster.servingMin()
                 ? null
                 : new DrainResult.TooFewRemaining(
                         cluster.name(),
                         name,
                         remaining,
-                        cluster.majority(),
+                        cluster.servingMin(),
                         cluster.directors().size());
     }
 
@@ -169,7 +173,7 @@ record ClusterStates(
     /// Stores a cluster's latest roster; ignores rosters of unknown clusters.
     ClusterStates withRoster(LastReadClusterRoster roster) {
         var cluster = clusters.stream()
-                .filter(each -> each.name().equals(roster.cluster()))
+                .filter(each -> each.name().equals(roster.cluster()) && !each.isPool())
                 .findFirst()
                 .orElse(null);
         if (cluster == null) {

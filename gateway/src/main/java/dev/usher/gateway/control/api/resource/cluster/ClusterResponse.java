@@ -3,6 +3,7 @@ package dev.usher.gateway.control.api.resource.cluster;
 import dev.usher.gateway.control.api.json.RecordEncoder.Flattened;
 import dev.usher.gateway.control.api.resource.InventoryReader.InventoryView;
 import dev.usher.gateway.control.cluster.DirectorInventory.InventoryCluster;
+import dev.usher.gateway.control.cluster.PoolStatuses;
 import dev.usher.gateway.control.condition.Condition;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ManagementMode;
@@ -29,6 +30,8 @@ record ClusterResponse(
         long directorsDown,
         Quorum quorum,
         @Nullable Roster roster,
+        PoolStatuses.@Nullable Discovery discovery,
+        List<PoolStatuses.Leaving> leaving,
         @Flattened JsonObject settings,
         ClusterUpdateStatus.State clusterUpdateStatus) {
 
@@ -67,17 +70,19 @@ record ClusterResponse(
                         lastRead.connected(),
                         view.secondsSince(lastRead.readAtNanos()),
                         lastRead.lastPresentDirectors());
-        var quorum = new Quorum(
-                current.presentDirectors(),
-                settings.majority(),
-                current.hasQuorum(),
-                !current.hadQuorum(),
-                roster != null && roster.connected,
-                roster == null ? null : roster.ageSeconds);
+        var quorum = settings.isPool()
+                ? new Quorum(0, 0, true, false, false, null)
+                : new Quorum(
+                        current.presentDirectors(),
+                        settings.majority(),
+                        current.hasQuorum(),
+                        !current.hadQuorum(),
+                        roster != null && roster.connected,
+                        roster == null ? null : roster.ageSeconds);
         return new ClusterResponse(
                 settings.name(),
                 settings.type(),
-                settings.coordinationPort(),
+                settings.isPool() ? 0 : settings.coordinationPort(),
                 settings.enabled(),
                 cluster.declared() ? "yaml" : "api",
                 cluster.row().revision(),
@@ -91,6 +96,8 @@ record ClusterResponse(
                 directors.size() - up,
                 quorum,
                 roster,
+                cluster.discovery(),
+                cluster.leaving(),
                 ClusterConfigurationJsonWriter.of(cluster),
                 current.updateStatus().state());
     }
