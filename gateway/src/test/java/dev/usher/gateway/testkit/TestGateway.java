@@ -53,6 +53,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -220,7 +221,10 @@ public final class TestGateway implements AutoCloseable {
     public void changeCluster(UnaryOperator<Cluster> change) {
         publish(before -> {
             var cluster = change.apply(before.clusters().values().iterator().next());
-            return new ConfigurationSnapshot(before.version(), before.listeners(), Map.of(cluster.name(), cluster));
+            var clusters = new HashMap<>(before.clusters());
+            clusters.remove(SampleClusters.EU_WEST);
+            clusters.put(cluster.name(), cluster);
+            return new ConfigurationSnapshot(before.version(), before.listeners(), clusters);
         });
     }
 

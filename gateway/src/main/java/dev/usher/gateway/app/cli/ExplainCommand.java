@@ -65,6 +65,9 @@ final class ExplainCommand extends ApiCommand {
             description = "The host of a hypothetical one, or its TLS server name.")
     private String host = "";
 
+    @Option(names = "--method", paramLabel = "METHOD", description = "Its method. Default: POST.")
+    private String method = "";
+
     @Option(names = "--path", paramLabel = "PATH", description = "Its path. Default: /.")
     private String path = "";
 
@@ -107,6 +110,7 @@ final class ExplainCommand extends ApiCommand {
         values.put("listener", listener);
         values.put("token", token);
         values.put("host", host);
+        values.put("method", method);
         values.put("path", path);
         values.put("headers", String.join("\n", headers));
         values.put("limit", Integer.toString(limit));

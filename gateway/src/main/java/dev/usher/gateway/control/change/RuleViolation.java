@@ -42,6 +42,7 @@ public record RuleViolation(String pointer, Code code, String detail) {
         CERTIFICATE_REFUSED(Kind.RULE),
         ASSIGNED_TWICE(Kind.RULE),
         CLUSTER_UNKNOWN(Kind.RULE),
+        TRAFFIC_NOT_STEERED(Kind.RULE),
         LISTENER_UNKNOWN(Kind.RULE),
         NOT_SELF_MANAGED(Kind.RULE),
         VERSION_NOT_ADJACENT(Kind.RULE),

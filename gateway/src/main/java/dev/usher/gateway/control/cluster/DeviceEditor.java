@@ -82,7 +82,7 @@ public final class DeviceEditor {
         var after = row.nextRevision();
         return ChangePlan.changed(
                 after,
-                List.of(),
+                violations.warnings(),
                 author.activityEntry(DEVICE, row.name(), "UpdatedDevice", description.toString()),
                 List.of(changes -> changes.put(after)));
     }

@@ -4,6 +4,7 @@ import dev.usher.gateway.control.condition.Condition.Severity;
 import dev.usher.gateway.control.condition.Condition.State;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.RoutingRule;
 import java.util.List;
 import java.util.TreeSet;
 
@@ -22,7 +23,7 @@ final class MissingServiceRule {
         cluster.directors()
                 .forEach(director -> director.services().keySet().forEach(name -> services.add(name.value())));
         for (var listener : listeners) {
-            for (var route : listener.routes()) {
+            for (var route : RoutingRule.servicesOf(listener.routes())) {
                 if (route.cluster().equals(cluster.name())
                         && !services.contains(route.service().value())) {
                     var reason = "The listener %s routes to the service %s, which no Director has. They have: %s."

@@ -57,7 +57,8 @@ final class SnapshotStateMerger {
                 declared.routes(),
                 reuse(before.connectionAllowList(), declared.connectionAllowList()),
                 reuseAllowList(before.trustedProxies(), declared.trustedProxies()),
-                declared.tokenRequirement());
+                declared.tokenRequirement(),
+                declared.deviceClusters());
         return next.equals(before) ? before : next;
     }
 

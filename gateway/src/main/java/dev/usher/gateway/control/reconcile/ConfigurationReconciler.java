@@ -49,6 +49,7 @@ public final class ConfigurationReconciler implements AutoCloseable {
     private volatile GatewayConfiguration configuration;
     private final @Nullable StoreComponents storeComponents;
     private final ClusterMerger merger = new ClusterMerger();
+    private final DeviceAssignments devices = new DeviceAssignments();
     private final Targets targets;
     private final SnapshotBuilder configBuilder;
     private final ExecutorService thread = Executors.newSingleThreadExecutor(
@@ -274,7 +275,7 @@ public final class ConfigurationReconciler implements AutoCloseable {
     private void publish(List<ClusterSettings> clusters, @Nullable StoreCopy copy, boolean complete) {
         retryNeeded = true;
         var config = configBuilder.build(configuration.listeners(), clusters, complete);
-        targets.publisher().updateConfig(config, () -> {
+        targets.publisher().updateConfig(devices.addTo(config, copy), () -> {
             targets.clusterStates().updateClusters(clusters);
             if (copy != null) {
                 targets.holds().onStoreCopy(copy.drains());

@@ -3,6 +3,7 @@ package dev.usher.gateway.core.config;
 import dev.usher.foundation.setting.Values;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.config.process.GatewayProcessSettings;
 import dev.usher.gateway.core.config.shared.ConfigUniquenessChecker;
 import dev.usher.gateway.core.model.ClusterName;
@@ -43,6 +44,12 @@ final class CrossSectionChecks {
             }
         }
         tokenChecks.forEach(check -> check.report(byName));
+        if (!hasStore
+                && tokenChecks.stream()
+                        .anyMatch(check ->
+                                RoutingRule.matchDevices(check.listener().routes()))) {
+            root.mistake("store", "missing (expected: store, which holds the Devices that device_cluster matches)");
+        }
     }
 
     private static void reportNeedOfControl(Values root, List<ClusterSettings> clusters) {

@@ -14,6 +14,7 @@ import dev.usher.foundation.setting.Key;
 import dev.usher.foundation.setting.Section;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.config.process.AdminSettings;
 import dev.usher.gateway.core.config.process.ControlChannelSettings;
 import dev.usher.gateway.core.config.process.GatewayProcessSettings;
@@ -99,7 +100,7 @@ public record GatewayConfiguration(
     /// in the store.
     public SortedSet<ClusterName> clustersNotInFile(ListenerSettings listener) {
         var missing = new TreeSet<ClusterName>();
-        listener.routes().forEach(route -> missing.add(route.cluster()));
+        RoutingRule.servicesOf(listener.routes()).forEach(route -> missing.add(route.cluster()));
         clusters.forEach(cluster -> missing.remove(cluster.name()));
         return missing;
     }

@@ -22,6 +22,15 @@ public interface RoutableRequest {
     /// Whether the header field `name` (lower case) has exactly this value, each time it occurs.
     boolean hasField(String name, String value);
 
+    /// Whether it is an HTTP request with this method.
+    default boolean methodIs(String method) {
+        return false;
+    }
+
+    default boolean isWebSocketUpgrade() {
+        return false;
+    }
+
     /// The key from [HashKeys] for the value of the first header field `name` (lower case); 0 if there is none.
     default long hashOfField(String name) {
         return 0;

@@ -1,14 +1,49 @@
 package dev.usher.gateway.core.exchange;
 
+import dev.usher.gateway.core.config.listener.RouteTarget;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
+import org.jspecify.annotations.Nullable;
 
 /// An exchange whose cluster, service and source address are known.
 ///
 /// @param peer the address at the other end of the socket, which may be a proxy's
 /// @param source the address that allow-lists check: the peer's, or the one that a trusted proxy forwarded
 /// @param route the index of the listener's route that matched
+/// @param tokenWaived whether that route lets it pass without a token
+/// @param fallbackFrom the route's first cluster if `cluster` and `service` are its fallback; else null
 public record RoutedExchange(
-        IpAddress peer, ListenerPolicy listener, IpAddress source, Cluster cluster, ServiceName service, int route) {}
+        IpAddress peer,
+        ListenerPolicy listener,
+        IpAddress source,
+        Cluster cluster,
+        ServiceName service,
+        int route,
+        boolean tokenWaived,
+        @Nullable Cluster fallbackFrom) {
+    /// To the route's first cluster, without a waiver.
+    public RoutedExchange(
+            IpAddress peer,
+            ListenerPolicy listener,
+            IpAddress source,
+            Cluster cluster,
+            ServiceName service,
+            int route) {
+        this(peer, listener, source, cluster, service, route, false, null);
+    }
+
+    public RouteTarget target() {
+        return listener.routes().get(route).target();
+    }
+
+    /// The cluster whose allow-list and tokens apply.
+    public Cluster accessCluster() {
+        return fallbackFrom == null ? cluster : fallbackFrom;
+    }
+
+    public RoutedExchange toFallback(Cluster fallback, ServiceName fallbackService) {
+        return new RoutedExchange(peer, listener, source, fallback, fallbackService, route, tokenWaived, cluster);
+    }
+}

@@ -18,12 +18,24 @@ public record HypotheticalExchange(
         String host,
         String path,
         List<String> headers,
-        @Nullable SentToken token) {
+        @Nullable SentToken token,
+        String method) {
 
     /// @param digest null to take the token of that name from the cluster that the exchange is routed to
     public record SentToken(TokenName name, @Nullable TokenDigest digest) {}
 
     public HypotheticalExchange {
         headers = List.copyOf(headers);
+    }
+
+    /// With the method POST.
+    public HypotheticalExchange(
+            ListenerName listener,
+            IpAddress source,
+            String host,
+            String path,
+            List<String> headers,
+            @Nullable SentToken token) {
+        this(listener, source, host, path, headers, token, "POST");
     }
 }

@@ -1,5 +1,6 @@
 package dev.usher.gateway.core.snapshot;
 
+import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.ServiceName;
@@ -44,7 +45,7 @@ public record ConfigurationSnapshot(
         var unknown = new TreeMap<ListenerName, SortedSet<ClusterName>>();
         if (complete) {
             for (var listener : listeners.values()) {
-                for (var route : listener.routes()) {
+                for (var route : RoutingRule.servicesOf(listener.routes())) {
                     if (!clusters.containsKey(route.cluster())) {
                         unknown.computeIfAbsent(listener.name(), _ -> new TreeSet<>())
                                 .add(route.cluster());
@@ -59,7 +60,7 @@ public record ConfigurationSnapshot(
     public Map<ClusterName, Set<ServiceName>> missingServices() {
         var missing = new HashMap<ClusterName, Set<ServiceName>>();
         for (var listener : listeners.values()) {
-            for (var route : listener.routes()) {
+            for (var route : RoutingRule.servicesOf(listener.routes())) {
                 var cluster = clusters.get(route.cluster());
                 if (cluster != null && !cluster.hasDirectorWith(route.service())) {
                     missing.computeIfAbsent(cluster.name(), _ -> new HashSet<>())

@@ -2,9 +2,12 @@ package dev.usher.gateway.core.snapshot;
 
 import dev.usher.gateway.core.config.listener.ListenerSettings.TokenRequirement;
 import dev.usher.gateway.core.config.listener.RoutingRule;
+import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.net.IpAllowList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// A listener's routes and access rules in the snapshot. Its address, limits and timeouts are not here:
@@ -15,14 +18,31 @@ import org.jspecify.annotations.Nullable;
 /// when one allows all
 /// @param trustedProxies proxies whose forwarded client address is used
 /// @param tokenRequirement whether requests need an access token
+/// @param deviceClusters by address, the clusters to which Devices are assigned; empty unless a route asks. It is
+/// shared, and never changed.
 public record ListenerPolicy(
         ListenerName name,
         List<RoutingRule> routes,
         @Nullable IpAllowList connectionAllowList,
         IpAllowList trustedProxies,
-        TokenRequirement tokenRequirement) {
+        TokenRequirement tokenRequirement,
+        Map<IpAddress, ClusterName> deviceClusters) {
 
     public ListenerPolicy {
         routes = List.copyOf(routes);
+    }
+
+    /// Without Devices.
+    public ListenerPolicy(
+            ListenerName name,
+            List<RoutingRule> routes,
+            @Nullable IpAllowList connectionAllowList,
+            IpAllowList trustedProxies,
+            TokenRequirement tokenRequirement) {
+        this(name, routes, connectionAllowList, trustedProxies, tokenRequirement, Map.of());
+    }
+
+    public ListenerPolicy withDeviceClusters(Map<IpAddress, ClusterName> assigned) {
+        return new ListenerPolicy(name, routes, connectionAllowList, trustedProxies, tokenRequirement, assigned);
     }
 }

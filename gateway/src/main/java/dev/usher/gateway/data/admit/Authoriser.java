@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.admit;
 
+import dev.usher.gateway.core.config.listener.TcpListenerSettings;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.PresentedToken;
 import dev.usher.gateway.core.exchange.RejectionCause;
@@ -10,7 +11,6 @@ import dev.usher.gateway.core.exchange.StageResult.Passed;
 import dev.usher.gateway.core.exchange.StageResult.Rejected;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.net.IpAllowList;
-import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.data.listener.AdmittedConnection;
 import dev.usher.gateway.data.listener.ListenerContext;
@@ -64,20 +64,23 @@ public final class Authoriser implements RequestAuthoriser {
         if (isHttp && (hasUnlistedProxy() || listener.isClosed() && listener.isPastDeadline(listener.ticker.nanos()))) {
             return new Rejected<>(RejectionCause.LISTENER_CHANGED);
         }
-        var result = runStages(snapshot, policy, source, request, token);
+        var result = runStages(policy, source, request, token, null);
         if (connection != null && result instanceof Passed(AuthenticatedExchange(var _, var used)) && used != null) {
             state.tokenUsage.recordUse(used);
         }
         return result;
     }
 
-    /// The order of the stages: client certificate, route, the cluster's allow-list, token.
+    /// The order of the stages: client certificate, route, the first cluster's allow-list, fallback, token.
+    ///
+    /// @param bound the route of an exchange that is in flight and cannot change its Director; else null
     private StageResult<AuthenticatedExchange> runStages(
-            ConfigurationSnapshot snapshot,
             ListenerPolicy policy,
             IpAddress source,
             RoutableRequest request,
-            PresentedToken token) {
+            PresentedToken token,
+            @Nullable RoutedExchange bound) {
+        var snapshot = state.clusters.appliedSnapshot();
         long nowMillis = listener.ticker.epochMillis();
         if (hasInvalidCertificate(policy, nowMillis)) {
             return new Rejected<>(RejectionCause.CLIENT_CERTIFICATE_INVALID);
@@ -85,9 +88,13 @@ public final class Authoriser implements RequestAuthoriser {
         return switch (RouteStage.route(
                 snapshot, policy, connection == null ? source : connection.peer(), source, request)) {
             case Rejected(var cause, var routed) -> new Rejected<>(cause, routed);
-            case Passed(var routed) -> {
-                var denied = AclStage.checkClusterAccess(routed);
-                yield denied == null ? authenticate(routed, token, nowMillis) : new Rejected<>(denied, routed);
+            case Passed(var first) -> {
+                var denied = AclStage.checkClusterAccess(first);
+                if (denied != null) {
+                    yield new Rejected<>(denied, first);
+                }
+                var result = authenticate(state.fallbacks.apply(first, bound), token, nowMillis);
+                yield result instanceof Rejected(var cause, var _) ? new Rejected<>(cause, first) : result;
             }
         };
     }
@@ -126,7 +133,9 @@ public final class Authoriser implements RequestAuthoriser {
             return new Rejected<>(RejectionCause.NOT_READY);
         }
         var policy = Objects.requireNonNullElse(current, before.listener());
-        if (policy == before.listener() && snapshot.cluster(before.cluster().name()) == before.cluster()) {
+        if (policy == before.listener()
+                && snapshot.cluster(before.cluster().name()) == before.cluster()
+                && before.target().fallback() == null) {
             return new Passed<>(previous);
         }
         // Only a request can have another source than the client of its connection.
@@ -135,14 +144,17 @@ public final class Authoriser implements RequestAuthoriser {
             return new Rejected<>(denied);
         }
         var token = previous.token();
-        return switch (runStages(snapshot, policy, source, request, presented)) {
+        boolean movable = listener.settings().protocol() instanceof TcpListenerSettings tcp && tcp.syslog() != null;
+        return switch (runStages(policy, source, request, presented, movable ? null : before)) {
             case Passed(AuthenticatedExchange(var routed, var newToken)) ->
                 new Passed<>(new AuthenticatedExchange(routed, newToken == null ? token : newToken));
             case Rejected(var cause, var routed)
             when (cause == RejectionCause.TOKEN_UNKNOWN || cause == RejectionCause.TOKEN_REVOKED)
                     && token != null
                     && routed != null
-                    && routed.cluster().name().equals(before.cluster().name()) -> {
+                    && routed.accessCluster()
+                            .name()
+                            .equals(before.accessCluster().name()) -> {
                 state.tokenUsage.recordCutExchange(token);
                 yield new Rejected<>(RejectionCause.TOKEN_REVOKED, routed);
             }

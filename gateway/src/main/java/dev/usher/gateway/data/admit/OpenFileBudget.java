@@ -3,6 +3,7 @@ package dev.usher.gateway.data.admit;
 import dev.usher.foundation.log.LogThrottle;
 import dev.usher.gateway.core.config.listener.HttpListenerSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.config.listener.TcpListenerSettings;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings.SessionMode;
@@ -61,7 +62,7 @@ public final class OpenFileBudget {
     private int directorsMax(ListenerSettings settings) {
         var snapshot = shared.snapshots().current();
         int max = 1;
-        for (var route : settings.routes()) {
+        for (var route : RoutingRule.servicesOf(settings.routes())) {
             var cluster = snapshot.cluster(route.cluster());
             max = Math.max(max, cluster == null ? 0 : cluster.directors().size());
         }

@@ -3,6 +3,7 @@ package dev.usher.gateway.data.decision;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.explain.Explanation.Stage;
+import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.data.state.DirectorChoice;
 import org.jspecify.annotations.Nullable;
 
@@ -12,12 +13,14 @@ import org.jspecify.annotations.Nullable;
 /// @param route the index of the route that matched; -1 if that is unknown
 /// @param restricted whether its cluster had an allow-list
 /// @param choice the last choice of a Director; null if there was none
+/// @param fallbackFrom the route's first cluster if the exchange went to its fallback; else null
 public record DecisionRecord(
         AccessLogEntry entry,
         boolean authorised,
         int route,
         boolean restricted,
-        @Nullable DirectorChoice choice) {
+        @Nullable DirectorChoice choice,
+        @Nullable ClusterName fallbackFrom) {
 
     /// The stage that gave the cause; null if there is none.
     public @Nullable Stage refusingStage() {

@@ -107,7 +107,14 @@ public final class DecisionRecordBuilder {
                 retries,
                 timings,
                 connection);
-        boolean restricted = routed != null && routed.cluster().allowList() != null;
-        return new DecisionRecord(entry, authorised, routed == null ? -1 : routed.route(), restricted, choice);
+        boolean restricted = routed != null && routed.accessCluster().allowList() != null;
+        var first = routed == null ? null : routed.fallbackFrom();
+        return new DecisionRecord(
+                entry,
+                authorised,
+                routed == null ? -1 : routed.route(),
+                restricted,
+                choice,
+                first == null ? null : first.name());
     }
 }

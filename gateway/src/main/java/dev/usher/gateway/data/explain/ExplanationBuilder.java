@@ -73,7 +73,8 @@ public record ExplanationBuilder(Kind kind, DecisionRecord record, Configuration
             case ROUTE ->
                 record.route() < 0
                         ? ""
-                        : "routes[" + record.route() + "]: cluster " + entry.cluster() + ", service " + entry.service();
+                        : "routes[" + record.route() + "]: cluster " + entry.cluster() + ", service " + entry.service()
+                                + (record.fallbackFrom() == null ? "" : ", the fallback of " + record.fallbackFrom());
             case ALLOW_LIST -> record.restricted() ? allowListEntry() : "the cluster allows all sources";
             case TOKEN -> entry.token() == null ? "none is required" : "token " + entry.token();
             case DIRECTOR -> director();
@@ -83,7 +84,7 @@ public record ExplanationBuilder(Kind kind, DecisionRecord record, Configuration
 
     private String allowListEntry() {
         var source = record.entry().source();
-        var name = record.entry().cluster();
+        var name = record.fallbackFrom() == null ? record.entry().cluster() : record.fallbackFrom();
         var cluster = name == null ? null : snapshot.cluster(name);
         var list = cluster == null ? null : cluster.allowList();
         int index = list == null ? -1 : list.find(source);

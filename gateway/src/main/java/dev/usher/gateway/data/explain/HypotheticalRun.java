@@ -86,7 +86,7 @@ final class HypotheticalRun {
     /// By the parser of real requests, so that both are routed alike.
     private HttpHead parseRequest() {
         var version = asked.host().isEmpty() ? " HTTP/1.0" : " HTTP/1.1\r\nHost: " + asked.host();
-        var text = new StringBuilder("POST " + asked.path() + version + "\r\n");
+        var text = new StringBuilder(asked.method() + " " + asked.path() + version + "\r\n");
         asked.headers().forEach(line -> text.append(line).append("\r\n"));
         var bytes = text.append("\r\n").toString().getBytes(StandardCharsets.UTF_8);
         var head = new HttpHead(true);
@@ -232,7 +232,8 @@ final class HypotheticalRun {
                 .routed(routed, authenticated != null, authenticated == null ? null : authenticated.tokenName())
                 .director(picked == null ? null : picked.name(), choice, 0);
         if (requestRead) {
-            record.request(null, "POST", asked.path()).response(cause == null ? 0 : ErrorResponse.status(cause), null);
+            record.request(null, asked.method(), asked.path())
+                    .response(cause == null ? 0 : ErrorResponse.status(cause), null);
         }
         return record.build(cause, detail);
     }

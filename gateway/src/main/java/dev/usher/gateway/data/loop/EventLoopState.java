@@ -17,6 +17,7 @@ import dev.usher.gateway.data.relay.tcp.TcpRelay;
 import dev.usher.gateway.data.stage.TokenAuthenticationStage;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.upstream.EventLoopClusters;
+import dev.usher.gateway.data.upstream.FallbackRouter;
 import dev.usher.gateway.data.upstream.ReconnectTargets;
 import dev.usher.gateway.data.upstream.UpstreamPools;
 import io.netty.channel.EventLoop;
@@ -36,8 +37,12 @@ public final class EventLoopState {
 
     private static final Duration PERIOD = Duration.ofMillis(100);
 
+    /// How many streams leave their fallback in half a second.
+    private static final int RETURNING_STREAMS_MAX = 100;
+
     public final EventLoop eventLoop;
     public final EventLoopClusters clusters;
+    public final FallbackRouter fallbacks;
     public final HttpRelay http;
     public final TokenAuthenticationStage tokenStage = new TokenAuthenticationStage();
     public final EventLoopTokenUsage tokenUsage = new EventLoopTokenUsage();
@@ -68,6 +73,7 @@ public final class EventLoopState {
         this.http = new HttpRelay(ticker, random, memory.heldBytesMax(), memory.bodyCopies);
         this.pools = new UpstreamPools(http, netty, shared.clientCertificate(), eventLoop, count);
         this.clusters = new EventLoopClusters(shared, pools, targets, count, this::reauthoriseLater);
+        this.fallbacks = new FallbackRouter(clusters, shared);
         var _ = Timers.on(eventLoop).every(PERIOD, this::runPeriodicTasks);
     }
 
@@ -154,6 +160,9 @@ public final class EventLoopState {
 
     private void runPeriodicTasks() {
         clusters.currentSnapshot();
+        if (fallbacks.poll()) {
+            relayGroups.forEach(RelayGroup::reauthorise);
+        }
         http.clients.checkTimeouts(memory.scarce(), memory.heldBytesMax());
         memory.addPendingBytes(http.clients.takePendingBytesChange());
         long nowNanos = ticker.nanos();
@@ -165,10 +174,17 @@ public final class EventLoopState {
         if (periodicRuns % 5 == 0) {
             pools.closeExpired();
             long now = ticker.epochMillis();
+            int returning = 0;
             for (var exchange : http.clients.liveExchanges()) {
                 var cause = exchange.stages().authoriser().expiry(exchange.authenticated(), now);
                 if (cause != null) {
                     exchange.cut(cause);
+                } else if (returning < RETURNING_STREAMS_MAX
+                        && fallbacks.isLeftBehind(exchange.authenticated().routed())
+                        && exchange.isStream()
+                        && exchange.canMove()) {
+                    returning++;
+                    exchange.move();
                 }
             }
         }

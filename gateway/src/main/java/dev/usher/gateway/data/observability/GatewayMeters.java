@@ -9,6 +9,7 @@ import dev.usher.gateway.core.status.DirectorStatus;
 import dev.usher.gateway.core.status.GaugeWriter;
 import dev.usher.gateway.data.state.DeviceAccounts;
 import dev.usher.gateway.data.state.DirectorStateRegistry;
+import dev.usher.gateway.data.state.FallbackSwitch;
 import dev.usher.gateway.data.state.MessageCounters;
 import io.micrometer.core.instrument.Clock;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -39,6 +40,9 @@ import org.jspecify.annotations.Nullable;
 /// dropped log lines) are read then.
 /// *Thread-safe.* Bounded by the listeners and clusters that were ever configured.
 public final class GatewayMeters {
+
+    /// Those of the current routes, which the event loops maintain.
+    public final Map<FallbackSwitch.Services, FallbackSwitch> fallbacks = new ConcurrentHashMap<>();
 
     final String version;
     final SnapshotHolder snapshots;

@@ -60,6 +60,7 @@ final class PrometheusMetricsCollector {
         addDeviceMetrics();
         addDirectorMetrics();
         addClusterMetrics();
+        addFallbackMetrics();
         addStreamImbalances();
         var build =
                 Labels.of("version", meters.version, "java", Runtime.version().toString());
@@ -249,6 +250,18 @@ final class PrometheusMetricsCollector {
             case WITHDRAWN_BY_SIDECAR -> "withdrawn";
             case ELIGIBLE -> state.healthStatus().health().label();
         };
+    }
+
+    private void addFallbackMetrics() {
+        var active = gauge("usher_fallback_active", "1 while the traffic for a service goes to its fallback, else 0.");
+        var switches = counter("usher_fallback_switches", "Switches from a service to its fallback.");
+        meters.fallbacks.forEach((services, state) -> {
+            var labels = labels(services.first().cluster())
+                    .add("service", services.first().service().value())
+                    .add("fallback", services.fallback().toString());
+            active.add(state.isActive() ? 1 : 0, labels);
+            switches.add(state.activations(), labels);
+        });
     }
 
     private void addClusterMetrics() {

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.pipeline;
 
+import dev.usher.gateway.core.config.listener.RouteMatch;
 import dev.usher.gateway.core.exchange.AccessLogEntry.DeviceConnection;
 import dev.usher.gateway.core.exchange.AccessLogEntry.Timings;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
@@ -25,6 +26,7 @@ import dev.usher.gateway.data.relay.device.DirectorSelector;
 import dev.usher.gateway.data.state.DeviceAccount;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.upstream.RouteSelectors;
 import dev.usher.gateway.data.upstream.ServiceDirectorSelector;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,6 +49,7 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
             RejectionCause.BAD_REQUEST,
             RejectionCause.CONNECTION_LIMIT,
             RejectionCause.SOURCE_LIMIT,
+            RejectionCause.NO_ROUTE,
             RejectionCause.UNKNOWN_CLUSTER,
             RejectionCause.CLUSTER_DISABLED);
 
@@ -57,7 +60,8 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     private final int filesPerSession;
     private final UdpSocket socket;
     private final DatagramRelay relay;
-    /// The latest route. Datagrams have nothing to be routed by, so it holds for all sources.
+    private final RouteSelectors selectors;
+    /// The route of the source that was checked last.
     private @Nullable RoutedExchange route;
     private @Nullable ServiceDirectorSelector selector;
     private boolean finishing;
@@ -70,6 +74,7 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
         this.openFiles = openFiles;
         this.filesPerSession = openFiles.filesOf(listener);
         this.socket = socket;
+        this.selectors = new RouteSelectors(state.clusters, listener.settings().protocol());
         var meters = listener.meters;
         this.relay = new DatagramRelay(new DatagramRelayContext(
                 listener.settings(),
@@ -112,14 +117,15 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     @Override
     public @Nullable RejectionCause authorise(IpAddress source) {
         return switch (authoriser.authorise(source, ServerName.NONE, PresentedToken.Known.NONE)) {
-            case StageResult.Rejected<AuthenticatedExchange> rejected -> rejected.cause();
+            case StageResult.Rejected<AuthenticatedExchange> rejected -> {
+                boolean sameForAll = route != null
+                        && route.listener().routes().getFirst().match().equals(RouteMatch.ALL);
+                route = rejected.routed() == null && sameForAll ? route : rejected.routed();
+                yield rejected.cause();
+            }
             case StageResult.Passed(var authenticated) -> {
                 route = authenticated.routed();
-                if (selector == null) {
-                    selector = new ServiceDirectorSelector(
-                            state.clusters, authenticated, listener.settings().protocol());
-                }
-                selector.reroute(authenticated);
+                selector = selectors.of(authenticated);
                 yield null;
             }
         };
@@ -128,11 +134,6 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     @Override
     public DirectorSelector directors() {
         return Objects.requireNonNull(selector);
-    }
-
-    @Override
-    public boolean rebalances() {
-        return route != null && route.cluster().rebalance().automatic();
     }
 
     @Override
@@ -167,32 +168,41 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     }
 
     @Override
-    public void routeAccount(DeviceAccount account, @Nullable DirectorName director) {
-        account.routeTo(Objects.requireNonNull(route).cluster().name(), director);
-    }
-
-    @Override
     public void onUnreachable(EndpointHealth endpoint, String reason) {
         state.clusters.recordClosedUdpPort(endpoint, reason);
     }
 
     @Override
-    public void onDropped(@Nullable IpAddress source, RejectionCause cause, int datagrams, @Nullable String detail) {
+    public void onDropped(
+            @Nullable RoutedExchange routed,
+            @Nullable IpAddress source,
+            RejectionCause cause,
+            int datagrams,
+            @Nullable String detail) {
         listener.meters.rejected(cause, datagrams);
         var text = datagrams == 1 ? detail : datagrams + " datagrams" + (detail == null ? "" : ": " + detail);
-        logEvent(source == null ? SEVERAL_SOURCES : source, null, cause, text);
+        logEvent(routed == null ? route : routed, source == null ? SEVERAL_SOURCES : source, null, cause, text);
     }
 
     @Override
     public void onReplayAbandoned(IpAddress source, DirectorName director) {
         var detail = "two Directors failed soon after getting the exporter's templates, so these were forgotten";
-        logEvent(source, director, RejectionCause.DIRECTOR_RESET, detail);
+        logEvent(routeOf(source), source, director, RejectionCause.DIRECTOR_RESET, detail);
+    }
+
+    private @Nullable RoutedExchange routeOf(IpAddress source) {
+        var result = authoriser.authorise(source, ServerName.NONE, PresentedToken.Known.NONE);
+        return result instanceof StageResult.Passed(var passed) ? passed.routed() : null;
     }
 
     private void logEvent(
-            IpAddress source, @Nullable DirectorName director, RejectionCause cause, @Nullable String detail) {
+            @Nullable RoutedExchange routed,
+            IpAddress source,
+            @Nullable DirectorName director,
+            RejectionCause cause,
+            @Nullable String detail) {
         if (listener.recordsExchanges()) {
-            var record = listener.newRecord(source, source, "UDP").routed(route, !REFUSALS.contains(cause), null);
+            var record = listener.newRecord(source, source, "UDP").routed(routed, !REFUSALS.contains(cause), null);
             listener.record(record.director(director, null, 0).build(cause, detail), state.served);
         }
     }
@@ -215,7 +225,7 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
         boolean gaveWay = cause == RejectionCause.CONNECTION_LIMIT || cause == RejectionCause.SOURCE_LIMIT;
         var session = gaveWay ? null : new DeviceConnection(summary.datagrams(), summary.lostDatagrams(), null);
         return listener.newRecord(summary.source(), summary.source(), "UDP")
-                .routed(route, !gaveWay, null)
+                .routed(summary.routed(), !gaveWay, null)
                 .director(summary.director(), null, summary.moves())
                 .relayed(summary.bytesIn(), summary.bytesOut(), Timings.total(summary.durationNanos()), session)
                 .build(cause, gaveWay ? "a provisional session gave way to a new one" : null);

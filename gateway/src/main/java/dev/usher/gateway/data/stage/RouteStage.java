@@ -32,7 +32,7 @@ public final class RouteStage {
         if (hasPathRoutes(listener) && request.pathHasParentSegment()) {
             return new StageResult.Rejected<>(RejectionCause.BAD_REQUEST);
         }
-        int index = firstMatch(listener, request);
+        int index = firstMatch(listener, source, request);
         if (index < 0) {
             return new StageResult.Rejected<>(RejectionCause.NO_ROUTE);
         }
@@ -45,7 +45,10 @@ public final class RouteStage {
         if (!cluster.enabled()) {
             return new StageResult.Rejected<>(RejectionCause.CLUSTER_DISABLED);
         }
-        return new StageResult.Passed<>(new RoutedExchange(peer, listener, source, cluster, route.service(), index));
+        // A WebSocket begins with GET, like a health check, but then carries any data.
+        boolean tokenWaived = route.token() != null && !request.isWebSocketUpgrade();
+        return new StageResult.Passed<>(
+                new RoutedExchange(peer, listener, source, cluster, route.service(), index, tokenWaived, null));
     }
 
     private static boolean hasPathRoutes(ListenerPolicy listener) {
@@ -59,10 +62,11 @@ public final class RouteStage {
     }
 
     /// -1 if none matches.
-    private static int firstMatch(ListenerPolicy listener, RoutableRequest request) {
+    private static int firstMatch(ListenerPolicy listener, IpAddress source, RoutableRequest request) {
         var routes = listener.routes();
         for (int i = 0; i < routes.size(); i++) {
-            if (matches(routes.get(i).match(), request)) {
+            var match = routes.get(i).match();
+            if (matches(match, request) && sourceMatches(match, listener, source)) {
                 return i;
             }
         }
@@ -72,8 +76,26 @@ public final class RouteStage {
     private static boolean matches(RouteMatch match, RoutableRequest request) {
         var prefix = match.pathPrefix();
         return (prefix == null || request.pathStartsWith(prefix))
+                && methodMatches(match.methods(), request)
                 && hostMatches(match.host(), request)
                 && headersMatch(match.headers(), request);
+    }
+
+    private static boolean sourceMatches(RouteMatch match, ListenerPolicy listener, IpAddress source) {
+        var sources = match.source();
+        var assigned = match.deviceCluster();
+        return (sources == null || sources.addresses().contains(source))
+                && (assigned == null
+                        || assigned.equals(listener.deviceClusters().get(source)));
+    }
+
+    private static boolean methodMatches(List<String> methods, RoutableRequest request) {
+        for (int i = 0; i < methods.size(); i++) {
+            if (request.methodIs(methods.get(i))) {
+                return true;
+            }
+        }
+        return methods.isEmpty();
     }
 
     private static boolean headersMatch(List<RouteMatch.HeaderValue> headers, RoutableRequest request) {

@@ -74,7 +74,7 @@ public final class TokenAuthenticationStage {
             return hasCredential ? RejectionCause.TOKEN_UNKNOWN : RejectionCause.TOKEN_MISSING;
         }
         if (nowMillis >= token.expiresAtMillis()) {
-            boolean revoked = routed.cluster().tokens().revoked().find(token.digest()) != null;
+            boolean revoked = routed.accessCluster().tokens().revoked().find(token.digest()) != null;
             return revoked ? RejectionCause.TOKEN_REVOKED : RejectionCause.TOKEN_EXPIRED;
         }
         return inScope(token, routed) ? null : RejectionCause.TOKEN_SCOPE;
@@ -94,10 +94,13 @@ public final class TokenAuthenticationStage {
     }
 
     private static boolean tokenRequired(RoutedExchange routed) {
+        if (routed.tokenWaived()) {
+            return false;
+        }
         return switch (routed.listener().tokenRequirement()) {
             case REQUIRED, FIRST_LINE -> true;
             case NOT_REQUIRED, CLIENT_CERTIFICATE -> false;
-            case AS_CLUSTER -> routed.cluster().tokensRequired();
+            case AS_CLUSTER -> routed.accessCluster().tokensRequired();
         };
     }
 
@@ -106,7 +109,7 @@ public final class TokenAuthenticationStage {
     }
 
     private static @Nullable Token find(RoutedExchange routed, long first, long second, long third, long fourth) {
-        var tokens = routed.cluster().tokens();
+        var tokens = routed.accessCluster().tokens();
         var token = tokens.find(first, second, third, fourth);
         return token != null ? token : tokens.revoked().find(first, second, third, fourth);
     }

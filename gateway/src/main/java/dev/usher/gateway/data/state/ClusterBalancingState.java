@@ -110,6 +110,11 @@ public final class ClusterBalancingState {
                 .anyMatch(status -> status.health() == DirectorHealth.UP && nanos - status.sinceNanos() >= 0);
     }
 
+    /// Whether a Director lacks only its first health check.
+    public boolean anyEligibleUnchecked() {
+        return withHealth(eligible, DirectorHealth.UNKNOWN) != 0;
+    }
+
     /// Whether some Director has not been checked yet.
     public boolean anyUnchecked() {
         return unchecked() != 0;

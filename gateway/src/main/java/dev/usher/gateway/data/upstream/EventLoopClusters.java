@@ -68,6 +68,18 @@ public final class EventLoopClusters {
         return current;
     }
 
+    /// What [#currentSnapshot] returned last, for the later steps of one decision.
+    public ConfigurationSnapshot appliedSnapshot() {
+        return currentSnapshot;
+    }
+
+    /// By the applied snapshot; null if the cluster is missing or disabled.
+    @Nullable
+    ClusterConnectionPools enabledCluster(ClusterName name) {
+        var pooled = clusters.get(name);
+        return pooled != null && pooled.cluster().enabled() ? pooled : null;
+    }
+
     /// The pools of `cluster` by the current snapshot; null when the cluster no longer exists.
     public @Nullable ClusterConnectionPools cluster(Cluster cluster) {
         currentSnapshot();

@@ -5,6 +5,7 @@ import dev.usher.gateway.core.config.listener.ListenerProtocol;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.HashKeys;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.exchange.ServerName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.balance.DirectorQuery.Traffic;
@@ -20,8 +21,8 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Selects among the Directors of the service that a TCP connection or a UDP socket is routed to. *Confined to one
-/// event loop.*
+/// Selects among the Directors of the service that a TCP connection or a route of a UDP socket leads to. *Confined to
+/// one event loop.*
 public final class ServiceDirectorSelector implements DirectorSelector {
     private final EventLoopClusters clusters;
     private final Traffic traffic;
@@ -38,6 +39,11 @@ public final class ServiceDirectorSelector implements DirectorSelector {
     /// Selects from another cluster or service from now on.
     public void reroute(AuthenticatedExchange next) {
         exchange = next;
+    }
+
+    @Override
+    public RoutedExchange routed() {
+        return exchange.routed();
     }
 
     /// Null before the first pick.

@@ -60,6 +60,7 @@ paths:
         - {$ref: "#/components/parameters/ExplainListener"}
         - {$ref: "#/components/parameters/ExplainSource"}
         - {$ref: "#/components/parameters/ExplainHost"}
+        - {$ref: "#/components/parameters/ExplainMethod"}
         - {$ref: "#/components/parameters/ExplainPath"}
         - {$ref: "#/components/parameters/ExplainHeaders"}
         - {$ref: "#/components/parameters/ExplainToken"}
@@ -1367,6 +1368,7 @@ components:
     ExplainListener: {name: listener, in: query, description: Required for a hypothetical exchange if there are several, schema: {type: string}}
     ExplainSource: {name: source, in: query, description: The IP address of the client, schema: {type: string}}
     ExplainHost: {name: host, in: query, description: "Of a hypothetical exchange: its host, or its TLS server name", schema: {type: string}}
+    ExplainMethod: {name: method, in: query, description: Of a hypothetical request, schema: {type: string, default: POST}}
     ExplainPath: {name: path, in: query, description: Of a hypothetical request, schema: {type: string, default: /}}
     ExplainHeaders: {name: headers, in: query, description: "Of a hypothetical request: one line `name: value` for each", schema: {type: string}}
     ExplainToken: {name: token, in: query, description: "The id or name of an access token, never its value", schema: {type: string}}
@@ -2026,6 +2028,7 @@ components:
         name: {$ref: "#/components/schemas/Name"}
         revision: {type: integer}
         created_at: {$ref: "#/components/schemas/Time"}
+        warnings: {type: array, items: {$ref: "#/components/schemas/Fault"}, readOnly: true}
         # keys of device
     DeviceAccount:
       type: object

@@ -49,7 +49,7 @@ final class BusyGateway implements AutoCloseable {
               - name: agents
                 address: 127.0.0.1:%8$d
                 routes:
-                  - {match: {path_prefix: /typo}, target: {cluster: wets, service: http}}
+                  - {match: {path_prefix: /typo}, target: {cluster: wets, service: http, fallback: {cluster: west, service: http}}}
                   - {target: {cluster: west, service: http}}
               - name: syslog
                 protocol: udp

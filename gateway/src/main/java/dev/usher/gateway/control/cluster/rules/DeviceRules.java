@@ -54,8 +54,31 @@ public final class DeviceRules {
         if (!Objects.equals(after.director(), before.director())
                 || !Objects.equals(after.cluster(), before.cluster())) {
             checkAssignment(context, after, violations);
+            warnIfTrafficStays(context, before, after, violations);
         }
         return violations.hasNoErrors() ? after : null;
+    }
+
+    /// Only a route with `device_cluster` makes traffic follow an assignment. Other gateways may have other routes.
+    private static void warnIfTrafficStays(
+            ValidationContext context, DeviceRow before, DeviceRow after, RuleViolationCollector violations) {
+        var cluster = after.cluster() == null ? before.cluster() : after.cluster();
+        if (cluster == null) {
+            return;
+        }
+        boolean routed = context.declared().listenerSettings().stream()
+                .flatMap(listener -> listener.routes().stream())
+                .anyMatch(route -> cluster.equals(route.match().deviceCluster()));
+        if (!routed || after.address() == null) {
+            var reason = routed
+                    ? "a Device without an address matches no route"
+                    : "no route of this gateway matches device_cluster: " + cluster;
+            var direction = after.cluster() == null ? "away from " : "to ";
+            violations.addWarning(
+                    "cluster",
+                    Code.TRAFFIC_NOT_STEERED,
+                    "The assignment steers no traffic " + direction + cluster + ", as " + reason);
+        }
     }
 
     private static void checkAddress(

@@ -135,8 +135,8 @@ public record ListenerSettings(
                 SettingSyntax.TCP_ADDRESS.doc("Where the listener accepts connections, written as for HTTP."),
                 tls,
                 RoutingRule.ROUTES.doc(
-                        "The routes that choose a cluster and a service by the TLS server name. The first one that"
-                                + " matches is used."),
+                        "The routes that choose a cluster and a service by the source or the TLS server name. The"
+                                + " first one that matches is used."),
                 RoutingRule.TARGET,
                 TcpListenerSettings.PROXY_PROTOCOL,
                 flat("protocol", TcpListenerSettings.KEYS),
@@ -166,7 +166,9 @@ public record ListenerSettings(
                 tokenKey(EnumSet.of(TokenRequirement.AS_CLUSTER, TokenRequirement.NOT_REQUIRED))
                         .doc("Datagrams carry no token. If the cluster requires tokens, `as_cluster` is a mistake, and"
                                 + " the listener has to say `not_required`."),
-                RoutingRule.ROUTES.doc("Use `target` instead, as datagrams have nothing that a route could match."),
+                RoutingRule.ROUTES.doc(
+                        "The routes that choose a cluster and a service by the source. The first one that matches"
+                                + " is used."),
                 RoutingRule.TARGET,
                 udp);
         return keys.fixed("tls", null)

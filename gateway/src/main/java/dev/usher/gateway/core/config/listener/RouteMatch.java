@@ -5,16 +5,24 @@ import static dev.usher.foundation.setting.Keys.map;
 import static dev.usher.foundation.setting.Keys.text;
 import static dev.usher.foundation.setting.Keys.value;
 
+import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.configreader.TypedText;
 import dev.usher.foundation.configreader.UnclearValueException;
 import dev.usher.foundation.setting.Key;
 import dev.usher.foundation.setting.Section;
+import dev.usher.foundation.setting.Shape;
 import dev.usher.foundation.setting.Values;
+import dev.usher.gateway.core.config.shared.IpRangeListReader;
 import dev.usher.gateway.core.config.shared.SettingSyntax;
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.net.IpAllowList;
+import dev.usher.gateway.core.net.IpRange;
+import dev.usher.gateway.core.net.TypedIpRange;
 import dev.usher.gateway.core.net.UrlPathNormaliser;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -22,12 +30,22 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param host the host it matches; null for any
 /// @param pathPrefix normalised start of the path, as in `/v1/`; null for any
+/// @param methods upper case; empty for any
+/// @param source null for any
+/// @param deviceCluster the cluster to which the Device with the source address must be assigned; null for any source
 public record RouteMatch(
-        @Nullable HostPattern host, @Nullable String pathPrefix, List<HeaderValue> headers) {
+        @Nullable HostPattern host,
+        @Nullable String pathPrefix,
+        List<HeaderValue> headers,
+        List<String> methods,
+        @Nullable Sources source,
+        @Nullable ClusterName deviceCluster) {
 
     /// Matches every request.
     public static final RouteMatch ALL = new RouteMatch(null, null, List.of());
 
+    private static final List<String> METHODS = List.of("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS");
+    private static final String METHOD_EXPECTED = "one of " + String.join(", ", METHODS);
     private static final String VALUE_EXPECTED = "the header's value, in visible ASCII characters";
 
     /// Matches one host name, or all names below a domain.
@@ -55,6 +73,19 @@ public record RouteMatch(
     /// @param name lower case
     public record HeaderValue(String name, String value) {}
 
+    /// Source addresses, which are equal if their ranges are.
+    public record Sources(IpAllowList addresses) {
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Sources(var others) && addresses.ranges().equals(others.ranges());
+        }
+
+        @Override
+        public int hashCode() {
+            return addresses.ranges().hashCode();
+        }
+    }
+
     static final Section<RouteMatch> KEYS = Section.of(
             RouteMatch.class,
             value("host", "a host name, or *. and one", HostPattern::parse, HostPattern::written)
@@ -74,10 +105,54 @@ public record RouteMatch(
                     .map(byName -> List.copyOf(byName.values()), RouteMatch::byName)
                     .in("headers")
                     .doc("Headers that the request must have, each with exactly this value. Only HTTP listeners"
-                            + " allow this key."));
+                            + " allow this key."),
+            oneOrMore("method", METHOD_EXPECTED, RouteMatch::parseMethod, method -> method)
+                    .in("methods")
+                    .orElse(List.of())
+                    .doc("The request has one of these methods. Only HTTP listeners allow this key."),
+            oneOrMore("source", IpRangeListReader.EXPECTED, TypedIpRange::parse, IpRange::text)
+                    .map(ranges -> new Sources(IpAllowList.of(ranges)), sources -> sources.addresses.ranges())
+                    .doc("The client's address is among these; behind a trusted proxy, the one that it forwards."),
+            value("device_cluster", NameSyntax.EXPECTED, ClusterName::new)
+                    .doc("The client's address is that of a registered Device which is assigned to this cluster."
+                            + " Needs a store."));
 
     public RouteMatch {
         headers = List.copyOf(headers);
+        methods = List.copyOf(methods);
+    }
+
+    /// For any method and source.
+    public RouteMatch(@Nullable HostPattern host, @Nullable String pathPrefix, List<HeaderValue> headers) {
+        this(host, pathPrefix, headers, List.of(), null, null);
+    }
+
+    boolean needsHttp() {
+        return pathPrefix != null || !headers.isEmpty() || !methods.isEmpty();
+    }
+
+    /// A list or a single value. An empty list is refused, as it could mean everything or nothing.
+    private static <T> Key<List<T>> oneOrMore(
+            String name, String expected, Function<String, T> parser, Function<T, Object> format) {
+        return new Key<>(name, new Shape.ListOf(text(expected, format)), (values, key) -> {
+            var section = values.source();
+            if (section.count(key) > 0) {
+                return section.values(key, expected, parser);
+            }
+            if (section.containsKey(key) && !values.has(key)) {
+                values.mistake(key, "no value (expected: " + expected + ")");
+            }
+            var single = section.optional(key, expected, parser);
+            return single == null ? null : List.of(single);
+        });
+    }
+
+    private static String parseMethod(String text) {
+        var method = text.toUpperCase(Locale.ROOT);
+        if (!METHODS.contains(method)) {
+            throw new IllegalArgumentException("not a method");
+        }
+        return method;
     }
 
     private static void warnOfPattern(String pathPrefix, Values values) {

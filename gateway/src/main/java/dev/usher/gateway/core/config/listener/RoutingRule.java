@@ -1,63 +1,88 @@
 package dev.usher.gateway.core.config.listener;
 
+import static dev.usher.foundation.setting.Keys.choice;
 import static dev.usher.foundation.setting.Keys.list;
 import static dev.usher.foundation.setting.Keys.optionalSection;
 import static dev.usher.foundation.setting.Keys.section;
-import static dev.usher.foundation.setting.Keys.value;
 import static dev.usher.gateway.core.config.listener.ListenerReload.AT_ONCE;
 
-import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.setting.Key;
 import dev.usher.foundation.setting.Section;
 import dev.usher.foundation.setting.Values;
-import dev.usher.gateway.core.config.shared.ConfigUniquenessChecker;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ServiceName;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// One entry of a listener's routing table: leads the requests that it matches to a cluster's service.
-public record RoutingRule(RouteMatch match, ClusterName cluster, ServiceName service) {
-
-    /// A target alone is a route that matches everything.
-    private static final Section<RoutingRule> TARGET_KEYS = Section.of(
-                    RoutingRule.class,
-                    value("cluster", NameSyntax.EXPECTED, ClusterName::new)
-                            .required()
-                            .doc("A cluster of this file or, with a store, one that is created by the console, the"
-                                    + " command line or the API. That one need not exist yet."),
-                    value("service", NameSyntax.EXPECTED, ServiceName::new)
-                            .required()
-                            .doc("A service that all Directors of the cluster have."))
-            .fixed("match", RouteMatch.ALL)
-            .checkKeys(values -> values.source().rejectUnsupported("director"))
-            .check((route, values) ->
-                    ConfigUniquenessChecker.of(values).referTo(values.source(), route.cluster, route.service));
-
-    private static final Key<RoutingRule> ROUTE_TARGET = section("target", TARGET_KEYS)
-            .defaultNote("required")
-            .doc("The cluster and the service that get the traffic of this route.");
+///
+/// @param token null where the listener decides
+public record RoutingRule(
+        RouteMatch match, RouteTarget target, @Nullable TokenWaiver token) {
+    /// What a route can say about tokens.
+    public enum TokenWaiver {
+        NOT_REQUIRED
+    }
 
     private static final Section<RoutingRule> KEYS = Section.of(
                     RoutingRule.class,
                     section("match", RouteMatch.KEYS)
                             .doc("The conditions of the route, all of which must hold. Without it, the route matches"
                                     + " everything."),
-                    ROUTE_TARGET)
-            .derive("cluster", values -> values.get(ROUTE_TARGET).cluster)
-            .derive("service", values -> values.get(ROUTE_TARGET).service)
-            .getter("target", route -> route);
+                    section("target", RouteTarget.KEYS)
+                            .defaultNote("required")
+                            .doc("The cluster and the service that get the traffic of this route."),
+                    choice("token", TokenWaiver.class)
+                            .defaultNote("as the listener")
+                            .doc("With `not_required`, the requests of this route need no token, except WebSockets. The"
+                                    + " allow-list still applies. Needs `match.method`."))
+            .check(RoutingRule::checkWaiver);
 
     static final Key<List<RoutingRule>> ROUTES =
             list("routes", KEYS).tagged(AT_ONCE).defaultNote("this or `target`");
-    static final Key<RoutingRule> TARGET = optionalSection("target", TARGET_KEYS)
+    static final Key<RouteTarget> TARGET = optionalSection("target", RouteTarget.KEYS)
             .tagged(AT_ONCE)
             .defaultNote("this or `routes`")
             .doc("The cluster and the service that get all traffic of the listener.");
 
+    /// A route without a fallback or a waiver.
+    public RoutingRule(RouteMatch match, ClusterName cluster, ServiceName service) {
+        this(match, new RouteTarget(new ServiceTarget(cluster, service), null), null);
+    }
+
+    public ClusterName cluster() {
+        return target.first().cluster();
+    }
+
+    public ServiceName service() {
+        return target.first().service();
+    }
+
+    /// All services that may get traffic by `routes`.
+    public static List<ServiceTarget> servicesOf(List<RoutingRule> routes) {
+        return routes.stream().flatMap(route -> route.target.services()).toList();
+    }
+
+    /// Whether any of `routes` asks to which cluster a Device is assigned.
+    public static boolean matchDevices(List<RoutingRule> routes) {
+        return routes.stream().anyMatch(route -> route.match.deviceCluster() != null);
+    }
+
+    private void checkWaiver(Values values) {
+        if (token == null) {
+            return;
+        }
+        if (match.methods().isEmpty()) {
+            values.mistake("token", "not_required (expected: together with match.method, on an HTTP listener)");
+        } else if (match.pathPrefix() == null && !match.methods().equals(List.of("OPTIONS"))) {
+            values.warning("token", "not_required without match.path_prefix opens every path to " + match.methods());
+        }
+    }
+
     /// The `routes` of a listener, or the single `target` that replaces them.
     static List<RoutingRule> allOf(Values listener) {
         var target = listener.find(TARGET);
-        return target == null ? listener.get(ROUTES) : List.of(target);
+        return target == null ? listener.get(ROUTES) : List.of(new RoutingRule(RouteMatch.ALL, target, null));
     }
 
     static void check(Values listener) {

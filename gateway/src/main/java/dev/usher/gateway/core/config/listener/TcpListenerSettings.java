@@ -82,10 +82,11 @@ public record TcpListenerSettings(
 
     private void checkRoutes(Values values) {
         var matches = RoutingRule.allOf(values).stream().map(RoutingRule::match).toList();
-        if (matches.stream()
-                .anyMatch(
-                        match -> match.pathPrefix() != null || !match.headers().isEmpty())) {
-            values.mistake("routes", "a match by path_prefix or header (expected: only host, with protocol: tcp)");
+        if (matches.stream().anyMatch(RouteMatch::needsHttp)) {
+            values.mistake(
+                    "routes",
+                    "a match by path_prefix, header or method (expected: only host, source or device_cluster, with"
+                            + " protocol: tcp)");
         }
         if (matches.stream().anyMatch(match -> match.host() != null) && !passesTlsThrough && !values.has("tls")) {
             values.mistake(

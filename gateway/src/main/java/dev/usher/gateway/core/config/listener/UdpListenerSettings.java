@@ -157,8 +157,12 @@ public record UdpListenerSettings(
 
     /// Reports keys that contradict each other.
     void check(Values values) {
-        if (RoutingRule.allOf(values).stream().anyMatch(route -> !route.match().equals(RouteMatch.ALL))) {
-            values.mistake("routes", "a match (expected: one target, as a datagram has no host, path or header)");
+        if (RoutingRule.allOf(values).stream()
+                .anyMatch(route -> route.match().needsHttp() || route.match().host() != null)) {
+            values.mistake(
+                    "routes",
+                    "a match (expected: only source or device_cluster, as a datagram has no host, path, header or"
+                            + " method)");
         }
         if (flow != FlowProtocol.NONE && session != SessionMode.SOURCE) {
             values.mistake(

@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.relay.datagram;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.relay.device.DirectorSelector;
@@ -16,6 +17,7 @@ public interface DatagramCallbacks {
     /// @param lostDatagrams how many of them may have reached no Director
     /// @param cause null if it ended by being idle, or by a shutdown
     record SessionSummary(
+            RoutedExchange routed,
             IpAddress source,
             long durationNanos,
             @Nullable DirectorName director,
@@ -30,11 +32,8 @@ public interface DatagramCallbacks {
     @Nullable
     RejectionCause authorise(IpAddress source);
 
-    /// The Directors that the listener leads to. Only to be called after a source was authorised.
+    /// The Directors of the source that was authorised last; the same instance for all sources of one route.
     DirectorSelector directors();
-
-    /// Whether their cluster wants sessions moved to Directors that have too few.
-    boolean rebalances();
 
     /// Counts a session against the limits of the listener.
     ///
@@ -50,17 +49,20 @@ public interface DatagramCallbacks {
 
     DeviceAccount acquireAccount(IpAddress source);
 
-    /// Notes in `account` where its datagrams go; `director` is null if they are dealt out.
-    void routeAccount(DeviceAccount account, @Nullable DirectorName director);
-
     /// The endpoint's port is closed, or its host cannot be found or reached.
     void onUnreachable(EndpointHealth endpoint, String reason);
 
     /// Datagrams are not relayed.
     ///
+    /// @param routed null for a refusal of the source that was checked last
     /// @param source null if they are those of several sources
     /// @param detail explains the cause to people; null if there is nothing to add
-    void onDropped(@Nullable IpAddress source, RejectionCause cause, int datagrams, @Nullable String detail);
+    void onDropped(
+            @Nullable RoutedExchange routed,
+            @Nullable IpAddress source,
+            RejectionCause cause,
+            int datagrams,
+            @Nullable String detail);
 
     /// The templates of an exporter were forgotten, as `director` was the second to fail after getting them.
     void onReplayAbandoned(IpAddress source, DirectorName director);

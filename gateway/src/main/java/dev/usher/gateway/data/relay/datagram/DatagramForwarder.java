@@ -30,6 +30,7 @@ final class DatagramForwarder {
     private final @Nullable FlowExporter exporter;
     private final @Nullable TemplateReplay templates;
     private final DatagramQueue queue;
+    private final DirectorSelector firstDirectors;
     private @Nullable DirectorSocket socket;
     private @Nullable EndpointHealth preferred;
     /// Why the last attempt to open a socket failed; null if it did not.
@@ -39,12 +40,18 @@ final class DatagramForwarder {
     private long waitingSinceNanos;
 
     /// @param session null if sources share it
-    DatagramForwarder(DatagramRelayContext context, @Nullable DatagramSession session) {
+    DatagramForwarder(DatagramRelayContext context, @Nullable DatagramSession session, DirectorSelector directors) {
+        this.firstDirectors = directors;
         this.context = context;
         this.session = session;
         this.exporter = session == null ? null : session.exporter;
         this.templates = session == null ? null : session.templates;
         this.queue = new DatagramQueue(templates);
+    }
+
+    /// Those of its session, which may get another route.
+    DirectorSelector directors() {
+        return session == null ? firstDirectors : session.directors();
     }
 
     /// Null while it has no Director.
@@ -102,7 +109,7 @@ final class DatagramForwarder {
         if (openFailure != null) {
             return RejectionCause.DIRECTOR_CONNECT_FAILED;
         }
-        return endpoint() == null ? context.callbacks.directors().noDirectorCause() : RejectionCause.OVERLOADED;
+        return endpoint() == null ? directors().noDirectorCause() : RejectionCause.OVERLOADED;
     }
 
     void onEndOfRound() {
@@ -150,7 +157,7 @@ final class DatagramForwarder {
                 drop(1, RejectionCause.DIRECTOR_CONNECT_FAILED, "the kernel did not send the datagram");
             } else if (sent > 0) {
                 current.onSent(sent);
-                context.count(Outcome.RELAYED, sent);
+                context.count(directors(), Outcome.RELAYED, sent);
                 waitingSinceNanos = context.nowNanos;
                 remove(sent);
             }
@@ -159,7 +166,7 @@ final class DatagramForwarder {
 
     /// @return whether it has a writable socket to a Director that may be selected
     private boolean connect() {
-        var directors = context.callbacks.directors();
+        var directors = directors();
         if (socket != null && !(socket.isOpen() && directors.isSelectable(socket.endpoint()))) {
             leave();
         }
@@ -262,7 +269,7 @@ final class DatagramForwarder {
 
     /// @param datagrams how many the Director may not have read
     void onDirectorFailed(DirectorSocket failed, long datagrams) {
-        context.count(Outcome.POSSIBLY_LOST, datagrams);
+        context.count(directors(), Outcome.POSSIBLY_LOST, datagrams);
         if (session != null) {
             session.countLost(datagrams);
         }
@@ -304,7 +311,7 @@ final class DatagramForwarder {
             session.repeatTemplates();
             source = session.key.source();
         }
-        context.drop(source, cause, count, detail);
+        context.drop(directors(), source, cause, count, detail);
     }
 
     private void remove(int count) {

@@ -4,14 +4,19 @@ import dev.usher.gateway.core.config.listener.SourceAddressMode;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings.FlowProtocol;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings.SessionMode;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.relay.device.DirectorSelector;
 import dev.usher.gateway.data.relay.flow.FlowHeader;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.state.EndpointHealth;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,20 +28,20 @@ public final class DatagramRelay {
     private final DatagramRelayContext context;
     private final ListeningSocket listener;
     private final SessionTable sessions;
-    private final SharedForwarders shared;
+    private final Map<DirectorSelector, SharedForwarders> shared = new HashMap<>();
     private final FlowProtocol flow;
     private final boolean hasSessions;
     private final boolean portMatters;
     /// The sessions that got datagrams in the current round.
     private final List<DatagramSession> uncounted = new ArrayList<>();
-    private boolean everAuthorised;
+
     private boolean finishing;
     private long lastRebalanceNanos;
 
     public DatagramRelay(DatagramRelayContext context) throws IOException {
         this.context = context;
         this.sessions = new SessionTable(context);
-        this.shared = new SharedForwarders(context);
+
         this.flow = context.settings.flows().protocol();
         this.hasSessions = context.settings.session() != SessionMode.NONE;
         this.portMatters = hasSessions || context.settings.sourceAddress() == SourceAddressMode.PROXY_V2;
@@ -83,7 +88,7 @@ public final class DatagramRelay {
             refuse(key, denied, null);
             return;
         }
-        everAuthorised = true;
+
         if (key.domain() == FlowHeader.NOT_A_FLOW) {
             refuse(key, RejectionCause.BAD_REQUEST, "not the flow protocol of the listener");
             return;
@@ -106,19 +111,34 @@ public final class DatagramRelay {
     }
 
     private void refuse(SessionKey key, RejectionCause cause, @Nullable String detail) {
-        context.callbacks.onDropped(key.source(), cause, 1, detail);
+        context.callbacks.onDropped(null, key.source(), cause, 1, detail);
     }
 
     private void relay(DatagramSession session, ByteBuf datagram) {
         if (!session.hasUncounted()) {
             uncounted.add(session);
         }
-        session.relay(datagram, session.forwarder == null ? shared.next() : session.forwarder);
+        session.relay(datagram, session.forwarder == null ? sharedOf(session).next() : session.forwarder);
+    }
+
+    private SharedForwarders sharedOf(DatagramSession session) {
+        var forwarders = shared.get(session.directors());
+        return forwarders != null
+                ? forwarders
+                : shared.computeIfAbsent(session.directors(), directors -> new SharedForwarders(context, directors));
+    }
+
+    private Stream<DatagramForwarder> allShared() {
+        return shared.values().stream().flatMap(forwarders -> forwarders.all().stream());
     }
 
     private void relayWithoutSession(SessionKey key, ByteBuf datagram) {
         var once = new DatagramSession(context, key, false);
-        once.relay(datagram, hasSessions ? shared.of(key.source().hashCode()) : shared.next());
+        once.relay(
+                datagram,
+                hasSessions
+                        ? sharedOf(once).of(key.source().hashCode())
+                        : sharedOf(once).next());
         once.end(null);
         context.counters.sessionless.add(hasSessions ? 1 : 0);
     }
@@ -126,24 +146,36 @@ public final class DatagramRelay {
     /// Leaves Directors that may no longer be selected, sends what waits, and ends what has timed out.
     public void check() {
         context.handle(() -> {
-            if (everAuthorised) {
-                context.updateUnreadWindow();
-                checkSessions();
-            }
+            checkRoutes();
             context.retiring.stream().filter(DirectorSocket::isSettled).forEach(each -> each.close(false));
             context.retiring.removeIf(each -> !each.isOpen());
             context.unread.runPeriodicTasks(context.nowNanos);
             if (finishing && inFlight() == 0) {
-                shared.close(RejectionCause.SHUTTING_DOWN);
+                shared.values().forEach(each -> each.close(RejectionCause.SHUTTING_DOWN));
                 context.socket.close();
             }
         });
     }
 
-    private void checkSessions() {
-        var selectable = context.callbacks.directors().selectable();
+    private Map<DirectorSelector, List<DatagramSession>> sessionsByRoute() {
+        return sessions.all().stream().collect(Collectors.groupingBy(DatagramSession::directors));
+    }
+
+    private void checkRoutes() {
+        var byRoute = sessionsByRoute();
+        shared.entrySet()
+                .removeIf(each -> !byRoute.containsKey(each.getKey())
+                        && each.getValue().all().isEmpty());
+        context.updateUnreadWindow(byRoute.keySet());
+        byRoute.forEach((directors, routed) -> checkSessions(routed, directors.selectable()));
+        sessions.makeRoom();
+        shared.forEach((directors, forwarders) -> forwarders.check(directors.selectable()));
+        rebalance();
+    }
+
+    private void checkSessions(List<DatagramSession> routed, List<EndpointHealth> selectable) {
         long idleNanos = finishing ? 0 : context.listener.timeouts().idle().toNanos();
-        for (var session : sessions.all()) {
+        for (var session : routed) {
             if (session.forwarder != null) {
                 session.forwarder.check(selectable);
             }
@@ -151,23 +183,29 @@ public final class DatagramRelay {
                 sessions.end(session, null);
             }
         }
-        sessions.makeRoom();
-        shared.check(selectable);
-        if (context.nowNanos - lastRebalanceNanos >= REBALANCE_NANOS) {
+    }
+
+    private void rebalance() {
+        if (context.settings.session() == SessionMode.SOURCE
+                && context.nowNanos - lastRebalanceNanos >= REBALANCE_NANOS) {
             lastRebalanceNanos = context.nowNanos;
-            if (context.settings.session() == SessionMode.SOURCE && context.callbacks.rebalances()) {
-                SessionRebalancer.step(sessions.all(), selectable, context.callbacks.directors());
-            }
+            sessionsByRoute().forEach((directors, routed) -> {
+                if (directors.routed().cluster().rebalance().automatic()) {
+                    SessionRebalancer.step(routed, directors.selectable(), directors);
+                }
+            });
         }
     }
 
-    /// Ends the sessions of sources that may no longer send, then does as [#check].
+    /// Ends the sessions of sources that may no longer send, gives the others their routes, then does as [#check].
     public void reauthorise() {
         context.handle(() -> {
             for (var session : sessions.all()) {
                 var denied = context.callbacks.authorise(session.key.source());
                 if (denied != null) {
                     sessions.end(session, denied);
+                } else {
+                    session.reroute(context.callbacks.directors());
                 }
             }
         });
@@ -181,7 +219,7 @@ public final class DatagramRelay {
         context.nowNanos = context.ticker.nanos();
         int count = 0;
         var own = sessions.all().stream().map(session -> session.forwarder).filter(Objects::nonNull);
-        for (var forwarder : Stream.concat(own, shared.all().stream()).toList()) {
+        for (var forwarder : Stream.concat(own, allShared()).toList()) {
             count += forwarder.cut(director, cause.directorFailed()) ? 1 : 0;
         }
         for (var retiring : context.retiring) {
@@ -212,7 +250,7 @@ public final class DatagramRelay {
         int unfinished = inFlight();
         finishing = true;
         sessions.all().forEach(session -> sessions.end(session, cause));
-        shared.close(cause);
+        shared.values().forEach(each -> each.close(cause));
         context.retiring.forEach(each -> each.close(false));
         context.retiring.clear();
         context.socket.close();
@@ -228,7 +266,7 @@ public final class DatagramRelay {
 
     /// How many sessions, shared queues and sockets with awaited replies a shutdown has to wait for.
     public int inFlight() {
-        long queues = shared.all().stream().filter(DatagramForwarder::hasQueued).count();
+        long queues = allShared().filter(DatagramForwarder::hasQueued).count();
         return sessions.size() + (int) queues + context.retiring.size();
     }
 }

@@ -7,6 +7,7 @@ import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings.SessionMode;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.relay.device.DirectorSelector;
 import dev.usher.gateway.data.relay.device.MessageAccounting;
 import dev.usher.gateway.data.relay.device.UnreadLedger;
 import dev.usher.gateway.data.state.DatagramCounters;
@@ -15,6 +16,8 @@ import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -78,15 +81,22 @@ public final class DatagramRelayContext {
         this.counters = counters;
     }
 
-    void updateUnreadWindow() {
-        var health = callbacks.directors().healthSettings();
-        var byChecks = health.interval().plus(health.timeout()).multipliedBy(health.unhealthyAfter() + 1L);
-        var least = health.check() == HealthSettings.CheckKind.TCP ? UNREAD_MIN_WITH_TCP_CHECK : UNREAD_MIN;
-        unreadWindow = byChecks.compareTo(least) > 0 ? byChecks : least;
+    /// Takes the longest time that any of `routes` needs.
+    void updateUnreadWindow(Collection<DirectorSelector> routes) {
+        unreadWindow = routes.stream()
+                .map(directors -> unreadWindow(directors.healthSettings()))
+                .max(Comparator.naturalOrder())
+                .orElse(unreadWindow);
     }
 
-    MessageAccounting accounting() {
-        return new MessageAccounting(messages, callbacks.directors());
+    private static Duration unreadWindow(HealthSettings health) {
+        var byChecks = health.interval().plus(health.timeout()).multipliedBy(health.unhealthyAfter() + 1L);
+        var least = health.check() == HealthSettings.CheckKind.TCP ? UNREAD_MIN_WITH_TCP_CHECK : UNREAD_MIN;
+        return byChecks.compareTo(least) > 0 ? byChecks : least;
+    }
+
+    MessageAccounting accounting(DirectorSelector directors) {
+        return new MessageAccounting(messages, directors);
     }
 
     boolean relaysReplies() {
@@ -103,15 +113,20 @@ public final class DatagramRelayContext {
         }
     }
 
-    void count(Outcome outcome, long datagrams) {
+    void count(DirectorSelector directors, Outcome outcome, long datagrams) {
         if (datagrams > 0) {
-            accounting().count(outcome, datagrams);
+            accounting(directors).count(outcome, datagrams);
         }
     }
 
     /// Reports datagrams that were counted as received.
-    void drop(@Nullable IpAddress source, RejectionCause cause, int datagrams, @Nullable String detail) {
-        count(Outcome.DROPPED, datagrams);
-        callbacks.onDropped(source, cause, datagrams, detail);
+    void drop(
+            DirectorSelector directors,
+            @Nullable IpAddress source,
+            RejectionCause cause,
+            int datagrams,
+            @Nullable String detail) {
+        count(directors, Outcome.DROPPED, datagrams);
+        callbacks.onDropped(directors.routed(), source, cause, datagrams, detail);
     }
 }

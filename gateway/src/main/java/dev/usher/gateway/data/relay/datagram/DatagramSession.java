@@ -5,6 +5,7 @@ import dev.usher.gateway.core.config.listener.UdpListenerSettings.FlowProtocol;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.data.relay.datagram.DatagramCallbacks.SessionSummary;
+import dev.usher.gateway.data.relay.device.DirectorSelector;
 import dev.usher.gateway.data.relay.device.ProxyHeaderWriter;
 import dev.usher.gateway.data.relay.device.SyslogOriginInserter;
 import dev.usher.gateway.data.relay.flow.FlowHeader;
@@ -35,6 +36,7 @@ final class DatagramSession {
     private final DeviceAccount account;
     private final byte[] prefix;
     private final @Nullable SyslogOriginInserter origin;
+    private DirectorSelector directors;
     private @Nullable DirectorName director;
     private boolean established;
     private boolean optionsSuperseded;
@@ -47,9 +49,11 @@ final class DatagramSession {
     private int uncountedDatagrams;
     private long uncountedBytes;
 
+    /// @param key its source must be the one that was authorised last
     DatagramSession(DatagramRelayContext context, SessionKey key, boolean ownSocket) {
         this.context = context;
         this.key = key;
+        this.directors = context.callbacks.directors();
         this.startNanos = context.nowNanos;
         this.lastNanos = context.nowNanos;
         var mode = context.settings.sourceAddress();
@@ -67,9 +71,19 @@ final class DatagramSession {
                 ? new TemplateReplay(context, prefix, key.source(), exporter.joinDomain(key.domain()))
                 : null;
         this.account = context.callbacks.acquireAccount(key.source());
-        this.forwarder = ownSocket ? new DatagramForwarder(context, this) : null;
-        if (!ownSocket) {
-            context.callbacks.routeAccount(account, null);
+        this.forwarder = ownSocket ? new DatagramForwarder(context, this, directors) : null;
+        reroute(directors);
+    }
+
+    DirectorSelector directors() {
+        return directors;
+    }
+
+    /// Sends to other Directors from now on, also what waits in its own queue.
+    void reroute(DirectorSelector next) {
+        directors = next;
+        if (forwarder == null) {
+            account.routeTo(next.routed().cluster().name(), null);
         }
     }
 
@@ -107,7 +121,7 @@ final class DatagramSession {
         }
         repeatTemplates();
         countLost(1);
-        context.drop(key.source(), cause, 1, detail);
+        context.drop(directors, key.source(), cause, 1, detail);
     }
 
     void countLost(long count) {
@@ -122,7 +136,7 @@ final class DatagramSession {
     void count() {
         if (hasUncounted()) {
             account.add(uncountedBytes, uncountedDatagrams, context.nowNanos);
-            context.count(Outcome.RECEIVED, uncountedDatagrams);
+            context.count(directors, Outcome.RECEIVED, uncountedDatagrams);
             context.messages.bytesIn.add(uncountedBytes);
             datagrams += uncountedDatagrams;
             bytesIn += uncountedBytes;
@@ -173,7 +187,7 @@ final class DatagramSession {
             context.counters.moves.increment();
         }
         director = endpoint.director().name();
-        context.callbacks.routeAccount(account, director);
+        account.routeTo(directors.routed().cluster().name(), director);
         if (templates != null) {
             templates.request();
         }
@@ -223,6 +237,7 @@ final class DatagramSession {
 
     SessionSummary summary(@Nullable RejectionCause cause) {
         return new SessionSummary(
+                directors.routed(),
                 key.source(),
                 context.nowNanos - startNanos,
                 director,

@@ -150,7 +150,8 @@ final class DirectorSocket {
                 context.unread.onFailed(endpoint());
                 owner.onDirectorFailed(this, recent.count());
             } else {
-                context.unread.add(endpoint(), context.accounting(), recent.count(), context.unreadWindow);
+                context.unread.add(
+                        endpoint(), context.accounting(owner.directors()), recent.count(), context.unreadWindow);
             }
         }
     }
@@ -180,7 +181,7 @@ final class DirectorSocket {
 
     private void onUnreachable(int result) {
         close(true);
-        if (context.icmpErrors.shouldEject(endpoint(), context.callbacks.directors(), openedNanos, context.nowNanos)) {
+        if (context.icmpErrors.shouldEject(endpoint(), owner.directors(), openedNanos, context.nowNanos)) {
             context.callbacks.onUnreachable(
                     endpoint(),
                     result == -LinuxConstants.ECONNREFUSED ? "UDP port unreachable" : "no route to the host");

@@ -1,15 +1,17 @@
 package dev.usher.gateway.data.relay.datagram;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.relay.device.DirectorSelector;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.WeightedTurns;
 import java.util.ArrayList;
 import java.util.List;
 
-/// One [DatagramForwarder] for each Director, for the datagrams of all sources that have none of their own. *Confined
-/// to one event loop.*
+/// One [DatagramForwarder] for each Director, for the datagrams of the sources of one route that have none of their
+/// own. *Confined to one event loop.*
 final class SharedForwarders {
     private final DatagramRelayContext context;
+    private final DirectorSelector directors;
     private final List<DatagramForwarder> active = new ArrayList<>();
     /// Those of an earlier set of Directors, until they have sent what they hold.
     private final List<DatagramForwarder> replaced = new ArrayList<>();
@@ -17,7 +19,8 @@ final class SharedForwarders {
     private final WeightedTurns turns = new WeightedTurns();
     private long lastUseNanos;
 
-    SharedForwarders(DatagramRelayContext context) {
+    SharedForwarders(DatagramRelayContext context, DirectorSelector directors) {
+        this.directors = directors;
         this.context = context;
     }
 
@@ -29,7 +32,7 @@ final class SharedForwarders {
     /// The same for the same `hash`, while the Directors stay the same.
     DatagramForwarder of(int hash) {
         if (active.isEmpty()) {
-            assign(context.callbacks.directors().selectable());
+            assign(directors.selectable());
         }
         lastUseNanos = context.nowNanos;
         return active.get(Math.floorMod(hash, active.size()));
@@ -75,17 +78,17 @@ final class SharedForwarders {
     private void assign(List<EndpointHealth> selectable) {
         endpoints = selectable;
         for (var endpoint : selectable) {
-            var forwarder = new DatagramForwarder(context, null);
+            var forwarder = new DatagramForwarder(context, null, directors);
             forwarder.moveTo(endpoint);
             active.add(forwarder);
         }
         if (active.isEmpty()) {
-            active.add(new DatagramForwarder(context, null));
+            active.add(new DatagramForwarder(context, null, directors));
         }
         updateTurns();
     }
 
     private void updateTurns() {
-        turns.setReceivers(endpoints, context.callbacks.directors()::share);
+        turns.setReceivers(endpoints, directors::share);
     }
 }

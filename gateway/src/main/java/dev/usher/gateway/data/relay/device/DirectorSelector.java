@@ -2,6 +2,7 @@ package dev.usher.gateway.data.relay.device;
 
 import dev.usher.gateway.core.config.cluster.HealthSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
@@ -12,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The Directors of one service of a cluster, as the current snapshot has them. *Confined to one event loop.*
 public interface DirectorSelector {
+    /// The route that leads to these Directors.
+    RoutedExchange routed();
+
     /// Picks an endpoint by the cluster's balancing policy; null if there is none.
     ///
     /// @param avoided picked only if there is no other

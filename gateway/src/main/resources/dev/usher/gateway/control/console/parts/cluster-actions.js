@@ -6,7 +6,7 @@ import { leaveFor, navigate, page } from '../page.js';
 import { checkbox, field } from '../ui/form.js';
 import { listUrl } from '../ui/list.js';
 import { openDialog, toast } from '../ui/overlays.js';
-import { confirmDeletion } from './object-dialog.js';
+import { confirmDeletion, warningsOf } from './object-dialog.js';
 
 const DEVICES_NAMED_MAX = 10;
 
@@ -48,7 +48,8 @@ const askToDisable = ({ name, directors }) =>
   openDialog({
     title: `Disable ${name}?`,
     body: () => html`
-      <p>
+      ${warnings.map((warning) => html`<p><strong>${warning}.</strong></p>`)}
+    <p>
         Its ${directors.length} Directors are disabled too, and Agents are told to try again later. Enabling it restores
         the state of each Director.
       </p>
@@ -99,7 +100,8 @@ const askForVersion = (name) =>
     },
   });
 
-async function askToDelete({ name }) {
+/** @param {string[]} warnings those of the move of its Devices */
+async function askToDelete({ name }, warnings = []) {
   const cluster = await get(`/clusters/${name}`);
   const { revision, directors } = cluster;
   const devices = can('DEVICE_READ') ? await get('/devices', { cluster: name, limit: DEVICES_NAMED_MAX }) : {};
@@ -147,11 +149,13 @@ async function askToMoveDevices(cluster, { items, total }) {
     confirm: can('DEVICE_UPDATE') && `Move ${count(total, 'Device')}`,
     async run(form) {
       const body = { cluster: form.text('/cluster') ?? null, director: null };
+      const warnings = new Set();
       // Read again, so that a second attempt goes on where the first one failed.
       for (const device of (await get('/devices', { cluster: name, limit: 1000 })).items) {
-        await send('PATCH', `/devices/${device.name}`, { body, revision: device.revision });
+        const saved = await send('PATCH', `/devices/${device.name}`, { body, revision: device.revision });
+        for (const warning of warningsOf(saved)) warnings.add(warning);
       }
-      await askToDelete(cluster);
+      await askToDelete(cluster, [...warnings]);
     },
   });
 }

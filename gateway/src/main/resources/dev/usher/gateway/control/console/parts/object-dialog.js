@@ -24,12 +24,17 @@ export function askToEdit(path, object, { read, fields, write }) {
     body: fields,
     confirm: 'Save',
     async run(form) {
-      await send('PATCH', path, { body: write(form), revision: object.revision }).catch(async (error) => {
+      const saved = await send('PATCH', path, { body: write(form), revision: object.revision }).catch(async (error) => {
         throw error.status === 412 ? new ApiError(412, { detail: await merge(form) }) : error;
       });
-      toast(`${object.name} is saved`);
+      toast([`${object.name} is saved`, ...warningsOf(saved)].join('. '));
     },
   });
+}
+
+/** @param {{warnings?: {detail: string}[]}} saved the response to a change */
+export function warningsOf(saved) {
+  return (saved.warnings ?? []).map((warning) => warning.detail);
 }
 
 /** `consequences` is a template. An object that has changed meanwhile needs a second confirmation. */

@@ -37,7 +37,7 @@ class UdpListenerSettingsTest {
     @Test
     void datagramsHaveNothingToMatch() {
         assertThatThrownBy(() -> read("routes: [{match: {host: example.com}, " + TARGET + "}]"))
-                .hasMessageContaining("routes: a match (expected: one target");
+                .hasMessageContaining("routes: a match (expected: only source or device_cluster");
     }
 
     @Test

@@ -28,6 +28,7 @@ import io.vertx.core.Vertx;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -44,6 +45,7 @@ public record ExplainApiHandler(Vertx vertx, InventoryReader reader, AdminApiDep
     private static final String SOURCE = "source";
     private static final String HOST = "host";
     private static final String PATH = "path";
+    private static final String METHOD = "method";
     private static final String HEADERS = "headers";
     private static final String TOKEN = "token";
     private static final Duration EVENT_LOOP_TIMEOUT = Duration.ofSeconds(5);
@@ -54,7 +56,17 @@ public record ExplainApiHandler(Vertx vertx, InventoryReader reader, AdminApiDep
 
     public ApiOperation operation() {
         return ApiOperation.get("/explain", OperationAccessRule.of(Permission.DEVICE_READ), this::handle)
-                .withQuery(SCOPE, REQUEST_ID, LISTENER, SOURCE, HOST, PATH, HEADERS, TOKEN, CursorPagination.LIMIT);
+                .withQuery(
+                        SCOPE,
+                        REQUEST_ID,
+                        LISTENER,
+                        SOURCE,
+                        HOST,
+                        METHOD,
+                        PATH,
+                        HEADERS,
+                        TOKEN,
+                        CursorPagination.LIMIT);
     }
 
     private Future<ApiResponse> handle(ApiRequest request) {
@@ -91,7 +103,7 @@ public record ExplainApiHandler(Vertx vertx, InventoryReader reader, AdminApiDep
 
     private CompletableFuture<List<Explanation>> find(
             ApiRequest request, boolean live, boolean refused, boolean served) {
-        for (var key : List.of(HOST, PATH, HEADERS)) {
+        for (var key : List.of(HOST, METHOD, PATH, HEADERS)) {
             if (request.query(key) != null) {
                 throw ProblemException.badQuery(key, "only for a hypothetical exchange", "with source");
             }
@@ -115,13 +127,18 @@ public record ExplainApiHandler(Vertx vertx, InventoryReader reader, AdminApiDep
         if (source == null || request.query(REQUEST_ID) != null) {
             throw ProblemException.badQuery(SCOPE, "hypothetical", "with source, and without request_id");
         }
+        var method = request.query(METHOD, "POST");
+        if (!method.matches("[A-Za-z]{1,20}")) {
+            throw ProblemException.badQuery(METHOD, method, "an HTTP method, such as OPTIONS");
+        }
         return new HypotheticalExchange(
                 listener(request),
                 source,
                 request.query(HOST, ""),
                 request.query(PATH, "/"),
                 request.query(HEADERS, "").lines().toList(),
-                token(request));
+                token(request),
+                method.toUpperCase(Locale.ROOT));
     }
 
     private ListenerName listener(ApiRequest request) {

@@ -16,6 +16,7 @@ import dev.usher.gateway.control.store.StoreUnavailableException.Reason;
 import dev.usher.gateway.core.config.listener.ListenerProtocol;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.RoutingRule;
+import dev.usher.gateway.core.config.listener.ServiceTarget;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.Permission;
@@ -147,7 +148,10 @@ public record StatusApiHandler(Vertx vertx, InventoryReader reader, AdminApiDepe
                 listener.address().host(),
                 listener.address().port(),
                 listener.tls() != null,
-                routes.stream().map(RoutingRule::cluster).distinct().toList());
+                RoutingRule.servicesOf(routes).stream()
+                        .map(ServiceTarget::cluster)
+                        .distinct()
+                        .toList());
     }
 
     /// Null without a store.

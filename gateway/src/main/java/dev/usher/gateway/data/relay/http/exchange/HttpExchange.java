@@ -92,7 +92,11 @@ public final class HttpExchange extends RelayedExchange {
                 summary.authenticated = result;
                 summary.authorisedNanos = now();
                 if (!context.settings().http().forwardsCredentials()) {
-                    context.loop().credential.hideFromDirector(request.head(), result.token() != null);
+                    context.loop()
+                            .credential
+                            .hideFromDirector(
+                                    request.head(),
+                                    result.token() != null || result.routed().tokenWaived());
                 }
                 client.onAuthorised();
                 stages().dispatcher().connectUpstream(this);

@@ -244,6 +244,7 @@ public final class HttpHead extends HeaderFields implements RoutableRequest {
     }
 
     /// Whether this is the method; like paths, methods are case-sensitive.
+    @Override
     public boolean methodIs(String method) {
         return methodEnd - methodStart == method.length()
                 && UrlPathNormaliser.startsWith(bytes, methodStart, methodEnd, method);
@@ -264,6 +265,7 @@ public final class HttpHead extends HeaderFields implements RoutableRequest {
     }
 
     /// Whether the message asks for, or agrees to, a change of the connection to WebSocket (RFC 6455, 4).
+    @Override
     public boolean isWebSocketUpgrade() {
         return hasWebSocketUpgrade
                 && hasConnectionUpgrade
