@@ -217,10 +217,10 @@ public final class TestGateway implements AutoCloseable {
         });
     }
 
-    /// Publishes a snapshot with the one cluster changed.
+    /// Publishes a snapshot with the cluster `eu-west` changed.
     public void changeCluster(UnaryOperator<Cluster> change) {
         publish(before -> {
-            var cluster = change.apply(before.clusters().values().iterator().next());
+            var cluster = change.apply(Objects.requireNonNull(before.cluster(SampleClusters.EU_WEST)));
             var clusters = new HashMap<>(before.clusters());
             clusters.remove(SampleClusters.EU_WEST);
             clusters.put(cluster.name(), cluster);
