@@ -44,6 +44,14 @@ public record RoutedExchange(
     }
 
     public RoutedExchange toFallback(Cluster fallback, ServiceName fallbackService) {
-        return new RoutedExchange(peer, listener, source, fallback, fallbackService, route, tokenWaived, cluster);
+        return new RoutedExchange(
+                peer,
+                listener,
+                source,
+                /* cluster= */ fallback,
+                fallbackService,
+                route,
+                tokenWaived,
+                /* fallbackFrom= */ cluster);
     }
 }

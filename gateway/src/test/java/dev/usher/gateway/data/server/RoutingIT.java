@@ -73,7 +73,9 @@ class RoutingIT {
                 var gateway = start(withToken(FALLBACK + ", timeouts: {idle: 1h}"), a.port(), b.port());
                 var client = RawClient.connect(gateway.port())) {
             fail(gateway);
-            assertThat(client.send(WebSocketFrames.request("/", TOKEN)).reply(true).status())
+            assertThat(client.send(WebSocketFrames.request("/", TOKEN))
+                            .reply(true)
+                            .status())
                     .isEqualTo(101);
 
             if (revoked) {
