@@ -20,29 +20,22 @@ import org.junit.jupiter.api.io.TempDir;
 /// From a change of a Device by the API to its datagrams.
 @Tag("full")
 class DeviceMoveIT {
-    private static final String YAML = """
-            store:
-            listeners:
-              - name: devices
-                protocol: udp
-                address: 127.0.0.1:%d
-                routes:
-                  - {match: {device_cluster: north}, target: {cluster: north, service: syslog}}
-                  - {target: {cluster: south, service: syslog}}
-            clusters:
-            """;
-    private static final String CLUSTER = """
-              - name: %1$s
-                health: {check: tcp, service: health}
-                directors:
-            """;
-    private static final String DIRECTOR =
-            "      - {name: %s-%d, address: 127.0.0.1, port: %d, services: {syslog: %d, health: %d}}\n";
 
     private final LocalPorts ports = new LocalPorts();
 
     @Test
     void aSessionFollowsTheAssignmentAndAMoveWithoutARouteWarns(@TempDir Path folder) {
+        var yaml = """
+                store:
+                listeners:
+                  - name: devices
+                    protocol: udp
+                    address: 127.0.0.1:%d
+                    routes:
+                      - {match: {device_cluster: north}, target: {cluster: north, service: syslog}}
+                      - {target: {cluster: south, service: syslog}}
+                clusters:
+                """;
         var listener = new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.reserveConsecutive(1));
         try (var north = new UdpPeer();
                 var south = new UdpPeer();
@@ -52,7 +45,7 @@ class DeviceMoveIT {
                         folder,
                         ports,
                         "{ready_delay: 0s}",
-                        YAML.formatted(listener.getPort())
+                        yaml.formatted(listener.getPort())
                                 + cluster("north", north, health)
                                 + cluster("south", south, health))) {
             var api = gateway.awaitReady().adminApi();
@@ -76,8 +69,14 @@ class DeviceMoveIT {
     }
 
     private String cluster(String name, UdpPeer collector, StubDirector health) {
+        var cluster = """
+                  - name: %1$s
+                    health: {check: tcp, service: health}
+                    directors:
+                """;
+        var director = "      - {name: %s-%d, address: 127.0.0.1, port: %d, services: {syslog: %d, health: %d}}\n";
         return IntStream.rangeClosed(1, 3)
-                .mapToObj(number -> DIRECTOR.formatted(name, number, ports.findFree(), collector.port(), health.port()))
-                .collect(Collectors.joining("", CLUSTER.formatted(name), ""));
+                .mapToObj(number -> director.formatted(name, number, ports.findFree(), collector.port(), health.port()))
+                .collect(Collectors.joining("", cluster.formatted(name), ""));
     }
 }
