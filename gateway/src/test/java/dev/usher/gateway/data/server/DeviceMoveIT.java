@@ -11,7 +11,6 @@ import dev.usher.gateway.testkit.UdpPeer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,6 +24,7 @@ class DeviceMoveIT {
 
     @Test
     void aSessionFollowsTheAssignmentAndAMoveWithoutARouteWarns(@TempDir Path folder) {
+        var listener = new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.reserveConsecutive(1));
         var yaml = """
                 store:
                 listeners:
@@ -35,8 +35,7 @@ class DeviceMoveIT {
                       - {match: {device_cluster: north}, target: {cluster: north, service: syslog}}
                       - {target: {cluster: south, service: syslog}}
                 clusters:
-                """;
-        var listener = new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.reserveConsecutive(1));
+                """.formatted(listener.getPort());
         try (var north = new UdpPeer();
                 var south = new UdpPeer();
                 var device = new UdpPeer("127.0.0.2", 0);
@@ -45,9 +44,7 @@ class DeviceMoveIT {
                         folder,
                         ports,
                         "{ready_delay: 0s}",
-                        yaml.formatted(listener.getPort())
-                                + cluster("north", north, health)
-                                + cluster("south", south, health))) {
+                        yaml + cluster("north", north, health) + cluster("south", south, health))) {
             var api = gateway.awaitReady().adminApi();
             var created =
                     api.post("/api/v1/devices", "{\"name\": \"fw\", \"type\": \"fw\", \"address\": \"127.0.0.2\"}");
@@ -69,14 +66,10 @@ class DeviceMoveIT {
     }
 
     private String cluster(String name, UdpPeer collector, StubDirector health) {
-        var cluster = """
-                  - name: %1$s
-                    health: {check: tcp, service: health}
-                    directors:
-                """;
-        var director = "      - {name: %s-%d, address: 127.0.0.1, port: %d, services: {syslog: %d, health: %d}}\n";
-        return IntStream.rangeClosed(1, 3)
-                .mapToObj(number -> director.formatted(name, number, ports.findFree(), collector.port(), health.port()))
-                .collect(Collectors.joining("", cluster.formatted(name), ""));
+        var directors = IntStream.rangeClosed(1, 3)
+                .mapToObj(number -> "{name: %s-%d, address: 127.0.0.1, port: %d, services: {syslog: %d, health: %d}}"
+                        .formatted(name, number, ports.findFree(), collector.port(), health.port()))
+                .toList();
+        return "  - {name: %s, health: {check: tcp, service: health}, directors: %s}\n".formatted(name, directors);
     }
 }
