@@ -52,6 +52,7 @@ public final class ConfigurationReconciler implements AutoCloseable {
     private volatile GatewayConfiguration configuration;
     private final @Nullable StoreComponents storeComponents;
     private final ClusterMerger merger = new ClusterMerger();
+    private final DeviceAssignments devices = new DeviceAssignments();
     private final Targets targets;
     private final SnapshotBuilder configBuilder;
     private final ExecutorService thread = Executors.newSingleThreadExecutor(
@@ -306,7 +307,7 @@ public final class ConfigurationReconciler implements AutoCloseable {
         var clusters = targets.discovery()
                 .withDirectors(configured, rows.stream().map(DirectorRow::name).toList());
         var config = configBuilder.build(listeners, clusters, complete);
-        targets.publisher().updateConfig(config, () -> {
+        targets.publisher().updateConfig(devices.addTo(config, copy), () -> {
             targets.clusterStates().updateClusters(clusters);
             if (copy != null) {
                 targets.holds().onStoreCopy(copy.drains());

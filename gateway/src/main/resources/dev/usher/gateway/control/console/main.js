@@ -5,6 +5,7 @@ import { listenForKeys } from './keys.js';
 import { render } from './lit.js';
 import { startLiveUpdates } from './live-updates.js';
 import { attach, page, reload, showLocation } from './page.js';
+import { finishSingleSignOn, readSingleSignOnOffer, singleSignOn } from './single-sign-on.js';
 import { closeOverlays } from './ui/overlays.js';
 import { activity } from './views/activity.js';
 import { clusterAccess } from './views/cluster-access.js';
@@ -18,7 +19,7 @@ import { directorList } from './views/director-list.js';
 import { directorNew } from './views/director-new.js';
 import { explain } from './views/explain.js';
 import { gatewayDetails, gatewayList } from './views/gateways.js';
-import { loginPage } from './views/login.js';
+import { commandLoginPage, loginPage } from './views/login.js';
 
 // Path, permission, view. An object that is called "new" is at "…/new/details".
 const ROUTES = [
@@ -77,6 +78,7 @@ function draw() {
   const loginAppears = !session.user && !document.querySelector('main.login');
   renderKeepingScrollPosition(session.user ? frame() : loginPage(email, sessionProblem, onLogin));
   if (loginAppears) document.querySelector('[autofocus]').focus();
+  if (loginAppears) readSingleSignOnOffer().then(draw);
   document.querySelector('dialog:not([open])')?.showModal();
 }
 
@@ -104,4 +106,6 @@ async function resumeSession() {
 attach({ draw, createView, closeOverlays });
 listenForKeys();
 addEventListener('focus', () => email && !session.user && resumeSession());
-resumeSession();
+finishSingleSignOn().then(() =>
+  singleSignOn.commandUrl ? render(commandLoginPage(), document.body) : resumeSession(),
+);
