@@ -20,14 +20,14 @@ class ConsoleGatewaysIT extends BrowserTestCase {
         var form = new FormPage(page);
         assertThat(row(page, "edge-1")).containsText("Running");
 
-        screenshot(page,"gws");
-link(page, "edge-1").click();
+        screenshot(page, "gws");
+        link(page, "edge-1").click();
         assertThat(row(page, "Everything")).containsText("none / http No such cluster");
         assertThat(row(page, "unknown_cluster")).containsText(Pattern.compile("[1-9]"));
         assertUsable(page);
 
-        screenshot(page,"gw");
-link(page, "Explain the last refusals").click();
+        screenshot(page, "gw");
+        link(page, "Explain the last refusals").click();
         assertThat(page.locator("summary").first()).containsText("GET /lost from 127.0.0.1 on agents");
 
         form.field("Question").selectOption("hypothetical");
@@ -47,7 +47,7 @@ link(page, "Explain the last refusals").click();
         page.reload();
         form.assertShows("Would be refused: unknown_cluster");
         assertThat(form.row("Route")).containsText("Refused");
-screenshot(page,"explain");
+        screenshot(page, "explain");
         assertUsable(page);
     }
 }

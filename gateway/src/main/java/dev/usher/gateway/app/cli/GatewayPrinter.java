@@ -104,12 +104,14 @@ final class GatewayPrinter {
                 .formatted(listener.getValue("name"), listener.getValue("gateway"), listener.getValue("address")));
         for (var route : AdminApiClient.objects(listener, "routes")) {
             var match = route.getJsonArray("match");
-            lines.add("  Route        %s -> %s/%s%s"
+            lines.add("  Route        %s -> %s%s%s"
                     .formatted(
                             match.isEmpty() ? "everything" : TextTable.joined(match),
-                            route.getValue("cluster"),
-                            route.getValue("service"),
-                            route.getBoolean("cluster_exists") ? "" : " (no such cluster)"));
+                            target(route.getJsonObject("target")),
+                            route.getValue("fallback") instanceof JsonObject fallback
+                                    ? ", else " + target(fallback)
+                                    : "",
+                            route.getBoolean("token_waived") ? "; needs no token" : ""));
         }
         for (var certificate : AdminApiClient.objects(listener, "certificates")) {
             lines.add("  Certificate  %s (%s) %s %s"
@@ -122,6 +124,11 @@ final class GatewayPrinter {
         listener.getJsonObject("refusals")
                 .forEach(cause -> lines.add("  Refusals     " + cause.getValue() + " " + cause.getKey()));
         return lines.stream().map(ControlCharacterEscaper::escapeLine).collect(Collectors.joining("\n", "\n", "\n"));
+    }
+
+    private static String target(JsonObject target) {
+        return target.getValue("cluster") + "/" + target.getValue("service")
+                + (target.getBoolean("cluster_exists") ? "" : " (no such cluster)");
     }
 
     /// Each listener gets an id, and the name and state of its gateway.

@@ -30,8 +30,12 @@ public record ListenerStatus(
         Map<String, Long> refusals) {
 
     /// @param match its conditions for people, as in `path_prefix: /v1/`; empty if it matches everything
+    /// @param tokenWaived whether it says `token: not_required`
+    public record Route(
+            List<String> match, Target target, @Nullable Target fallback, boolean tokenWaived) {}
+
     /// @param clusterExists at this gateway
-    public record Route(List<String> match, ClusterName cluster, ServiceName service, boolean clusterExists) {}
+    public record Target(ClusterName cluster, ServiceName service, boolean clusterExists) {}
 
     /// @param names the host names that it is valid for
     /// @param expiring whether its end is near, or past

@@ -5,6 +5,7 @@ import dev.usher.foundation.setting.SettingsWriter;
 import dev.usher.gateway.core.config.listener.HttpListenerSettings;
 import dev.usher.gateway.core.config.listener.RouteMatch;
 import dev.usher.gateway.core.config.listener.RoutingRule;
+import dev.usher.gateway.core.config.listener.ServiceTarget;
 import dev.usher.gateway.core.config.listener.TcpListenerSettings;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
@@ -58,11 +59,17 @@ final class ListenerStatusReader {
     }
 
     private static ListenerStatus.Route route(RoutingRule rule, ConfigurationSnapshot snapshot) {
+        var fallback = rule.target().fallback();
         return new ListenerStatus.Route(
                 conditions(rule.match()),
-                rule.cluster(),
-                rule.service(),
-                snapshot.clusters().containsKey(rule.cluster()));
+                target(rule.target().first(), snapshot),
+                fallback == null ? null : target(fallback, snapshot),
+                rule.token() != null);
+    }
+
+    private static ListenerStatus.Target target(ServiceTarget target, ConfigurationSnapshot snapshot) {
+        return new ListenerStatus.Target(
+                target.cluster(), target.service(), snapshot.clusters().containsKey(target.cluster()));
     }
 
     /// Leaves out the values of headers, which may be credentials.

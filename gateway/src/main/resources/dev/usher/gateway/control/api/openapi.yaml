@@ -2192,12 +2192,12 @@ components:
           type: array
           items:
             type: object
-            required: [match, cluster, service, cluster_exists]
+            required: [match, target, fallback, token_waived]
             properties:
               match: {type: array, items: {type: string}, description: "Its conditions for people, without the values of headers; empty if it matches everything"}
-              cluster: {type: string}
-              service: {type: string}
-              cluster_exists: {type: boolean}
+              target: {$ref: "#/components/schemas/GatewayRouteTarget"}
+              fallback: {$ref: "#/components/schemas/GatewayRouteTarget"}
+              token_waived: {type: boolean, description: Whether its requests need no token}
         route_count: {type: integer}
         certificates:
           type: array
@@ -2214,6 +2214,14 @@ components:
         requests: {type: [integer, "null"], description: Those that have ended; null unless the protocol is http}
         messages: {type: [integer, "null"], description: Syslog messages or datagrams received; null for other traffic}
         refusals: {type: object, additionalProperties: {type: integer}, description: "What was refused or cut, by cause; the most frequent first"}
+    GatewayRouteTarget:
+      type: [object, "null"]
+      description: Null only for a fallback that the route does not have
+      required: [cluster, service, cluster_exists]
+      properties:
+        cluster: {type: string}
+        service: {type: string}
+        cluster_exists: {type: boolean}
     TrafficValues: {type: array, minItems: 180, maxItems: 180, items: {type: [number, "null"]}, description: "One for each step, oldest first; null if not measured"}
     TrafficSeries:
       type: object

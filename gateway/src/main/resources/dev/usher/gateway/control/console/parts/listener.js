@@ -5,7 +5,8 @@ import { html, nothing } from '../lit.js';
 import { facts, link, muted, setting, status, table } from '../ui/elements.js';
 
 /**
- * @typedef {{match: string[], cluster: string, service: string, cluster_exists: boolean}} Route
+ * @typedef {{cluster: string, service: string, cluster_exists: boolean}} Target
+ * @typedef {{match: string[], target: Target, fallback: ?Target, token_waived: boolean}} Route
  * @typedef {{file: string, names: string[], not_after: string, expiring: boolean, expired: boolean}} Certificate
  * @typedef {object} Listener
  * @property {string} name
@@ -29,7 +30,7 @@ import { facts, link, muted, setting, status, table } from '../ui/elements.js';
 const ROUTE_COLUMNS = [
   ['Route', ({ id }) => id + 1],
   ['Matches', ({ match }) => match.join('; ') || muted('Everything'), 'grow'],
-  ['Target', target, 'grow'],
+  ['Target', destination, 'grow'],
 ];
 
 /** @type {Columns<Certificate>} */
@@ -80,6 +81,14 @@ export function listenerSection(listener, local) {
 const numbered = (rows) => rows.map((row, id) => ({ ...row, id }));
 
 /** @param {Route} route */
+function destination(route) {
+  return html`
+    ${target(route.target)} ${route.fallback && html`<p>${muted('Fallback:')} ${target(route.fallback)}</p>`}
+    ${route.token_waived ? html`<p class="muted">Needs no token</p>` : nothing}
+  `;
+}
+
+/** @param {Target} target */
 function target({ cluster, service, cluster_exists: exists }) {
   return exists
     ? html`${link('clusters', cluster)} / ${service}`

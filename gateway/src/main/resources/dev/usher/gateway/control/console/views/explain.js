@@ -27,6 +27,7 @@ const FIELDS = {
   token: ['Token', { hint: 'Its name or id, never its value' }],
   request_id: ['Request id', { hint: 'From a response or the access log' }],
   host: ['Host', { hint: 'Or the server name of TLS' }],
+  method: ['Method', { placeholder: 'POST' }],
   path: ['Path', { placeholder: '/' }],
   headers: ['Headers', { rows: 2, hint: 'Those that routes match, one on each line', placeholder: 'X-Tenant: blue' }],
 };
@@ -113,7 +114,7 @@ function keysOf(form) {
   if (!isHypothetical(form)) return ['source', 'token', 'request_id'];
   const protocol = gateway().listeners.find(({ name }) => name === listenerOf(form))?.protocol;
   if (protocol === 'udp') return ['source'];
-  return ['source', 'token', 'host', ...(protocol === 'tcp' ? [] : ['path', 'headers'])];
+  return ['source', 'token', 'host', ...(protocol === 'tcp' ? [] : ['method', 'path', 'headers'])];
 }
 
 /**
