@@ -28,18 +28,15 @@ class ConsoleMembersIT extends BrowserTestCase {
         form.fill("Cluster name", "few", "Addresses", first + "\n127.0.0.1:99999");
         form.click("Next");
         form.assertError("Addresses", "Address 2: .*99999");
-        screenshot(page, "wizard");
-        form.fill("Addresses", first);
+        form.fill("Addresses", first, "Service", "http");
         finishWizard(form);
         assertThat(rowNames(page)).hasCount(2);
 
         form.click("Add Directors…");
         form.fill("Addresses", second);
-        screenshot(page, "add");
         form.confirm("Add");
         assertThat(rowNames(page)).hasCount(3);
         assertUsable(page);
-        screenshot(page, "pool");
 
         // An edit stays with its Director when an earlier one leaves.
         var editor = new FormPage(open(page.context(), "/clusters/few/configuration"));
@@ -49,13 +46,13 @@ class ConsoleMembersIT extends BrowserTestCase {
         form.confirm("Remove");
         editor.click("Merge both");
         editor.save(1);
-        screenshot(editor.page(), "poolconf");
         assertThat(rowNames(page)).hasCount(2);
         assertThat(api().get("/directors/" + edited).getInteger("weight")).isEqualTo(7);
         assertThat(api().get("/directors/alone").getString("cluster")).isNull();
     }
 
     @Test
+    @Tag("soak")
     void aDiscoveredPoolShowsTheLastAnswer() {
         var page = open("/clusters/new?type=pool");
         var form = new FormPage(page);
@@ -63,13 +60,11 @@ class ConsoleMembersIT extends BrowserTestCase {
         form.fill("Cluster name", "few", "DNS name", "localhost", "Services", "http=0");
         form.click("Next");
         form.assertError("Services", "65535");
-        screenshot(page, "wizard-dns");
         form.fill("Services", "http=" + FreePorts.reserveConsecutive(1));
         finishWizard(form);
 
         assertThat(fact(page, "Answered")).containsText("127.0.0.1");
         assertThat(form.button("Add Directors…")).hasCount(0);
-        screenshot(page, "dns");
         link(page, "Cluster Configuration").click();
         form.fill("Refresh", "9s");
         form.save(1);
@@ -83,15 +78,14 @@ class ConsoleMembersIT extends BrowserTestCase {
     @Tag("soak")
     void aClusterGrowsOnceBothNewcomersAreHealthy() {
         fleet().cluster("north");
-        var late = fleet().managed("d4", "d5").getLast();
+        var late = fleet().managed("new-4", "new-5").getLast();
         late.stopServer();
         var page = open("/clusters/north");
         var form = new FormPage(page);
 
         grow(form);
-        assertThat(form.row("d5")).containsText("Not healthy yet");
+        assertThat(form.row("new-5")).containsText("Not healthy yet");
         assertUsable(page);
-        screenshot(page, "growing");
         form.click("Stop…");
         form.confirm("Stop growing");
         form.assertShows("The growth to 5 Directors was cancelled");
@@ -107,11 +101,10 @@ class ConsoleMembersIT extends BrowserTestCase {
 
     private static void grow(FormPage form) {
         form.choose("Actions", "Grow cluster…");
-        form.field("d4").check();
+        form.field("new-4").check();
         form.click("Grow north");
         assertThat(form.dialog().getByRole(AriaRole.ALERT)).containsText("Expected");
-        screenshot(form.page(), "grow");
-        form.field("d5").check();
+        form.field("new-5").check();
         form.confirm("Grow north");
     }
 

@@ -106,7 +106,8 @@ export function discoverySection({ discover, discovery }) {
         ${discoveryStatus(discovery)} ${problem && answered ? muted('The last good answer still applies.') : nothing}
       </div>
       ${facts({
-        [discover.srv ? 'SRV records of' : 'Addresses of']: discovery.name ?? discover.srv ?? discover.dns,
+        [discover.srv ? 'SRV records of' : 'Addresses of']: discover.srv ?? discover.dns,
+        ...(discovery.name && { Source: discovery.name }),
         ...(problem && { Problem: problem }),
         'Last good answer': answered ? ago(answered) : 'None yet',
         Answered: addresses.join(', ') || '–',

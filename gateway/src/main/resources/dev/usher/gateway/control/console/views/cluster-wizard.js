@@ -209,10 +209,19 @@ function detailsStep(form, candidates) {
   `;
 }
 
+const listFields = (form) => html`
+  <div class="fields">
+    ${addressesField(form)}
+    ${field(form, '/health/service', 'Service', {
+      hint: 'The name of these ports, such as http. Needed only together with standalone Directors',
+    })}
+  </div>
+`;
+
 const poolSection = (form) => html`
   <section class="stack" aria-label="Members">
     <div class="fields">${field(form, '/members', 'Directors come from', { options: MEMBER_SOURCES })}</div>
-    ${discovers(form) ? discoveryFields(form) : html`<div class="fields">${addressesField(form)}</div>`}
+    ${discovers(form) ? discoveryFields(form) : listFields(form)}
   </section>
 `;
 

@@ -9,6 +9,8 @@ import dev.usher.gateway.control.api.json.RecordEncoder.NullIfEmpty;
 import dev.usher.gateway.control.api.json.RecordEncoder.OmittedIfNull;
 import dev.usher.gateway.control.change.RuleViolation;
 import dev.usher.gateway.control.condition.Condition;
+import dev.usher.gateway.control.report.GatewayReport;
+import dev.usher.gateway.control.report.TrafficSum;
 import dev.usher.gateway.control.store.DeviceRow;
 import dev.usher.gateway.core.explain.Explanation;
 import dev.usher.gateway.core.model.ClusterName;
@@ -94,6 +96,10 @@ class RecordEncoderTest {
         assertKeys(TrafficLedger.Messages.NONE, "received handed_over failed possibly_duplicated");
         assertKeys(new RuleViolation("", RuleViolation.Code.MISSING, ""), "pointer code detail");
         assertKeys(new ConfigurationLoadStatus(0, null), "loaded_at reload_problem");
+        assertKeys(
+                new GatewayReport("", 0, List.of(), null, List.of()),
+                "version started_at failed_checks reload_problem listeners");
+        assertKeys(new TrafficSum.Coverage(List.of(), List.of(), false), "gateways missing_gateways store_unavailable");
     }
 
     private static void assertKeys(Record record, String keys) {
