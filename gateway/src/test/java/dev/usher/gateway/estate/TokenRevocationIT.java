@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executors;
@@ -204,7 +205,8 @@ class TokenRevocationIT {
                 null,
                 Set.of(),
                 List.of(),
-                null));
+                null,
+                Map.of()));
         Eventually.holds(
                 "accepted on both gateways",
                 LIMIT,

@@ -58,15 +58,36 @@ public final class AccessTokenCommands {
                 description = "Valid from this address, range or CIDR; may be repeated. Default: everywhere.")
         private List<String> sources = new ArrayList<>();
 
+        @Option(
+                names = "--attribute",
+                paramLabel = "NAME=VALUE",
+                description = "An attribute, such as tenant=acme; may be repeated.")
+        private List<String> attributes = new ArrayList<>();
+
         final JsonObject create(String cluster, String name) throws IOException {
             var body = new JsonObject()
                     .put("name", name)
                     .put("expires", expires.toString())
                     .put("listeners", new JsonArray(listeners))
                     .put("sources", new JsonArray(sources));
+            if (!attributes.isEmpty()) {
+                body.put("attributes", attributesByName());
+            }
             var token = apiClient().post("/clusters/" + cluster + "/tokens", body);
             AdminApiClient.requireText(token, "value");
             return token;
+        }
+
+        private JsonObject attributesByName() {
+            var byName = new JsonObject();
+            for (var attribute : attributes) {
+                var parts = attribute.split("=", 2);
+                if (parts.length < 2 || byName.containsKey(parts[0].strip())) {
+                    throw wrongUsage("--attribute: " + attribute + " (expected: NAME=VALUE, each name once)");
+                }
+                byName.put(parts[0].strip(), parts[1]);
+            }
+            return byName;
         }
     }
 

@@ -21,7 +21,7 @@ import picocli.CommandLine.Command;
 
 /// `usher edit KIND NAME`: opens an object in the user's editor. After a refusal or a conflict the same text is opened
 /// again, with the reasons above it; a text that was changed and not applied stays on disk.
-@Command(name = "edit", description = "Changes a Director, cluster or Device in $VISUAL or $EDITOR.")
+@Command(name = "edit", description = "Changes a Director, cluster, Device or token in $VISUAL or $EDITOR.")
 final class EditCommand extends NamedObjectsCommand {
 
     private static final String NOTE = "#> ";
@@ -32,9 +32,7 @@ final class EditCommand extends NamedObjectsCommand {
         if (names.size() != 1) {
             throw wrongUsage("NAME: " + names.size() + " names (expected: one)");
         }
-        if (kind == ResourceKind.TOKEN) {
-            throw wrongUsage("a token cannot be changed (expected: usher create token, then usher delete token)");
-        }
+
         var object = reader().named(kind, names).getFirst();
         // Learns before anything is typed whether this user can change this object.
         long revision = Objects.requireNonNullElse(object.getLong("revision"), 1L);

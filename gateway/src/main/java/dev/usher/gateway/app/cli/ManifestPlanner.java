@@ -7,6 +7,7 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.app.client.AdminApiException;
 import dev.usher.gateway.control.token.AccessTokenRequestBody;
+import dev.usher.gateway.core.config.cluster.TokenAttributes;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.pointer.JsonPointer;
 import java.io.IOException;
@@ -146,10 +147,11 @@ final class ManifestPlanner {
             mistakes.add(entry.mistake(
                     "/name", entry.name() + " has expired (expected: a new name, or usher delete token first)"));
         }
-        if (kind == ResourceKind.TOKEN || (kind == ResourceKind.DIRECTOR && current.getValue("cluster") != null)) {
-            if (kind == ResourceKind.DIRECTOR) {
-                before.mergeIn(ResourceSettings.pick(current, ResourceSettings.INHERITED));
-            }
+        if (kind == ResourceKind.TOKEN) {
+            return tokenChange(entry, current, before);
+        }
+        if (kind == ResourceKind.DIRECTOR && current.getValue("cluster") != null) {
+            before.mergeIn(ResourceSettings.pick(current, ResourceSettings.INHERITED));
             checkUnchanged(
                     entry, before.mergeIn(ResourceSettings.pick(current, "enabled")), current.getString("cluster"));
             return new PlannedChange(entry, current, null, List.of(), List.of());
@@ -170,6 +172,16 @@ final class ManifestPlanner {
         return new PlannedChange(entry, current, changed ? body : null, difference, List.of());
     }
 
+    private PlannedChange tokenChange(ManifestEntry entry, JsonObject current, JsonObject before) throws IOException {
+        var body = ResourceSettings.pick(entry.settings(), TokenAttributes.CHANGE);
+        checkUnchanged(entry, before.copy().mergeIn(body), current.getString("cluster"));
+        var old = ResourceSettings.pick(before, TokenAttributes.CHANGE);
+        var next = body.isEmpty() || body.equals(old)
+                ? old
+                : ResourceSettings.pick(dryRun(entry, current, body), TokenAttributes.CHANGE);
+        return new PlannedChange(entry, current, body, SettingsDifference.lines(old, next), List.of());
+    }
+
     private JsonObject dryRun(ManifestEntry entry, JsonObject current, JsonObject body) throws IOException {
         try {
             return client.send("PATCH", entry.kind().path(current) + DRY_RUN, body, current.getLong("revision"));
@@ -185,7 +197,7 @@ final class ManifestPlanner {
         }
     }
 
-    /// For tokens and the Directors of a cluster, which the API does not change.
+    /// For what the API does not change: the Directors of a cluster, and most keys of a token.
     private void checkUnchanged(ManifestEntry entry, JsonObject before, String cluster) {
         boolean token = entry.kind() == ResourceKind.TOKEN;
         var owner = token ? null : entries.get("cluster " + cluster);
@@ -212,7 +224,7 @@ final class ManifestPlanner {
                         "/" + key,
                         entry.settings().getValue(key) + " (expected: " + before.getValue(key)
                                 + (token
-                                        ? "; a token cannot be changed, give it a new name)"
+                                        ? "; this cannot be changed, give the token a new name)"
                                         : "; change it in cluster " + cluster + ")")));
             }
         }

@@ -38,7 +38,10 @@ record PlannedChange(
         if (difference.isEmpty()) {
             return object;
         }
-        ResourceReader.requireNotRecreated(client, entry.kind(), object);
+        // The path of a token has its id, which a new one does not share.
+        if (entry.kind() != ResourceKind.TOKEN) {
+            ResourceReader.requireNotRecreated(client, entry.kind(), object);
+        }
         var path = entry.kind().path(object);
         if (body != null) {
             object = client.send("PATCH", path, body, object.getLong("revision"));

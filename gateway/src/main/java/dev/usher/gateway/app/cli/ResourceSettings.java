@@ -78,6 +78,9 @@ final class ResourceSettings {
     /// The same without the defaults of newer keys, so that an older gateway accepts it too.
     static JsonObject portable(ResourceKind kind, JsonObject object) {
         var entry = exported(kind, object);
+        if (JsonObject.of().equals(entry.getValue("attributes"))) {
+            entry.remove("attributes");
+        }
         if (kind != ResourceKind.CLUSTER) {
             return entry;
         }

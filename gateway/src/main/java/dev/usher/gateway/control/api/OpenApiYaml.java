@@ -12,6 +12,7 @@ import dev.usher.gateway.control.store.DeviceRow;
 import dev.usher.gateway.control.store.DirectorRow;
 import dev.usher.gateway.control.token.AccessTokenRequestBody;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.TokenAttributes;
 import dev.usher.membership.protocol.DirectorQuorum;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -41,6 +42,7 @@ public final class OpenApiYaml {
             Keys.section("director", DirectorRow.KEYS),
             Keys.section("device", DeviceRow.KEYS),
             Keys.section("token", AccessTokenRequestBody.KEYS),
+            Keys.section("token_change", TokenAttributes.CHANGE),
             Keys.section("rollout", RolloutStartRequestBody.KEYS));
 
     private static final String CLUSTER_SIZE =

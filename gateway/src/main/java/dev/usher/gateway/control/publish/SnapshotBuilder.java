@@ -148,6 +148,7 @@ public final class SnapshotBuilder {
                 settings.digest(),
                 expires == null ? Long.MAX_VALUE : expires.toEpochMilli(),
                 settings.listeners(),
-                sources.isEmpty() ? null : IpAllowList.of(sources));
+                sources.isEmpty() ? null : IpAllowList.of(sources),
+                settings.attributes());
     }
 }

@@ -164,7 +164,8 @@ final class ClusterMerger {
                     token.digest(),
                     expires == null ? null : Instant.ofEpochMilli(expires),
                     token.sources().stream().map(IpRange::parse).toList(),
-                    token.listeners()));
+                    token.listeners(),
+                    token.attributes()));
         } catch (IllegalArgumentException _) {
             // The store copy has it among its problems.
             return Optional.empty();

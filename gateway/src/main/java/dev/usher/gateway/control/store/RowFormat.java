@@ -7,6 +7,7 @@ import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows.Enro
 import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows.EstateRow;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.config.cluster.Since;
+import dev.usher.gateway.core.config.cluster.TokenAttributes;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.EncryptedSecret;
@@ -237,16 +238,28 @@ public record RowFormat<T>(
             "token",
             "id",
             row -> columns(
-                    "id", row.id(),
-                    "cluster", row.cluster(),
-                    "name", row.name(),
-                    "digest", row.digest(),
-                    "created", row.createdEpochMillis(),
-                    "expires", row.expiresEpochMillis(),
-                    "revoked", row.revokedEpochMillis(),
-                    "listeners", row.listeners().stream().sorted().toList(),
-                    "sources", row.sources(),
-                    "last_used", row.lastUsedEpochMillis()),
+                    "id",
+                    row.id(),
+                    "cluster",
+                    row.cluster(),
+                    "name",
+                    row.name(),
+                    "digest",
+                    row.digest(),
+                    "created",
+                    row.createdEpochMillis(),
+                    "expires",
+                    row.expiresEpochMillis(),
+                    "revoked",
+                    row.revokedEpochMillis(),
+                    "listeners",
+                    row.listeners().stream().sorted().toList(),
+                    "sources",
+                    row.sources(),
+                    "last_used",
+                    row.lastUsedEpochMillis(),
+                    "attributes",
+                    row.attributesJson()),
             RowFormat::token);
 
     public static final RowFormat<DeviceRow> DEVICE = new RowFormat<>(
@@ -365,7 +378,20 @@ public record RowFormat<T>(
                                 ? columns.list("listeners", ListenerName::new)
                                 : columns.understoodItems("listeners", ListenerName::new)),
                 sources,
-                columns.numberOrNull("last_used"));
+                columns.numberOrNull("last_used"),
+                columns.value("attributes") == null
+                        ? Map.of()
+                        : columns.understood("attributes", RowFormat::attributes)
+                                .orElse(Map.of()));
+    }
+
+    private static Map<String, String> attributes(String json) {
+        return new JsonObject(json)
+                .stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey,
+                                each -> TokenAttributes.parseValue(
+                                        each.getValue() instanceof String text ? text : "")));
     }
 
     /// Null if all keys have their defaults, as in a row that an older gateway wrote.

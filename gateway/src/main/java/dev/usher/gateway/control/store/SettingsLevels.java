@@ -5,6 +5,7 @@ import dev.usher.foundation.setting.Shape;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.config.cluster.Since;
+import dev.usher.gateway.core.config.cluster.TokenAttributes;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +28,7 @@ public final class SettingsLevels {
     static final Map<String, Integer> LEVELS = declaredLevels();
 
     /// The level that this version reads.
-    public static final int CURRENT = Collections.max(LEVELS.values());
+    public static final int CURRENT = Math.max(TokenAttributes.LEVEL, Collections.max(LEVELS.values()));
 
     private SettingsLevels() {}
 

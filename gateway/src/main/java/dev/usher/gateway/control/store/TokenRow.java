@@ -4,9 +4,12 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
+import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// An access token created through the API, without its secret value.
@@ -27,11 +30,13 @@ public record TokenRow(
         @Nullable Long revokedEpochMillis,
         Set<ListenerName> listeners,
         List<String> sources,
-        @Nullable Long lastUsedEpochMillis) {
+        @Nullable Long lastUsedEpochMillis,
+        Map<String, String> attributes) {
 
     public TokenRow {
         listeners = Set.copyOf(listeners);
         sources = List.copyOf(sources);
+        attributes = Map.copyOf(attributes);
     }
 
     /// Sorts a list by name, and by id where several tokens had the same name.
@@ -47,17 +52,35 @@ public record TokenRow(
     public TokenRow withLastUse(@Nullable Long epochMillis) {
         return Objects.equals(epochMillis, lastUsedEpochMillis)
                 ? this
-                : new TokenRow(
-                        id,
-                        cluster,
-                        name,
-                        digest,
-                        createdEpochMillis,
-                        expiresEpochMillis,
-                        revokedEpochMillis,
-                        listeners,
-                        sources,
-                        epochMillis);
+                : with(revokedEpochMillis, epochMillis, attributes);
+    }
+
+    public TokenRow withAttributes(Map<String, String> next) {
+        return with(revokedEpochMillis, lastUsedEpochMillis, next);
+    }
+
+    public TokenRow revokedAt(long epochMillis) {
+        return with(epochMillis, lastUsedEpochMillis, attributes);
+    }
+
+    private TokenRow with(@Nullable Long revoked, @Nullable Long lastUsed, Map<String, String> newAttributes) {
+        return new TokenRow(
+                id,
+                cluster,
+                name,
+                digest,
+                createdEpochMillis,
+                expiresEpochMillis,
+                revoked,
+                listeners,
+                sources,
+                lastUsed,
+                newAttributes);
+    }
+
+    /// The attributes as they are stored; null for none, as in a row that an older gateway wrote.
+    public @Nullable String attributesJson() {
+        return attributes.isEmpty() ? null : new JsonObject(new TreeMap<String, Object>(attributes)).encode();
     }
 
     /// Whether this row revokes a token of the configuration file, whose id is the first digits of its digest. The

@@ -1,7 +1,9 @@
 package dev.usher.gateway.control.token;
 
+import dev.usher.foundation.setting.Difference;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.change.ChangeAuthor;
+import dev.usher.gateway.control.change.ChangeDescription;
 import dev.usher.gateway.control.change.ChangePlan;
 import dev.usher.gateway.control.change.ChangeResult;
 import dev.usher.gateway.control.change.RuleViolation.Code;
@@ -12,6 +14,7 @@ import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.core.config.cluster.AccessTokenSettings;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.TokenAttributes;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.TokenValue;
@@ -20,13 +23,14 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Creates and revokes access tokens. *Thread-safe;* rules are checked within the store's transactions.
+/// Creates, changes and revokes access tokens. *Thread-safe;* rules are checked within the store's transactions.
 ///
 /// A token is part of its cluster: the activity log has its changes as `UpdatedCluster` of that cluster.
 /// They do not change the cluster's revision, so that edits of a cluster do not conflict with new tokens.
@@ -70,9 +74,7 @@ public record AccessTokenLifecycle(
         return ChangePlan.execute(store, dryRun, transaction -> {
             var configuration = declared.get();
             if (configuration.cluster(cluster) != null) {
-                return ChangePlan.rejected(
-                        Code.DECLARED_IN_YAML,
-                        "cluster " + cluster + " is declared in the configuration (expected: a token in that file)");
+                return declaredInFile(cluster);
             }
             if (transaction.cluster(cluster).isEmpty()) {
                 return ChangePlan.notFound();
@@ -83,6 +85,7 @@ public record AccessTokenLifecycle(
                 boolean nameTaken = body.name() != null && transaction.hasUnrevokedToken(cluster, body.name());
                 int unrevoked = transaction.unrevokedTokenCount(cluster);
                 AccessTokenRules.check(body, unrevoked, nameTaken, configuration.listeners(), violations);
+                AccessTokenRules.checkAttributes(body.attributes(), transaction, violations);
             }
             if (body == null || body.name() == null || !violations.hasNoErrors()) {
                 return ChangePlan.rejected(violations.errors());
@@ -90,7 +93,7 @@ public record AccessTokenLifecycle(
             var expires = AccessTokenRules.expiry(now, body.validity());
             var end = expires == null ? null : Instant.ofEpochMilli(expires);
             var token = new AccessTokenSettings(
-                    body.name(), value.digest(), end, body.sources(), Set.copyOf(body.listeners()));
+                    body.name(), value.digest(), end, body.sources(), Set.copyOf(body.listeners()), body.attributes());
             var row = toRow(cluster, id, token, now);
             var revoked = transaction.revokedTokens().stream()
                     .filter(old -> old.cluster().equals(cluster))
@@ -106,6 +109,52 @@ public record AccessTokenLifecycle(
         });
     }
 
+    /// Replaces the attributes of a stored token, if `json` has that key.
+    public CompletableFuture<ChangeResult<TokenRow>> update(
+            ChangeAuthor author, ClusterName cluster, String id, String json, boolean dryRun) {
+        return ChangePlan.execute(store, dryRun, transaction -> {
+            if (declared.get().cluster(cluster) != null) {
+                return declaredInFile(cluster);
+            }
+            var row = transaction.token(id).orElse(null);
+            if (row == null || !row.cluster().equals(cluster)) {
+                return ChangePlan.notFound();
+            }
+            if (row.revokedEpochMillis() != null) {
+                return ChangePlan.rejected(
+                        Code.INVALID_VALUE, "token " + row.name() + " is revoked (expected: a token that is not)");
+            }
+            var violations = new RuleViolationCollector();
+            var attributes = violations.read(json, body -> TokenAttributes.CHANGE.readOver(row.attributes(), body));
+            if (attributes != null && !attributes.equals(row.attributes())) {
+                AccessTokenRules.checkAttributes(attributes, transaction, violations);
+            }
+            return attributes == null || !violations.hasNoErrors()
+                    ? ChangePlan.rejected(violations.errors())
+                    : updatePlan(author, row, row.withAttributes(attributes));
+        });
+    }
+
+    private static ChangePlan<TokenRow> updatePlan(ChangeAuthor author, TokenRow before, TokenRow after) {
+        if (after.equals(before)) {
+            return ChangePlan.unchanged(before, List.of());
+        }
+        var description = new ChangeDescription().addText("changed token " + before.name() + " (" + before.id() + ")");
+        Difference.between(TokenAttributes.CHANGE, before.attributes(), after.attributes())
+                .forEach(each -> description.addChange(each.key(), each.before(), each.after()));
+        return ChangePlan.changed(
+                after,
+                List.of(),
+                entry(author, before.cluster(), description.toString()),
+                List.of(changes -> changes.put(after)));
+    }
+
+    private static <T> ChangePlan<T> declaredInFile(ClusterName cluster) {
+        return ChangePlan.rejected(
+                Code.DECLARED_IN_YAML,
+                "cluster " + cluster + " is declared in the configuration (expected: a token in that file)");
+    }
+
     /// Revokes a token of the store or of the configuration file.
     public CompletableFuture<ChangeResult<TokenRow>> revoke(
             ChangeAuthor author, ClusterName cluster, String id, boolean dryRun) {
@@ -118,17 +167,7 @@ public record AccessTokenLifecycle(
             if (row.revokedEpochMillis() != null) {
                 return ChangePlan.unchanged(row, List.of());
             }
-            var revoked = new TokenRow(
-                    row.id(),
-                    row.cluster(),
-                    row.name(),
-                    row.digest(),
-                    row.createdEpochMillis(),
-                    row.expiresEpochMillis(),
-                    now,
-                    row.listeners(),
-                    row.sources(),
-                    row.lastUsedEpochMillis());
+            var revoked = row.revokedAt(now);
             return ChangePlan.changed(
                     revoked,
                     List.of(),
@@ -172,7 +211,8 @@ public record AccessTokenLifecycle(
                 null,
                 token.listeners(),
                 token.sources().stream().map(IpRange::text).toList(),
-                null);
+                null,
+                token.attributes());
     }
 
     private static ActivityLogEntry entry(ChangeAuthor author, ClusterName cluster, String description) {
@@ -186,7 +226,8 @@ public record AccessTokenLifecycle(
         return row.name() + " (" + row.id() + "); expires: "
                 + (expires == null ? "never" : Instant.ofEpochMilli(expires))
                 + (listeners.isEmpty() ? "" : "; listeners: " + listeners)
-                + (row.sources().isEmpty() ? "" : "; sources: " + String.join(", ", row.sources()));
+                + (row.sources().isEmpty() ? "" : "; sources: " + String.join(", ", row.sources()))
+                + (row.attributes().isEmpty() ? "" : "; attributes: " + new TreeMap<>(row.attributes()));
     }
 
     private String newId() {

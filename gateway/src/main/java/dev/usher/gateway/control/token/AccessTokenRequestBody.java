@@ -6,11 +6,13 @@ import dev.usher.foundation.setting.Key;
 import dev.usher.foundation.setting.Section;
 import dev.usher.foundation.setting.Shape;
 import dev.usher.gateway.core.config.cluster.AccessTokenSettings;
+import dev.usher.gateway.core.config.cluster.TokenAttributes;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.net.IpRange;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Parsed body of an API request that creates an access token.
@@ -19,7 +21,11 @@ import org.jspecify.annotations.Nullable;
 /// @param listeners the listeners at which the token is valid; empty for all
 /// @param sources the source addresses from which it is valid; empty for all
 public record AccessTokenRequestBody(
-        @Nullable TokenName name, Validity validity, List<ListenerName> listeners, List<IpRange> sources) {
+        @Nullable TokenName name,
+        Validity validity,
+        List<ListenerName> listeners,
+        List<IpRange> sources,
+        Map<String, String> attributes) {
 
     /// How long a new token is valid.
     public enum Validity {
@@ -63,11 +69,13 @@ public record AccessTokenRequestBody(
                     .in("validity")
                     .doc("How long it is valid."),
             AccessTokenSettings.LISTENERS,
-            AccessTokenSettings.SOURCES);
+            AccessTokenSettings.SOURCES,
+            TokenAttributes.KEY);
 
     public AccessTokenRequestBody {
         listeners = List.copyOf(listeners);
         sources = List.copyOf(sources);
+        attributes = Map.copyOf(attributes);
     }
 
     /// Gives a body also without a name, so that its other mistakes are found.

@@ -2,8 +2,11 @@ package dev.usher.gateway.control.token;
 
 import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolationCollector;
+import dev.usher.gateway.control.cluster.rules.OlderGatewayRule;
+import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.control.token.AccessTokenRequestBody.Validity;
+import dev.usher.gateway.core.config.cluster.TokenAttributes;
 import dev.usher.gateway.core.model.ListenerName;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -11,6 +14,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +77,15 @@ public final class AccessTokenRules {
                     body.name() + " (expected: a unique name; another token of the cluster has it and is not revoked)");
         }
         checkListeners(body.listeners(), listeners, violations);
+    }
+
+    /// Refuses attributes while a gateway runs that would not see them.
+    static void checkAttributes(
+            Map<String, String> attributes, ReadTransaction records, RuleViolationCollector violations) {
+        if (!attributes.isEmpty()) {
+            OlderGatewayRule.check(
+                    records.runningGateways(), Map.of(), Map.of("attributes", TokenAttributes.LEVEL), violations);
+        }
     }
 
     private static void checkListeners(

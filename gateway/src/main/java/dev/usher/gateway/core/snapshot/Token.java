@@ -4,6 +4,7 @@ import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.net.IpAllowList;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -17,9 +18,21 @@ public record Token(
         TokenDigest digest,
         long expiresAtMillis,
         Set<ListenerName> listeners,
-        @Nullable IpAllowList sources) {
+        @Nullable IpAllowList sources,
+        Map<String, String> attributes) {
 
     public Token {
         listeners = Set.copyOf(listeners);
+        attributes = Map.copyOf(attributes);
+    }
+
+    /// A token without attributes.
+    public Token(
+            TokenName name,
+            TokenDigest digest,
+            long expiresAtMillis,
+            Set<ListenerName> listeners,
+            @Nullable IpAllowList sources) {
+        this(name, digest, expiresAtMillis, listeners, sources, Map.of());
     }
 }

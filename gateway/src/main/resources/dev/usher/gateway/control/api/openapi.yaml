@@ -939,6 +939,35 @@ paths:
         "404": {$ref: "#/components/responses/NotFound"}
         "409": {$ref: "#/components/responses/Conflict"}
         "503": {$ref: "#/components/responses/Unavailable"}
+    patch:
+      operationId: updateToken
+      summary: Change an access token
+      description: "`attributes`, if present, replaces all attributes. The value of the token stays."
+      tags: [Access]
+      x-permissions: [CLUSTER_UPDATE]
+      parameters:
+        - {$ref: "#/components/parameters/DryRun"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/TokenChange"}
+            example: {attributes: {tenant: acme}}
+      responses:
+        "200":
+          description: The token after the change
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Token"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Conflict"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/MediaType"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "503": {$ref: "#/components/responses/Unavailable"}
     delete:
       operationId: revokeToken
       summary: Revoke an access token
@@ -1863,6 +1892,11 @@ components:
       properties:
         name: {$ref: "#/components/schemas/Name"}
         # keys and defaults of token
+    TokenChange:
+      type: object
+      additionalProperties: false
+      properties:
+        # keys of token_change
     Token:
       type: object
       required: [id, name, created_at, expires_at]
@@ -1876,6 +1910,7 @@ components:
         connections: {type: [integer, "null"], description: Open connections that use the token; for other gateways as reported within the last 15 s; null if unknown}
         listeners: {type: array, items: {type: string}}
         sources: {type: array, items: {type: string}}
+        attributes: {type: object, additionalProperties: {type: string}}
         source: {enum: [api, yaml]}
     NewToken:
       allOf:

@@ -49,6 +49,7 @@ class AuthorisationIT {
             Map.entry("GET /clusters/{name}/tokens", "CLUSTER_READ"),
             Map.entry("POST /clusters/{name}/tokens", "CLUSTER_UPDATE"),
             Map.entry("GET /clusters/{name}/tokens/{id}", "CLUSTER_READ"),
+            Map.entry("PATCH /clusters/{name}/tokens/{id}", "CLUSTER_UPDATE"),
             Map.entry("DELETE /clusters/{name}/tokens/{id}", "CLUSTER_UPDATE"),
             Map.entry("GET /clusters/{name}/rollout", "CLUSTER_READ"),
             Map.entry("GET /clusters/{name}/rollouts", "CLUSTER_READ"),

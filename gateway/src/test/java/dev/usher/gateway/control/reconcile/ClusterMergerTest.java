@@ -251,7 +251,8 @@ class ClusterMergerTest {
     }
 
     private static TokenRow token(@Nullable Long lastUsed) {
-        return new TokenRow("a1", STORED, new TokenName("ci"), VALID, 1, null, null, Set.of(), List.of(), lastUsed);
+        return new TokenRow(
+                "a1", STORED, new TokenName("ci"), VALID, 1, null, null, Set.of(), List.of(), lastUsed, Map.of());
     }
 
     private static TokenRow revoked(TokenDigest digest) {
@@ -265,6 +266,7 @@ class ClusterMergerTest {
                 2L,
                 Set.of(),
                 List.of(),
-                null);
+                null,
+                Map.of());
     }
 }

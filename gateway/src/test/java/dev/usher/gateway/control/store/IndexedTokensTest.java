@@ -6,6 +6,7 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -53,6 +54,7 @@ class IndexedTokensTest {
                 revoked,
                 Set.of(),
                 List.of(),
-                null);
+                null,
+                Map.of());
     }
 }

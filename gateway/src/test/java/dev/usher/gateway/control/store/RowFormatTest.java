@@ -9,6 +9,7 @@ import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,8 +43,8 @@ class RowFormatTest {
     @CsvSource({"cluster, tenants/acme", "name, tenants/acme", "listeners, 7", "sources, 7"})
     void aRevocationNeedsNothingButItsDigest(String column, String value) {
         var digest = new TokenDigest(1, 2, 3, 4);
-        var token =
-                new TokenRow("a1", CLUSTER.name(), new TokenName("ci"), digest, 1, null, 2L, Set.of(), List.of(), null);
+        var token = new TokenRow(
+                "a1", CLUSTER.name(), new TokenName("ci"), digest, 1, null, 2L, Set.of(), List.of(), null, Map.of());
         var columns = new HashMap<>(RowFormat.TOKEN.toColumns().apply(token));
         columns.put(column, value);
         var reader = new TolerantRowReader();

@@ -193,7 +193,17 @@ class StoreCopyFileTest {
                 List.of(new ClusterOverrideRow(EAST, false, 2)),
                 List.of(
                         new TokenRow(
-                                "a1", WEST, new TokenName("ci"), digest(1), 8, 9L, null, Set.of(), List.of(), null),
+                                "a1",
+                                WEST,
+                                new TokenName("ci"),
+                                digest(1),
+                                8,
+                                9L,
+                                null,
+                                Set.of(),
+                                List.of(),
+                                null,
+                                Map.of()),
                         new TokenRow(
                                 "b2",
                                 EAST,
@@ -204,7 +214,8 @@ class StoreCopyFileTest {
                                 10L,
                                 Set.of(new ListenerName("agents"), new ListenerName("other")),
                                 List.of("192.0.2.1"),
-                                11L)),
+                                11L,
+                                Map.of())),
                 List.of(
                         new DeviceRow("fw-1", "firewall", null, null, WEST, 1, 12),
                         new DeviceRow("fw-2", "firewall", null, director, null, 1, 13)),

@@ -238,7 +238,17 @@ class TokenRevocationAwaiterIT {
 
     private static TokenRow token(String id, ClusterName cluster, TokenDigest digest, @Nullable Long revoked) {
         return new TokenRow(
-                id, cluster, new TokenName("name-" + id), digest, 1, null, revoked, Set.of(), List.of(), null);
+                id,
+                cluster,
+                new TokenName("name-" + id),
+                digest,
+                1,
+                null,
+                revoked,
+                Set.of(),
+                List.of(),
+                null,
+                Map.of());
     }
 
     private static <T> T join(CompletableFuture<T> result) {

@@ -184,7 +184,8 @@ class TokenUseRecorderIT {
                 null,
                 Set.of(),
                 List.of(),
-                null);
+                null,
+                Map.of());
     }
 
     private static TokenDigest digest(long number) {

@@ -33,7 +33,8 @@ public final class OlderGatewayRule {
         check(gateways, SettingsLevels.needed(before), SettingsLevels.needed(after), violations);
     }
 
-    private static void check(
+    /// The same for any settings, each with the level that it needs.
+    public static void check(
             List<RunningGateway> gateways,
             Map<String, Integer> stored,
             Map<String, Integer> needed,

@@ -20,7 +20,7 @@ record SqlTokenDifference(List<TokenRow> unchanged, List<String> otherIds) {
     static final String QUERY = """
             select id, last_used, cluster || ' ' || name || ' ' || digest || ' ' || created
             || ' ' || coalesce(cast(expires as text), 'null') || ' ' || coalesce(cast(revoked as text), 'null')
-            || ' ' || listeners || ' ' || sources as content from token""";
+            || ' ' || listeners || ' ' || sources || ' ' || coalesce(attributes, 'null') as content from token""";
 
     static SqlTokenDifference read(SqlStatementRunner sql, List<TokenRow> known) {
         var positions = HashMap.<String, Integer>newHashMap(known.size());
@@ -50,7 +50,7 @@ record SqlTokenDifference(List<TokenRow> unchanged, List<String> otherIds) {
                 : token.listeners().stream().sorted().map(ListenerName::value).toList();
         return token.cluster() + " " + token.name() + " " + token.digest() + " " + token.createdEpochMillis() + " "
                 + token.expiresEpochMillis() + " " + token.revokedEpochMillis() + " " + json(listeners) + " "
-                + json(token.sources());
+                + json(token.sources()) + " " + token.attributesJson();
     }
 
     /// Names and addresses need no escapes.

@@ -15,6 +15,7 @@ import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.net.IpRange;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -30,7 +31,8 @@ public record AccessTokenSettings(
         TokenDigest digest,
         @Nullable Instant expires,
         List<IpRange> sources,
-        Set<ListenerName> listeners) {
+        Set<ListenerName> listeners,
+        Map<String, String> attributes) {
 
     private static final String EXPIRES_EXPECTED = "a date and time such as 2027-02-22T00:00:00Z, or unlimited";
 
@@ -61,13 +63,15 @@ public record AccessTokenSettings(
                     SOURCES,
                     LISTENERS
                             .check(AccessTokenSettings::checkListeners)
-                            .map(Set::copyOf, names -> names.stream().sorted().toList()))
+                            .map(Set::copyOf, names -> names.stream().sorted().toList()),
+                    TokenAttributes.KEY)
             .derive("expires", values -> values.get(EXPIRES).orElse(null))
             .getter("expires", token -> Optional.ofNullable(token.expires));
 
     public AccessTokenSettings {
         sources = List.copyOf(sources);
         listeners = Set.copyOf(listeners);
+        attributes = Map.copyOf(attributes);
     }
 
     private static <T> Key<T> uniqueInCluster(Key<T> key) {

@@ -12,6 +12,7 @@ import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +31,8 @@ abstract class AnyStoreCopyIT extends AnyStoreActivityLogIT {
                 null,
                 Set.of(new ListenerName("x"), new ListenerName("y")),
                 List.of("::1", "10.0.0.0/8"),
-                null);
+                null,
+                Map.of());
         var used = token("c", "west", "used", 2);
         var leaked = token("d", "west", "leaked", 3);
         var added = token("a", "west", "added", 4);

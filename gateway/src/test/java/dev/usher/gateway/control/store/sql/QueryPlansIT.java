@@ -256,7 +256,8 @@ class QueryPlansIT {
                         + "select 'c' || (1 + i % 60), i, 'd' || i, '10.0.0.1', 8081, 100, '{}', '', null from n");
         run(
                 connection,
-                "insert into token " + numbers.formatted(20_000)
+                "insert into token (id, cluster, name, digest, created, expires, revoked, listeners, sources, last_used) "
+                        + numbers.formatted(20_000)
                         + "select 'x' || i, 'c' || (1 + i % 60), 't' || i, 'y' || i, i, null, case when i % 2 = 0 then 1 end, '[]', '[]', null from n");
         run(connection, "insert into session " + numbers.formatted(5_000) + "select 'x' || i, 'a@b', 'c', i, i from n");
         run(

@@ -87,7 +87,8 @@ public final class SampleRows {
                 null,
                 Set.of(),
                 List.of("10.0.0.0/8"),
-                null);
+                null,
+                Map.of());
     }
 
     static TokenRow revoked(TokenRow token, long at) {
@@ -101,7 +102,8 @@ public final class SampleRows {
                 at,
                 token.listeners(),
                 token.sources(),
-                token.lastUsedEpochMillis());
+                token.lastUsedEpochMillis(),
+                Map.of());
     }
 
     static ActivityLogEntry entry(String type, String object, String action, String description) {

@@ -2,6 +2,7 @@ package dev.usher.gateway.control.api.resource.cluster;
 
 import static dev.usher.gateway.control.api.operation.ApiOperation.delete;
 import static dev.usher.gateway.control.api.operation.ApiOperation.get;
+import static dev.usher.gateway.control.api.operation.ApiOperation.patch;
 import static dev.usher.gateway.control.api.operation.ApiOperation.post;
 import static dev.usher.gateway.core.model.Permission.CLUSTER_READ;
 import static dev.usher.gateway.core.model.Permission.CLUSTER_UPDATE;
@@ -31,13 +32,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// API handlers that list, show, create and revoke the access tokens of a cluster. *Thread-safe.*
+/// API handlers that list, show, create, change and revoke the access tokens of a cluster. *Thread-safe.*
 ///
 /// Reads choose their tokens in the store copy, and ask the store for only those rows while it is reachable, as
 /// changes of the last use are not notified.
@@ -61,7 +63,8 @@ public record TokenApiHandlers(
             @Nullable Long lastUsedEpochMillis,
             @Nullable Integer connections,
             Set<ListenerName> listeners,
-            List<String> sources) {}
+            List<String> sources,
+            Map<String, String> attributes) {}
 
     /// A dry run has no id, value or note.
     private record NewToken(
@@ -72,6 +75,7 @@ public record TokenApiHandlers(
             @Nullable Long expiresEpochMillis,
             Set<ListenerName> listeners,
             List<String> sources,
+            Map<String, String> attributes,
             @OmittedIfNull @Nullable String note) {}
 
     private record TokenToRevoke(String id, TokenName name) {}
@@ -85,6 +89,7 @@ public record TokenApiHandlers(
                 get(TOKENS, read, reader.readHandler(this::list)).withPages(ApiListFilter.SEARCH),
                 post(TOKENS, update, create()).withDryRun(),
                 get(TOKEN, read, reader.readHandler(this::show)),
+                patch(TOKEN, update, change()).withDryRun(),
                 delete(TOKEN, update, revoke()).withDryRun());
     }
 
@@ -169,8 +174,22 @@ public record TokenApiHandlers(
                 token.expiresEpochMillis(),
                 new TreeSet<>(token.listeners()),
                 token.sources(),
+                new TreeMap<>(token.attributes()),
                 value == null ? null : SHOWN_ONCE);
         return JsonResponse.ok(body).createdAt("/clusters/" + token.cluster() + "/tokens/" + token.id());
+    }
+
+    private ApiOperation.RequestHandler change() {
+        return storeHandlers.changeHandler(
+                (store, request) -> store.tokens()
+                        .update(
+                                request.author(),
+                                request.clusterName(),
+                                request.pathParameter("id"),
+                                request.bodyText(),
+                                request.dryRun()),
+                this::notFound,
+                row -> JsonResponse.ok(toResponse(new TokenListItem(row, false), null)));
     }
 
     /// Responds when all gateways have reported the connections that they closed, or did not in time.
@@ -239,6 +258,7 @@ public record TokenApiHandlers(
                 lastUsed(row),
                 connections == null ? null : connections.getOrDefault(row.digest(), 0),
                 new TreeSet<>(row.listeners()),
-                row.sources());
+                row.sources(),
+                new TreeMap<>(row.attributes()));
     }
 }

@@ -1,0 +1,50 @@
+package dev.usher.gateway.core.config.cluster;
+
+import dev.usher.foundation.address.NameSyntax;
+import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Keys;
+import dev.usher.foundation.setting.Section;
+import dev.usher.foundation.setting.Values;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/// The key `attributes` of an access token: named texts that a service can send to Directors as headers.
+public final class TokenAttributes {
+    /// The level of settings that a gateway needs to read them from the store.
+    public static final int LEVEL = 4;
+
+    private static final int COUNT_MAX = 16;
+    private static final String VALUE_EXPECTED = "1 to 256 printable ASCII characters, on one line";
+    private static final Pattern VALUE = Pattern.compile("[ -~]{1,256}");
+
+    public static final Key<Map<String, String>> KEY = Keys.map(
+                    "attributes",
+                    NameSyntax::parse,
+                    "not an attribute name (expected: " + NameSyntax.EXPECTED + ")",
+                    Keys.freeText("", VALUE_EXPECTED, TokenAttributes::parseValue)
+                            .required())
+            .orElse(Map.of())
+            .check(TokenAttributes::checkCount)
+            .removable()
+            .doc("Up to " + COUNT_MAX + " named texts, such as `tenant: acme`, which a service's `headers` can send to"
+                    + " Directors. They are not secret.");
+
+    /// A request that changes a token.
+    public static final Section<Map<String, String>> CHANGE = Section.around(KEY);
+
+    private TokenAttributes() {}
+
+    /// @throws IllegalArgumentException if `text` cannot be the value of an attribute
+    public static String parseValue(String text) {
+        if (!VALUE.matcher(text).matches()) {
+            throw new IllegalArgumentException("not an attribute value (expected: " + VALUE_EXPECTED + ")");
+        }
+        return text;
+    }
+
+    private static void checkCount(Map<String, String> attributes, Values values) {
+        if (attributes.size() > COUNT_MAX) {
+            values.mistake("attributes", attributes.size() + " attributes (expected: at most " + COUNT_MAX + ")");
+        }
+    }
+}
