@@ -193,6 +193,8 @@ listeners:
     # Whether requests need an access token: as_cluster, required (even if the cluster requires none), not_required, or
     # client_certificate (that takes the token's place; needs tls.client_ca_file). Default: as_cluster.
     token: required
+    # A further header in which clients may send the access token. Default: none.
+    token_header: X-SF-Token
     # Whether the access token is forwarded to the Director. Default: false.
     forward_credentials: false
     # The first one that matches is used. `target: {…}` in place of `routes` matches everything. One of both is required.
@@ -459,6 +461,10 @@ clusters:
             sources: [10.1.0.0/16]
             # The listeners that accept it; empty for all. Default: [].
             listeners: [agents]
+            # Up to 16 named texts, which a service's headers can send to Directors. Default: none.
+            attributes:
+              # Printable ASCII, at most 256 characters.
+              tenant: acme
     # How a Director is chosen; docs/traffic/balancing.md explains it.
     balancing:
       # least_requests (of two random Directors the one with fewer requests in flight for its weight), weighted (in turn,
@@ -540,6 +546,16 @@ clusters:
           ca: "${file:certs/collectors-ca.crt}"
           # The name that each Director's certificate must have. If left out, the Director's address.
           server_name: collectors.internal
+        # Request headers for the Directors; docs/traffic/identity.md explains them.
+        headers:
+          # They replace the client's. Default: none.
+          set:
+            # A text, a secret such as "Bearer ${env:NAME}", or an attribute of the token.
+            X-Scope-OrgID: {token_attribute: tenant}
+          # Headers of the client that Directors do not get. Default: [].
+          remove: [Cookie]
+          # Whether health checks of this service send the texts and secrets of set. Default: false.
+          health_checks: false
     # Rolling updates, one Director at a time. They need `store` and `control`. Default: none.
     update:
       # auto. Required.

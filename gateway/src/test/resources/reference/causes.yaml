@@ -39,6 +39,7 @@ never with:
   slow_client: WebSocket, TCP, UDP
   source_limit: WebSocket
   tls_handshake_failed: gRPC, WebSocket, UDP
+  token_attribute_missing: "TCP, UDP"
   token_expired: UDP
   token_revoked: UDP
   token_scope: UDP
@@ -64,16 +65,17 @@ meanings:
   listener_changed: A reload removed the listener of this connection, or changed it in a way that open connections cannot follow.
   no_healthy_director: No Director of the cluster can take the exchange, because all of them are unhealthy, ejected, drained or disabled.
   no_route: No route of the listener matches the host, path and headers of the request. On a TCP listener, no route matches the TLS server name.
-  not_ready: The gateway has not yet loaded the cluster or checked its Directors. This also happens when it starts while the store is unreachable and it has no usable copy of the store.
+  not_ready: The gateway has not yet loaded the cluster or checked its Directors. This also happens when it starts while the store is unreachable and it has no usable copy of the store, and when it cannot decrypt a secret of the service's headers.
   overloaded: A limit of the gateway or of the Directors is reached. The gateway sheds load, is short of buffer memory or has a full queue, or every Director has as many exchanges as `circuit_breaker.max_in_flight` allows.
   plain_http_on_tls: The client sent plain HTTP to a listener that expects TLS.
   rate_limited: The client exceeded one of the listener's rates for connections, TLS handshakes or requests. Only requests get a status; a connection over a rate is closed.
   rebalanced: The gateway ended a long-lived stream so that its client opens it again and reaches a Director with less load.
-  route_changed: The configuration changed while the exchange was open, and its route now leads to another cluster or service, or its Director was removed.
+  route_changed: The configuration changed while the exchange was open, and its route now leads to another cluster or service, its Director was removed, or a header that the service sets has another value.
   shutting_down: The gateway is stopping, or is handing its sockets to a new process. WebSockets are closed at once, and other exchanges are cut when `gateway.shutdown.drain_timeout` has passed.
   slow_client: The client sent its request body more slowly than `timeouts.body` and `limits.min_body_rate` allow, or left the response unread for longer than `timeouts.read`.
   source_limit: The client's address already has as many connections as `limits.connections_per_source` allows, or as many UDP sessions as `limits.sessions_per_source` allows. Concurrent HTTP/2 requests count like connections.
   tls_handshake_failed: The TLS handshake between the client and the gateway failed or took longer than `timeouts.handshake`.
+  token_attribute_missing: "The access token is valid, but lacks an attribute that the service sends as a header."
   token_expired: The access token is known, but its expiry date has passed.
   token_missing: The listener or the cluster requires an access token, and the client sent none.
   token_revoked: The access token was revoked, or it was removed from the configuration file while the exchange that it had authorised was still open.
@@ -111,6 +113,7 @@ remedies:
   slow_client: Check the client and its link. For links that are slow by nature, lower `limits.min_body_rate`, or raise `timeouts.body` and `timeouts.read`.
   source_limit: If many clients share one address behind NAT, raise the limit. If they come through a proxy, add it to `trusted_proxies` or `proxy_protocol.accept_from`. Otherwise look for a client that leaks connections.
   tls_handshake_failed: Read `detail` in the access log. Check that the client trusts the listener's certificate, supports its TLS versions and ciphers, and presents a certificate if `tls.client_ca_file` is set.
+  token_attribute_missing: "`usher explain --token NAME` names the attribute. Add it in the configuration file, or with `usher edit token NAME --cluster CLUSTER`."
   token_expired: Create a new token with `usher create token`, and give it to the client. `usher_token_not_after_seconds` shows which tokens expire next.
   token_missing: "Let the client send `Authorization: Bearer TOKEN`. For Devices that cannot send a token, set `token: not_required` on their listener, and restrict them by address."
   token_revoked: Nothing, if the client is meant to be locked out. Otherwise give it a new token.

@@ -25,7 +25,7 @@ import org.openjdk.jmh.annotations.State;
 public class HeadBenchmark {
 
     private static final int HEAD_BYTES_MAX = 32 * 1024;
-    private static final String REQUEST = """
+    static final String REQUEST = """
             POST /v1/logs HTTP/1.1\r
             Host: telemetry.example.com\r
             User-Agent: OpenTelemetry Collector Contrib/0.120.0 (linux/amd64)\r

@@ -112,10 +112,14 @@ public class TokenBenchmark {
     }
 
     private static RoutedExchange exchangeFor(TokenDigestIndex tokens) {
+        return exchangeFor(tokens, Map.of());
+    }
+
+    static RoutedExchange exchangeFor(TokenDigestIndex tokens, Map<ServiceName, Cluster.Service> services) {
         var name = new ClusterName("benchmark");
         var service = new ServiceName("http");
 
-        var cluster = new Cluster(name, true, List.of(), null, true, tokens, ClusterPolicies.DEFAULTS, Map.of());
+        var cluster = new Cluster(name, true, List.of(), null, true, tokens, ClusterPolicies.DEFAULTS, services);
         var listenerName = new ListenerName("agents");
         var listener = new ListenerPolicy(
                 listenerName, List.of(), null, IpAllowList.of(List.of()), TokenRequirement.AS_CLUSTER);

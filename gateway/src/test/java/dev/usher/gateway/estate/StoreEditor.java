@@ -75,6 +75,14 @@ final class StoreEditor implements AutoCloseable {
                 """.formatted(cluster, names), false));
     }
 
+    void updateCluster(String cluster, String json) {
+        requireDone(clusters.update(AUTHOR, new ClusterName(cluster), null, json, false));
+    }
+
+    void updateToken(TokenRow token, String json) {
+        requireDone(tokens.update(AUTHOR, token.cluster(), token.id(), json, false));
+    }
+
     void enable(String cluster, boolean enabled) {
         var name = new ClusterName(cluster);
         requireDone(enabled ? clusters.enable(AUTHOR, name, null, false) : clusters.disable(AUTHOR, name, null, false));

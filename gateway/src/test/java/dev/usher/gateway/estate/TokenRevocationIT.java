@@ -58,7 +58,10 @@ class TokenRevocationIT {
                         connection.awaitEnd();
                         return;
                     }
-                    connection.ok("fine");
+                    connection.ok(
+                            request.line().startsWith("GET /who ")
+                                    ? request.fields().toString()
+                                    : "fine");
                 }
             }))
             .toList();
@@ -223,6 +226,42 @@ class TokenRevocationIT {
             long delayMillis = ticker.epochMillis() - expires;
             assertThat(delayMillis).isNotNegative();
             LOG.log(Level.INFO, "streams had ended {0} ms after their token expired", delayMillis);
+        }
+    }
+
+    @Test
+    void storedHeadersAndChangedAttributesReachAllGateways() {
+        var token = editor.createToken("local", "tenant");
+        var value = Objects.requireNonNull(token.value());
+        editor.updateCluster("local", """
+                {"services": {"http": {"headers": {"health_checks": true,
+                 "set": {"Tenant": {"token_attribute": "tenant"}, "Key": {"secret": "hunter2"}}}}}}""");
+        try {
+            for (var tenant : List.of("acme", "globex")) {
+                editor.updateToken(token.token(), "{\"attributes\": {\"tenant\": \"" + tenant + "\"}}");
+                var took = Eventually.holds(
+                        tenant + " at both gateways",
+                        LIMIT,
+                        () -> IntStream.of(firstPort, secondPort)
+                                .allMatch(port -> seenFields(port, value).contains("Key: hunter2, Tenant: " + tenant)));
+                LOG.log(Level.INFO, "the attribute held at both gateways after {0}", took);
+            }
+            Eventually.holds(
+                    "a check with the secret",
+                    LIMIT,
+                    () -> directors.getFirst().received().stream()
+                            .anyMatch(request -> request.line().startsWith("GET /health ")
+                                    && request.fields().contains("Key: hunter2")));
+        } finally {
+            editor.updateCluster("local", "{\"services\": null}");
+        }
+    }
+
+    private static String seenFields(int port, TokenValue token) {
+        try (var client = RawClient.connect(port)) {
+            return client.send(request("/who", token)).reply().body();
+        } catch (IOException _) {
+            return "";
         }
     }
 

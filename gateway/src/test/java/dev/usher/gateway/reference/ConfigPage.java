@@ -52,7 +52,7 @@ record ConfigPage(Section<?> root, PageNotes notes) {
             case DURATION -> "duration, " + range;
             case SIZE -> "size, " + range;
             case CHOICE -> codes(scalar.allowed());
-            case TEXT ->
+            case TEXT, TEXT_OR_KEY ->
                 MarkdownPage.sentence(scalar.expected())
                         .replaceFirst("\\.$", "")
                         .replaceAll("\\$\\{[^}]*}", "`$0`");

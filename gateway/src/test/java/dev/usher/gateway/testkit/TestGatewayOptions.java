@@ -130,7 +130,11 @@ public final class TestGatewayOptions {
 
     /// Sets how the gateway speaks to the Directors.
     public TestGatewayOptions service(ServiceSettings.Protocol protocol, @Nullable DirectorTls directorTls) {
-        service = new Cluster.Service(protocol, directorTls);
+        return service(new Cluster.Service(protocol, directorTls));
+    }
+
+    public TestGatewayOptions service(Cluster.Service settings) {
+        service = settings;
         return this;
     }
 

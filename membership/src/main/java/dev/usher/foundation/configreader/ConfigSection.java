@@ -95,6 +95,21 @@ public final class ConfigSection {
         return valueNode(key) != null;
     }
 
+    public boolean hasSection(String key) {
+        return valueNode(key) instanceof MappingNode;
+    }
+
+    /// Whether the value refers to a file or a variable, as only that of a file can.
+    public boolean hasReference(String key) {
+        return valueNode(key) instanceof ScalarNode scalar
+                && !secrets.referencesIn(scalar).isEmpty();
+    }
+
+    /// Whether a gateway has written the document to its store.
+    public boolean isStored() {
+        return secrets.origin() == SecretResolver.Origin.STORE;
+    }
+
     /// Whether the key exists, even without a value or with `null`.
     public boolean containsKey(String key) {
         knownKeys.add(key);

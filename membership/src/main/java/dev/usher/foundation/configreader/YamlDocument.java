@@ -19,7 +19,8 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 
 /// YAML as maps, lists and scalars, for documents that another process validates. References to files and variables
 /// are resolved only to the PEM text of a cluster's `tls`, so that somebody else's document cannot disclose other
-/// secrets. The position of each value is kept. *Confined to one thread.*
+/// secrets, and to the secrets of headers if the caller allows it.
+/// The position of each value is kept. *Confined to one thread.*
 public final class YamlDocument {
 
     public static final int CHARACTERS_MAX = ConfigReader.FILE_BYTES_MAX;
@@ -27,6 +28,12 @@ public final class YamlDocument {
     private static final Pattern PEM_POINTER =
             Pattern.compile("/clusters/\\d+/tls/(certificate|private_key|ca|also_trusted)");
 
+    private static final Pattern HEADER_POINTER =
+            Pattern.compile("/clusters/\\d+/services/[^/]+/headers/set/[^/]+(/secret)?");
+
+    private static final Pattern FREE_TEXT_POINTER = Pattern.compile("^/tokens/\\d+/attributes/|/headers/set/");
+
+    private final boolean readsHeaderSecrets;
     private final String name;
     private final SecretResolver secrets;
     private final ConfigMistakeCollector mistakes;
@@ -42,6 +49,13 @@ public final class YamlDocument {
     /// @param name stands for the file's name in mistakes
     /// @param folder where relative paths start
     public YamlDocument(String name, String text, Path folder, Map<String, String> environment) {
+        this(name, text, folder, environment, false);
+    }
+
+    /// @param readsHeaderSecrets whether the headers of services may refer to files and variables
+    public YamlDocument(
+            String name, String text, Path folder, Map<String, String> environment, boolean readsHeaderSecrets) {
+        this.readsHeaderSecrets = readsHeaderSecrets;
         if (text.length() > CHARACTERS_MAX) {
             throw new ConfigException(name, "", ConfigReader.FILE_TOO_LARGE);
         }
@@ -141,7 +155,7 @@ public final class YamlDocument {
             return null;
         }
         var truth = node.getTag().equals(Tag.BOOL) || pointer.endsWith("/enabled") ? TypedText.truthValue(text) : null;
-        if (truth != null) {
+        if (truth != null && !FREE_TEXT_POINTER.matcher(pointer).find()) {
             return truth;
         }
         if (node.isPlain() && text.matches("0|-?[1-9]\\d{0,8}")) {
@@ -150,7 +164,16 @@ public final class YamlDocument {
         return text.replace("$${", "").contains("${") ? resolve(text, pointer) : text.replace("$${", "${");
     }
 
-    private String resolve(String reference, String pointer) {
+    private Object resolve(String reference, String pointer) {
+        var header = HEADER_POINTER.matcher(pointer);
+        if (header.matches()) {
+            if (!readsHeaderSecrets) {
+                throw new ScalarParser.MistakeException(
+                        "a reference (expected: --read-secrets, if the cluster's Directors may get its content)");
+            }
+            var secret = secrets.cleanValue(reference);
+            return header.group(1) == null ? Map.of("secret", secret) : secret;
+        }
         if (!PEM_POINTER.matcher(pointer).matches()) {
             if (inTemplate) {
                 return reference; // It is resolved or refused where an alias uses it.

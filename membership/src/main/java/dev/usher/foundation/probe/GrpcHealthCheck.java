@@ -1,5 +1,6 @@
 package dev.usher.foundation.probe;
 
+import dev.usher.foundation.configreader.SecretText;
 import dev.usher.foundation.probe.ProbeResult.Cause;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -23,6 +24,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
+import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// One call of `grpc.health.v1.Health/Check` on a new connection. Netty's HTTP/2 codec converts between
@@ -45,7 +48,8 @@ final class GrpcHealthCheck extends Http2ChannelDuplexHandler {
     private GrpcHealthCheck() {}
 
     /// @param scheme `http` or `https`
-    static Answer call(Socket socket, String scheme, String authority) throws IOException {
+    static Answer call(Socket socket, String scheme, String authority, Map<String, SecretText> metadata)
+            throws IOException {
         var check = new GrpcHealthCheck();
         var channel = new EmbeddedChannel(Http2FrameCodecBuilder.forClient().build(), check);
         try {
@@ -57,6 +61,7 @@ final class GrpcHealthCheck extends Http2ChannelDuplexHandler {
                     .add("content-type", "application/grpc")
                     .add("te", "trailers")
                     .add("user-agent", "usher-probe");
+            metadata.forEach((name, value) -> headers.set(name.toLowerCase(Locale.ROOT), value.reveal()));
             // An empty gRPC message: not compressed, length 0.
             var request = Unpooled.wrappedBuffer(new byte[5]);
             var stream = check.newStream();

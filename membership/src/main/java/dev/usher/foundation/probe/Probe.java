@@ -180,7 +180,8 @@ public final class Probe {
     private ProbeResult checkGrpc(ProbeTarget.Grpc grpc, DeadlineSocket connected, Deadline deadline)
             throws IOException {
         try (var socket = startTls(grpc.tls(), connected)) {
-            var answer = GrpcHealthCheck.call(socket, grpc.tls() == null ? "http" : "https", authority(grpc));
+            var answer = GrpcHealthCheck.call(
+                    socket, grpc.tls() == null ? "http" : "https", authority(grpc), grpc.headers());
             return deadline.result(answer.cause(), answer.description());
         }
     }
@@ -237,9 +238,13 @@ public final class Probe {
     }
 
     private static byte[] request(ProbeTarget.Http http, boolean keepAlive) {
-        var head = "GET " + http.path() + " HTTP/1.1\r\nHost: " + authority(http)
-                + "\r\nUser-Agent: usher-probe\r\nAccept: */*\r\n" + (keepAlive ? "" : "Connection: close\r\n")
-                + "\r\n";
+        var fields = "User-Agent: usher-probe\r\nAccept: */*\r\n";
+        for (var header : http.headers().entrySet()) {
+            fields = fields.replaceFirst("(?im)^" + Pattern.quote(header.getKey()) + ": .*\r\n", "") + header.getKey()
+                    + ": " + header.getValue().reveal() + "\r\n";
+        }
+        var head = "GET " + http.path() + " HTTP/1.1\r\nHost: " + authority(http) + "\r\n" + fields
+                + (keepAlive ? "" : "Connection: close\r\n") + "\r\n";
         return head.getBytes(StandardCharsets.US_ASCII);
     }
 

@@ -1,5 +1,7 @@
 package dev.usher.foundation.probe;
 
+import dev.usher.foundation.configreader.SecretText;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// What a probe connects to, and which answer is healthy. *Immutable.*
@@ -25,7 +27,12 @@ public sealed interface ProbeTarget {
     ///
     /// @param tls null for a plain connection
     record Http(
-            String host, int port, String path, @Nullable ProbeTls tls) implements ProbeTarget {
+            String host, int port, String path, @Nullable ProbeTls tls, Map<String, SecretText> headers)
+            implements ProbeTarget {
+        public Http(String host, int port, String path, @Nullable ProbeTls tls) {
+            this(host, port, path, tls, Map.of());
+        }
+
         public Http {
             check(host, port);
             if (!path.matches("/[!-~]{0,1023}")) {
@@ -38,7 +45,11 @@ public sealed interface ProbeTarget {
     /// Healthy if `grpc.health.v1.Health/Check`, called for the server as a whole, answers `SERVING`.
     ///
     /// @param tls null for a plain connection
-    record Grpc(String host, int port, @Nullable ProbeTls tls) implements ProbeTarget {
+    record Grpc(String host, int port, @Nullable ProbeTls tls, Map<String, SecretText> headers) implements ProbeTarget {
+        public Grpc(String host, int port, @Nullable ProbeTls tls) {
+            this(host, port, tls, Map.of());
+        }
+
         public Grpc {
             check(host, port);
         }

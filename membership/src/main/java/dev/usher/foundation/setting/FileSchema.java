@@ -94,6 +94,7 @@ public final class FileSchema {
             case INTEGER, DURATION -> List.of("string", "integer");
             case SIZE, CHOICE -> scalar.allowed().contains("off") ? List.of("string", "boolean") : List.of("string");
             case TEXT -> List.of("string", "number", "boolean");
+            case TEXT_OR_KEY -> List.of("string", "number", "boolean", "object");
         };
     }
 
@@ -123,6 +124,8 @@ public final class FileSchema {
                 yield object("examples", allowed, "pattern", anySpelling(allowed) + truth + REFERENCE);
             }
             case TEXT -> object();
+            case TEXT_OR_KEY ->
+                object("propertyNames", object("enum", allowed), "minProperties", 1, "maxProperties", 1);
         };
     }
 

@@ -1,6 +1,7 @@
 package dev.usher.foundation.setting;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -46,8 +47,22 @@ public final class JsonSchema {
                         object("type", "integer", "minimum", allowed.getFirst(), "maximum", allowed.getLast());
                     case CHOICE -> object("type", "string", "enum", allowed);
                     case DURATION, SIZE, TEXT -> object("type", "string");
+                    case TEXT_OR_KEY ->
+                        object(
+                                "type",
+                                List.of("string", "object"),
+                                "additionalProperties",
+                                false,
+                                "properties",
+                                texts(allowed));
                 };
         };
+    }
+
+    private static Map<String, Object> texts(List<?> keys) {
+        var properties = object();
+        keys.forEach(key -> properties.put(key.toString(), object("type", "string")));
+        return properties;
     }
 
     /// A JSON object of names and values in turn, without those that are null.

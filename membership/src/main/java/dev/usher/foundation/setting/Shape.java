@@ -12,12 +12,14 @@ public sealed interface Shape {
         DURATION,
         SIZE,
         CHOICE,
-        TEXT
+        TEXT,
+        /// A text, or a section with one of the allowed keys and a text.
+        TEXT_OR_KEY
     }
 
     /// @param expected describes the valid values, as mistakes do
     /// @param allowed the words of a choice, or the least and the greatest value; empty for other kinds
-    /// @param format makes a Boolean, a Number or a String of a value
+    /// @param format makes a Boolean, a Number, a String or a Map of a value
     record Scalar(Kind kind, String expected, List<?> allowed, Function<Object, Object> format) implements Shape {}
 
     record ListOf(Shape item) implements Shape {}

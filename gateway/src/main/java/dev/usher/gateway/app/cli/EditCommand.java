@@ -64,7 +64,7 @@ final class EditCommand extends NamedObjectsCommand {
                 return;
             }
             try {
-                save(new YamlDocument(file.toString(), text, Path.of(""), environment), opened, latest);
+                save(new YamlDocument(file.toString(), text, Path.of(""), environment, true), opened, latest);
                 return;
             } catch (ConfigException e) {
                 int offset = e.mistakes().size() + 1;

@@ -29,6 +29,11 @@ abstract class ManifestCommand extends ApiCommand {
             description = "YAML as usher export prints it, or - for standard input; may be repeated.")
     private List<Path> files = new ArrayList<>();
 
+    @Option(
+            names = "--read-secrets",
+            description = "Reads the files and variables that the headers of services refer to.")
+    private boolean readSecrets;
+
     final List<PlannedChange> plan(AdminApiClient client) throws IOException {
         var documents = new ArrayList<YamlDocument>();
         for (var file : files) {
@@ -38,7 +43,8 @@ abstract class ManifestCommand extends ApiCommand {
                         input ? "stdin" : file.toString(),
                         ManifestEntry.readText(in),
                         file.resolveSibling("."),
-                        context().environment()));
+                        context().environment(),
+                        readSecrets));
             } catch (IOException _) {
                 throw wrongUsage("--file: " + file + " (expected: a readable YAML file in UTF-8)");
             }

@@ -2,6 +2,7 @@ package dev.usher.gateway.app.cli;
 
 import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
 
+import dev.usher.gateway.core.config.shared.HeaderNames;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -61,7 +62,10 @@ final class SettingsDifference {
     }
 
     private static String shown(String path, String text) {
-        if (path.endsWith(".private_key") || text.contains("PRIVATE KEY")) {
+        // Also for `{secret: …}`, whose path ends like the name of a credential.
+        boolean secretHeader =
+                path.startsWith(".services.") && path.contains(".headers.") && HeaderNames.isCredential(path);
+        if (secretHeader || path.endsWith(".private_key") || text.contains("PRIVATE KEY")) {
             return "(not shown)";
         }
         return text.contains("-----BEGIN")

@@ -18,7 +18,7 @@ public final class RuleViolationCollector {
     private static final String SERVICES_KEY = "services.";
 
     /// What follows the name of a cluster's service: a key of its settings.
-    private static final Pattern SERVICE_SETTING = Pattern.compile("\\.(protocol|tls(\\.[^.]+)?)$");
+    private static final Pattern SERVICE_SETTING = Pattern.compile("\\.(protocol|headers(\\..+)?|tls(\\.[^.]+)?)$");
 
     private final List<RuleViolation> errors = new ArrayList<>();
     private final List<RuleViolation> warnings = new ArrayList<>();

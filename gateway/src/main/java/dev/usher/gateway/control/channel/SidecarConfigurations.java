@@ -145,7 +145,7 @@ record SidecarConfigurations(
 
     private static ProbeConfiguration probe(ClusterPolicies policies) {
         var health = policies.health();
-        var check = switch (health.check()) {
+        var check = switch (policies.sidecarCheck()) {
             case HTTP -> ProbeConfiguration.Check.HTTP;
             case TCP -> ProbeConfiguration.Check.TCP;
             case GRPC -> ProbeConfiguration.Check.GRPC;

@@ -48,6 +48,7 @@ public final class ClusterEditor {
 
     private final Store store;
     private final ClusterTlsValidator tlsValidator;
+    private final HeaderSecrets headerSecrets;
     private final Supplier<DeclaredClustersAndListeners> declared;
     private final Predicate<DirectorName> connected;
     private final Ticker ticker;
@@ -61,6 +62,7 @@ public final class ClusterEditor {
             Ticker ticker) {
         this.store = store;
         this.tlsValidator = new ClusterTlsValidator(encryptor, ticker);
+        this.headerSecrets = new HeaderSecrets(encryptor);
         this.declared = declared;
         this.connected = connected;
         this.ticker = ticker;
@@ -78,6 +80,7 @@ public final class ClusterEditor {
             var tls = tlsValidator.validate(body, body.settings().type(), violations);
             var row = ClusterRules.create(context, body, tls, now, violations);
             if (row != null) {
+                row = headerSecrets.seal(row, ClusterSettings.BLANK, violations);
                 OlderGatewayRule.check(records.runningGateways(), ClusterSettings.BLANK, row.settings(), violations);
             }
             return row == null || !violations.hasNoErrors()
@@ -122,6 +125,7 @@ public final class ClusterEditor {
             var directors = ClusterRules.directorsToEnable(context, row, body, violations);
             var after = ClusterRules.update(context, row, body, tls, violations);
             if (after != null) {
+                after = headerSecrets.seal(after, settings, violations);
                 OlderGatewayRule.check(gateways, settings, after.settings(), violations);
             }
             return after == null || !violations.hasNoErrors()

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +55,10 @@ final class RowChangeDescriber {
     private static ChangeDescription describe(List<Difference> differences) {
         var description = new ChangeDescription();
         for (var difference : differences) {
-            description.addSecretChange(difference.key(), difference.secret());
+            // Two secrets of a header are written alike.
+            boolean secretHeader =
+                    difference.path().contains("headers") && Objects.equals(difference.before(), difference.after());
+            description.addSecretChange(difference.key(), difference.secret() || secretHeader);
             add(difference.key(), difference.before(), difference.after(), description);
         }
         return description;

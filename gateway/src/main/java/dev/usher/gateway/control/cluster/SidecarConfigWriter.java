@@ -113,10 +113,11 @@ final class SidecarConfigWriter {
     /// Clamps interval and timeout, as sidecars have narrower limits for them than gateways.
     private String probeSection() {
         var health = cluster.policies().health();
-        var path = health.check() == HealthSettings.CheckKind.HTTP
+        var check = cluster.policies().sidecarCheck();
+        var path = check == HealthSettings.CheckKind.HTTP
                 ? ", path: " + quoted(ConfigSection.escapeFreeText(health.path()))
                 : "";
-        return "probe: {check: " + health.check().name().toLowerCase(Locale.ROOT) + ", service: "
+        return "probe: {check: " + check.name().toLowerCase(Locale.ROOT) + ", service: "
                 + quoted(health.service().value()) + path
                 + (cluster.policies().healthCheckUsesTls() ? ", tls: true" : "") + ", interval: "
                 + DurationAndSizeFormat.format(clamp(PROBE_INTERVAL_MIN, health.interval())) + ", timeout: "

@@ -18,6 +18,7 @@ import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.snapshot.DirectorCertificateVerifier;
 import dev.usher.gateway.core.snapshot.DirectorTls;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
+import dev.usher.gateway.core.snapshot.ServiceHeaders;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
 import java.util.ArrayList;
@@ -111,7 +112,12 @@ public final class SnapshotBuilder {
         var services = new HashMap<ServiceName, Cluster.Service>();
         policies.services().forEach((name, settings) -> {
             var tls = settings.tls();
-            services.put(name, new Cluster.Service(settings.protocol(), tls == null ? null : directorTls(tls)));
+            services.put(
+                    name,
+                    new Cluster.Service(
+                            settings.protocol(),
+                            tls == null ? null : directorTls(tls),
+                            ServiceHeaders.of(settings.headers())));
         });
         return services;
     }

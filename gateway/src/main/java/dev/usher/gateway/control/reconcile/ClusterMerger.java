@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,7 @@ final class ClusterMerger {
 
     private static final System.Logger LOG = System.getLogger(ClusterMerger.class.getName());
 
+    private final UnaryOperator<ClusterSettings> openSecrets;
     private Set<ClusterName> shadowed = Set.of();
     private Map<ClusterName, CachedSettings> previous = Map.of();
 
@@ -47,6 +49,11 @@ final class ClusterMerger {
 
     private record DeclaredOrigin(
             ClusterSettings settings, @Nullable ClusterOverrideRow override, Set<TokenDigest> revoked) {}
+
+    /// @param openSecrets decrypts the secrets of a stored cluster's headers
+    ClusterMerger(UnaryOperator<ClusterSettings> openSecrets) {
+        this.openSecrets = openSecrets;
+    }
 
     ServedClusters merge(List<ClusterSettings> declared, StoreCopy copy) {
         var next = new LinkedHashMap<ClusterName, CachedSettings>();
@@ -116,7 +123,8 @@ final class ClusterMerger {
                         next,
                         row.name(),
                         origin,
-                        () -> toSettings(row, clusterTokens, disabled).withPolicies(policies));
+                        () -> openSecrets.apply(
+                                toSettings(row, clusterTokens, disabled).withPolicies(policies)));
             }
         }
         shadowed = nowShadowed;

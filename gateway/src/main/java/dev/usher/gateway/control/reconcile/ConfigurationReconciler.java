@@ -5,6 +5,7 @@ import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.control.channel.ServedClusters;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.DirectorHolds;
+import dev.usher.gateway.control.cluster.HeaderSecrets;
 import dev.usher.gateway.control.publish.SnapshotBuilder;
 import dev.usher.gateway.control.publish.SnapshotPublisher;
 import dev.usher.gateway.control.store.ClusterRow;
@@ -48,7 +49,7 @@ public final class ConfigurationReconciler implements AutoCloseable {
 
     private volatile GatewayConfiguration configuration;
     private final @Nullable StoreComponents storeComponents;
-    private final ClusterMerger merger = new ClusterMerger();
+    private final ClusterMerger merger;
     private final Targets targets;
     private final SnapshotBuilder configBuilder;
     private final ExecutorService thread = Executors.newSingleThreadExecutor(
@@ -87,6 +88,10 @@ public final class ConfigurationReconciler implements AutoCloseable {
         this.configuration = configuration;
         this.storeComponents = storeComponents;
         this.targets = targets;
+        this.merger = new ClusterMerger(
+                storeComponents == null
+                        ? cluster -> cluster
+                        : new HeaderSecrets(storeComponents.secretEncryptor())::open);
         this.configBuilder = new SnapshotBuilder(configuration.gateway().zone());
     }
 

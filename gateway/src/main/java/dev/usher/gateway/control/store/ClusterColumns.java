@@ -5,6 +5,7 @@ import dev.usher.gateway.core.config.cluster.ClusterAccessSettings;
 import dev.usher.gateway.core.config.cluster.ClusterPolicies;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.ClusterTls;
+import dev.usher.gateway.core.config.cluster.HeaderSource;
 import dev.usher.gateway.core.config.cluster.Since;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.EncryptedSecret;
@@ -28,7 +29,7 @@ final class ClusterColumns implements RowFormat.Columns {
     /// The defaults of these sections serve traffic as well as any other value, if not in the same way.
     private static final Pattern HAS_SAFE_DEFAULT = Pattern.compile("(balancing|retry|update)(\\..*)?");
 
-    private static final Pattern TLS_TO_DIRECTORS = Pattern.compile("services\\..*\\.tls(\\..*)?");
+    private static final Pattern TLS_OR_HEADERS = Pattern.compile("services\\..*\\.(tls|headers)(\\..*)?");
 
     private final RowFormat.Columns stored;
     private final List<String> problems = new ArrayList<>();
@@ -46,7 +47,8 @@ final class ClusterColumns implements RowFormat.Columns {
         var tls = settings.tls();
         var restriction = settings.access().restriction();
         var policies = new JsonObject().put(SIDECAR_REVISION, settings.revision());
-        Since.stored(ClusterPolicies.KEYS, settings.policies()).forEach(policies::put);
+        Since.stored(ClusterPolicies.KEYS, settings.policies().withSecrets(ClusterColumns::ciphertext))
+                .forEach(policies::put);
         return RowFormat.columns(
                 "name", row.name(),
                 "type", settings.type(),
@@ -64,6 +66,13 @@ final class ClusterColumns implements RowFormat.Columns {
                 "settings", policies.encode(),
                 "revision", row.revision(),
                 "created", row.createdEpochMillis());
+    }
+
+    private static HeaderSource ciphertext(String path, HeaderSource.Secret secret) {
+        if (secret instanceof HeaderSource.SealedSecret(var encrypted)) {
+            return new HeaderSource.Ciphertext(encrypted);
+        }
+        throw new IllegalArgumentException(path + ": (not shown) (expected: an encrypted secret)");
     }
 
     static ClusterRow read(RowFormat.Columns stored) {
@@ -116,11 +125,11 @@ final class ClusterColumns implements RowFormat.Columns {
         return Objects.requireNonNullElse(policies, ClusterPolicies.DEFAULTS);
     }
 
-    /// Not so a check or a protocol that the Directors may not speak, nor anything that may weaken TLS to them.
+    /// Not so a check or a protocol that the Directors may not speak, nor anything that may weaken TLS or headers.
     private static boolean canBeIgnored(ConfigMistake mistake) {
         return HAS_SAFE_DEFAULT.matcher(mistake.path()).matches()
                 || (mistake.problem().startsWith("unknown key")
-                        && !TLS_TO_DIRECTORS.matcher(mistake.path()).matches());
+                        && !TLS_OR_HEADERS.matcher(mistake.path()).matches());
     }
 
     @Override

@@ -5,7 +5,6 @@ import dev.usher.foundation.setting.Shape;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.config.cluster.Since;
-import dev.usher.gateway.core.config.cluster.TokenAttributes;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +27,7 @@ public final class SettingsLevels {
     static final Map<String, Integer> LEVELS = declaredLevels();
 
     /// The level that this version reads.
-    public static final int CURRENT = Math.max(TokenAttributes.LEVEL, Collections.max(LEVELS.values()));
+    public static final int CURRENT = Collections.max(LEVELS.values());
 
     private SettingsLevels() {}
 
@@ -88,6 +87,9 @@ public final class SettingsLevels {
                 choice.allowed()
                         .forEach(word ->
                                 levels.put(key + ": " + word, since.choices().getOrDefault(word, since.level())));
+            case Shape.Scalar either
+            when either.kind() == Shape.Kind.TEXT_OR_KEY ->
+                either.allowed().forEach(name -> levels.put(key + "." + name, since.level()));
             case Shape.Scalar _, Shape.Flat _ -> levels.put(key, since.level());
         }
     }

@@ -21,6 +21,7 @@ public enum RejectionCause {
     ACL_DENIED,
     /// The token is valid, but not for this listener or source address.
     TOKEN_SCOPE,
+    TOKEN_ATTRIBUTE_MISSING,
     /// No route of the listener matches.
     NO_ROUTE,
     /// The request's head did not arrive in time.

@@ -35,9 +35,14 @@ public record Cluster(
     ///
     /// @param tls null for plain connections
     public record Service(
-            ServiceSettings.Protocol protocol, @Nullable DirectorTls tls) {
+            ServiceSettings.Protocol protocol, @Nullable DirectorTls tls, ServiceHeaders headers) {
 
         static final Service DEFAULT = new Service(ServiceSettings.DEFAULT.protocol(), null);
+
+        /// Without headers.
+        public Service(ServiceSettings.Protocol protocol, @Nullable DirectorTls tls) {
+            this(protocol, tls, ServiceHeaders.NONE);
+        }
     }
 
     public Cluster {

@@ -93,11 +93,12 @@ public final class Authoriser implements RequestAuthoriser {
     }
 
     private StageResult<AuthenticatedExchange> authenticate(RoutedExchange routed, PresentedToken token, long now) {
-        return switch (token) {
+        var result = switch (token) {
             case PresentedToken.Value sent ->
                 state.tokenStage.authenticate(routed, sent.bytes(), sent.start(), sent.length(), now);
             case PresentedToken.Known(var known) -> TokenAuthenticationStage.authenticateAgain(routed, known, now);
         };
+        return isHttp ? TokenAuthenticationStage.checkHeaders(result) : result;
     }
 
     /// The last stage of a request. Only authorised ones count, so that nobody uses up the allowance of an address or

@@ -156,13 +156,16 @@ final class HypotheticalRun {
                 : found;
     }
 
-    private static @Nullable String tokenProblem(RejectionCause cause, Token token) {
+    private @Nullable String tokenProblem(RejectionCause cause, Token token) {
         return switch (cause) {
             case TOKEN_UNKNOWN -> "the cluster has no token " + token.name();
             case TOKEN_REVOKED -> "token " + token.name() + " was revoked";
             case TOKEN_EXPIRED ->
                 "token " + token.name() + " expired on " + Instant.ofEpochMilli(token.expiresAtMillis());
             case TOKEN_SCOPE -> "token " + token.name() + " is not valid at this listener or from this source";
+            case TOKEN_ATTRIBUTE_MISSING ->
+                "token " + token.name() + " has no attribute "
+                        + Objects.requireNonNull(routed).headers().missingAttribute(token);
             default -> null;
         };
     }

@@ -40,10 +40,11 @@ record HealthCheckTargetAndSchedule(
             }
         }
         var ownTls = tls.get(parameters.service());
+        var headers = cluster.service(parameters.service()).headers().ofHealthChecks();
         var target = switch (parameters.check()) {
-            case HTTP -> new ProbeTarget.Http(director.address(), port, parameters.path(), ownTls);
+            case HTTP -> new ProbeTarget.Http(director.address(), port, parameters.path(), ownTls, headers);
             case TCP -> new ProbeTarget.Tcp(director.address(), port, ownTls);
-            case GRPC -> new ProbeTarget.Grpc(director.address(), port, ownTls);
+            case GRPC -> new ProbeTarget.Grpc(director.address(), port, ownTls, headers);
         };
         var schedule = new ProbeIntervalAndThresholds(
                 parameters.interval(), parameters.healthyAfter(), parameters.unhealthyAfter());

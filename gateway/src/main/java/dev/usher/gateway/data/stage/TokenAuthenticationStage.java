@@ -80,6 +80,19 @@ public final class TokenAuthenticationStage {
         return inScope(token, routed) ? null : RejectionCause.TOKEN_SCOPE;
     }
 
+    /// Rejects an HTTP request that cannot get all headers of its service. One that needs no token goes without those
+    /// from attributes.
+    public static StageResult<AuthenticatedExchange> checkHeaders(StageResult<AuthenticatedExchange> result) {
+        if (!(result instanceof StageResult.Passed(AuthenticatedExchange exchange))) {
+            return result;
+        }
+        var headers = exchange.routed().headers();
+        if (exchange.token() != null && headers.missingAttribute(exchange.token()) != null) {
+            return new StageResult.Rejected<>(RejectionCause.TOKEN_ATTRIBUTE_MISSING, exchange.routed());
+        }
+        return headers.complete() ? result : new StageResult.Rejected<>(RejectionCause.NOT_READY, exchange.routed());
+    }
+
     private static StageResult<AuthenticatedExchange> result(
             RoutedExchange routed, @Nullable Token token, @Nullable RejectionCause cause) {
         return cause == null

@@ -37,7 +37,7 @@ class ClusterMergerTest {
     private static final TokenDigest VALID = new TokenDigest(1, 1, 1, 1);
     private static final TokenDigest REVOKED = new TokenDigest(2, 2, 2, 2);
 
-    private final ClusterMerger merger = new ClusterMerger();
+    private final ClusterMerger merger = new ClusterMerger(cluster -> cluster);
     private final List<ClusterSettings> declared = GatewayConfiguration.parse(
                     "gateway.yaml", """
                     version: 1
@@ -153,7 +153,7 @@ class ClusterMergerTest {
 
         assertThat(after).hasSize(2);
         assertThat(after.getLast()).isEqualTo(before);
-        assertThat(new ClusterMerger()
+        assertThat(new ClusterMerger(cluster -> cluster)
                         .merge(declared, stored(unreadable(), token(null)))
                         .clusters())
                 .isEqualTo(declared);

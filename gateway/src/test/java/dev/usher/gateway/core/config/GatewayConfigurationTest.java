@@ -8,6 +8,8 @@ import dev.usher.foundation.configreader.ConfigException;
 import dev.usher.foundation.configreader.ConfigMistake;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
+import dev.usher.gateway.core.config.cluster.HeaderSettings;
+import dev.usher.gateway.core.config.cluster.HeaderSource;
 import dev.usher.gateway.core.config.cluster.RetrySettings;
 import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.config.listener.ListenerLimits;
@@ -158,7 +160,11 @@ class GatewayConfigurationTest {
                         new ServiceSettings(
                                 ServiceSettings.Protocol.H2,
                                 new ServiceSettings.Tls(
-                                        ReferenceConfigFiles.COLLECTORS_AUTHORITY, "collectors.internal"))));
+                                        ReferenceConfigFiles.COLLECTORS_AUTHORITY, "collectors.internal"),
+                                new HeaderSettings(
+                                        Map.of("X-Scope-OrgID", new HeaderSource.Attribute("tenant")),
+                                        List.of("Cookie"),
+                                        false))));
     }
 
     @ParameterizedTest

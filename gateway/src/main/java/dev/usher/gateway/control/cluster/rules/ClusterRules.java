@@ -194,6 +194,7 @@ public final class ClusterRules {
                                 each.address(), each.coordinationPort(), each.weight(), each.zone(), each.services()))
                         .toList(),
                 settings.policies().health(),
+                settings.policies().sidecarCheck(),
                 settings.policies().healthCheckUsesTls());
     }
 }

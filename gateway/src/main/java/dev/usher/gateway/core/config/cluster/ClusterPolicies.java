@@ -6,7 +6,9 @@ import dev.usher.foundation.setting.Key;
 import dev.usher.foundation.setting.Keys;
 import dev.usher.foundation.setting.Section;
 import dev.usher.gateway.core.model.ServiceName;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Balancing, health check, retry, service and update settings of a cluster. The store holds them as JSON with
@@ -54,10 +56,26 @@ public record ClusterPolicies(
         return ConfigReader.parseStoredJson(json, KEYS::read);
     }
 
+    /// The same with each secret of the services' headers replaced.
+    ///
+    /// @param change also gets the key path of the secret
+    public ClusterPolicies withSecrets(BiFunction<String, HeaderSource.Secret, HeaderSource> change) {
+        var next = new HashMap<>(services);
+        next.replaceAll((name, service) -> service.withHeaders(service.headers()
+                .withSecrets((header, secret) -> change.apply("services." + name + ".headers.set." + header, secret))));
+        return new ClusterPolicies(balancing, health, retry, next, update);
+    }
+
+    /// Sidecars get no headers, so they only connect where the check needs some.
+    public HealthSettings.CheckKind sidecarCheck() {
+        var service = services.getOrDefault(health.service(), ServiceSettings.DEFAULT);
+        return service.headers().healthChecks() ? HealthSettings.CheckKind.TCP : health.check();
+    }
+
     /// Whether the sidecars' health checks use TLS, as requests to the checked service do. With `check: tcp`
     /// they only connect.
     public boolean healthCheckUsesTls() {
         var service = services.getOrDefault(health.service(), ServiceSettings.DEFAULT);
-        return health.check() != HealthSettings.CheckKind.TCP && service.tls() != null;
+        return sidecarCheck() != HealthSettings.CheckKind.TCP && service.tls() != null;
     }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// How gateways speak to one service of a cluster's Directors.
 ///
 /// @param tls null for plain connections
-public record ServiceSettings(Protocol protocol, @Nullable Tls tls) {
+public record ServiceSettings(Protocol protocol, @Nullable Tls tls, HeaderSettings headers) {
 
     /// The protocol of requests to Directors. Those for a WebSocket always use HTTP/1.1.
     public enum Protocol {
@@ -67,11 +67,27 @@ public record ServiceSettings(Protocol protocol, @Nullable Tls tls) {
             .doc("TLS from the gateway to this service. If it is left out, TLS is used only with the"
                     + " protocol `h2`.");
 
-    static final Section<ServiceSettings> KEYS = Section.of(ServiceSettings.class, PROTOCOL, TLS)
+    private static final Key<HeaderSettings> HEADERS = Keys.section("headers", HeaderSettings.KEYS)
+            .orElse(HeaderSettings.NONE)
+            .map(given -> given, held -> held.equals(HeaderSettings.NONE) ? null : held)
+            .tagged(Since.level(4))
+            .doc("Request headers that the gateway sets or removes; [docs/traffic/identity.md](../traffic/identity.md)"
+                    + " explains them.");
+
+    static final Section<ServiceSettings> KEYS = Section.of(ServiceSettings.class, PROTOCOL, TLS, HEADERS)
             .derive("tls", values -> values.get(TLS).toTls())
             .getter("tls", service -> TlsSection.of(service.tls));
 
     public static final ServiceSettings DEFAULT = KEYS.defaults();
+
+    /// Without headers.
+    public ServiceSettings(Protocol protocol, @Nullable Tls tls) {
+        this(protocol, tls, HeaderSettings.NONE);
+    }
+
+    ServiceSettings withHeaders(HeaderSettings next) {
+        return new ServiceSettings(protocol, tls, next);
+    }
 
     /// A key that is known but ignored without TLS.
     private static Key<String> withTls(Key<String> key) {

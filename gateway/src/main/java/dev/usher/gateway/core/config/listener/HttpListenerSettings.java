@@ -5,15 +5,22 @@ import static dev.usher.foundation.setting.Keys.choice;
 import static dev.usher.foundation.setting.Keys.section;
 import static dev.usher.gateway.core.config.listener.ListenerReload.NEW_CONNECTIONS;
 
+import dev.usher.foundation.setting.Keys;
 import dev.usher.foundation.setting.Section;
+import dev.usher.gateway.core.config.shared.HeaderNames;
 import dev.usher.gateway.core.net.IpRange;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The settings that only a listener with `protocol: http` has.
 ///
 /// @param proxyHeaderSenders the proxies that begin each connection with a PROXY header
+/// @param tokenHeader as [HeaderNames#fold] gives it; null for none
 public record HttpListenerSettings(
-        ForwardedHeader forwardedHeader, boolean forwardsCredentials, List<IpRange> proxyHeaderSenders)
+        ForwardedHeader forwardedHeader,
+        boolean forwardsCredentials,
+        List<IpRange> proxyHeaderSenders,
+        @Nullable String tokenHeader)
         implements ListenerProtocol {
 
     static final Section<HttpListenerSettings> KEYS = Section.of(
@@ -26,6 +33,9 @@ public record HttpListenerSettings(
                     .doc("The header in which `trusted_proxies` pass on the client's address, `X-Forwarded-For` or"
                             + " `Forwarded` (RFC 7239). The other one is ignored, because proxies may pass it on as"
                             + " the client wrote it."),
+            Keys.value("token_header", HeaderNames.EXPECTED, name -> HeaderNames.fold(HeaderNames.parse(name)))
+                    .tagged(NEW_CONNECTIONS)
+                    .doc("A further header in which clients may send the access token."),
             bool("forward_credentials", false)
                     .in("forwardsCredentials")
                     .tagged(NEW_CONNECTIONS)
@@ -37,7 +47,7 @@ public record HttpListenerSettings(
 
     /// Without the PROXY protocol.
     public HttpListenerSettings(ForwardedHeader forwardedHeader, boolean forwardsCredentials) {
-        this(forwardedHeader, forwardsCredentials, List.of());
+        this(forwardedHeader, forwardsCredentials, List.of(), null);
     }
 
     /// Header field in which trusted proxies forward the client's address. Only one is read: proxies may

@@ -4,6 +4,7 @@ import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.relay.http.message.ForwardingHeaders;
+import dev.usher.gateway.data.relay.http.message.IdentityFields;
 
 /// What all exchanges of one client connection share.
 ///
@@ -13,7 +14,8 @@ public record ClientConnectionContext(
         RequestStages stages,
         ListenerSettings settings,
         IpAddress peer,
-        ForwardingHeaders forwardingHeaders) {
+        ForwardingHeaders forwardingHeaders,
+        IdentityFields.Cache identities) {
 
     public ClientConnectionContext(
             HttpEventLoopState loop, RequestStages stages, ListenerSettings settings, IpAddress peer) {
@@ -22,7 +24,8 @@ public record ClientConnectionContext(
                 stages,
                 settings,
                 peer,
-                ForwardingHeaders.of(peer, settings, stages.connection()::clientCertificateLine));
+                ForwardingHeaders.of(peer, settings, stages.connection()::clientCertificateLine),
+                new IdentityFields.Cache());
     }
 
     /// Records that the gateway closes the connection outside a request.

@@ -159,7 +159,7 @@ public abstract class RelayedExchange {
         }
         summary.source = source;
         var credential = context.loop().credential;
-        credential.find(request.head());
+        credential.find(request.head(), context.settings().http().tokenHeader());
         var result = again
                 ? authoriser.authoriseAgain(authenticated(), source, request.head(), credential)
                 : authoriser.authorise(source, request.head(), credential);
@@ -193,11 +193,19 @@ public abstract class RelayedExchange {
         if (routeChanged && summary.cause != null) {
             // The stages have not checked whether the cluster of this draining WebSocket still allows it.
             cut(RejectionCause.ROUTE_CHANGED);
-        } else if (routeChanged || slot != null && !slot.endpoint().belongsTo(route.cluster())) {
+        } else if (routeChanged
+                || slot != null && (!slot.endpoint().belongsTo(route.cluster()) || hasOutdatedHeaders())) {
             cutAfter(isWebSocket() ? 0 : ROUTE_CHANGE_NANOS, RejectionCause.ROUTE_CHANGED);
         } else {
             cancelObsoleteCut();
         }
+    }
+
+    /// A stream must not go on in the name of a tenant that its token no longer has.
+    private boolean hasOutdatedHeaders() {
+        return !request.head()
+                .identity
+                .hasSameServiceHeaders(context.identities().of(authenticated()));
     }
 
     /// Ends a live exchange early. If its Director is lost, another one may get the request.

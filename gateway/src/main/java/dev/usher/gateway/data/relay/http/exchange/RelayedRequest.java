@@ -91,7 +91,7 @@ final class RelayedRequest implements BodySink {
             stream.write(lastPiece.duplicate(), lastPiece.readableBytes());
         }
         if (complete) {
-            stream.end(trailer);
+            stream.end(head.identity.withoutReplaced(trailer));
         }
         if (!tryKeep(heldBytes)) {
             releaseCopy();
@@ -159,7 +159,7 @@ final class RelayedRequest implements BodySink {
         completeNanos = loop.lastNanos();
         trailer = newTrailer;
         if (director != null) {
-            director.end(newTrailer);
+            director.end(head.identity.withoutReplaced(newTrailer));
         }
     }
 

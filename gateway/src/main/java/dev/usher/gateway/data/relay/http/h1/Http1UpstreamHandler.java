@@ -88,7 +88,7 @@ final class Http1UpstreamHandler extends SimpleChannelInboundHandler<ByteBuf> im
         exchange = newExchange;
         body = null;
         responseComplete = false;
-        var out = output().startMessage(request.length + ADDED_FIELDS_BYTES, bodyBytesHere);
+        var out = output().startMessage(request.length + request.identity.length() + ADDED_FIELDS_BYTES, bodyBytesHere);
         HttpHeadWriter.writeRequest(
                 request,
                 DefaultHost.of(request, channel()),

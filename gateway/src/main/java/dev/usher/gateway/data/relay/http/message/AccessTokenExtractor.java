@@ -3,11 +3,11 @@ package dev.usher.gateway.data.relay.http.message;
 import dev.usher.gateway.core.exchange.PresentedToken;
 import java.util.Arrays;
 import java.util.Base64;
+import org.jspecify.annotations.Nullable;
 
 /// Finds the access token in a request's headers, and hides it from Directors.
 ///
-/// Searched in this order: `Authorization: Bearer`, `Authorization: Splunk` (HTTP Event Collector), the
-/// password of `Authorization: Basic`, `X-API-Key`, and the WebSocket subprotocol list `bearer, <token>`.
+/// [Place] has the order of the search.
 /// gRPC metadata is an `Authorization` field too. Tokens that start with `usher_` come before all others,
 /// so that a request can also carry a credential for the Director. One per event loop, reused for each
 /// request. *Confined to one event loop.*
@@ -17,10 +17,24 @@ public final class AccessTokenExtractor implements PresentedToken.Value {
     private static final String SUBPROTOCOL = "bearer,";
     private static final byte[] NONE = {};
 
+    /// The later ones often carry a Director's own credential beside a token in an earlier one.
+    private enum Place {
+        LISTENERS_HEADER,
+        /// `Bearer`, `Splunk` (HTTP Event Collector), or the password of `Basic`.
+        AUTHORIZATION,
+        X_API_KEY,
+        /// The WebSocket subprotocol list `bearer, <token>`.
+        SUBPROTOCOL,
+        /// `Token` (InfluxDB) or `ApiKey` (Elastic).
+        VENDOR_AUTHORIZATION,
+        DD_API_KEY
+    }
+
     private byte[] bytes = NONE;
     private int start;
     private int length;
-    private int field;
+    private @Nullable Place place;
+    private @Nullable String listenersHeader;
 
     /// Token in the field that is being examined.
     private byte[] candidate = NONE;
@@ -45,35 +59,38 @@ public final class AccessTokenExtractor implements PresentedToken.Value {
         return length;
     }
 
-    public void find(HttpHead head) {
+    /// @param tokenHeader the folded name of a further header to search; null for none
+    public void find(HttpHead head, @Nullable String tokenHeader) {
+        listenersHeader = tokenHeader;
         length = 0;
-        field = -1;
+        place = null;
         boolean foundUsherToken = false;
         for (int i = 0; i < head.fieldCount; i++) {
-            if (!containsToken(head, i)) {
+            var found = examine(head, i);
+            if (found == null) {
                 continue;
             }
             boolean usherToken = isUsherToken();
-            // The order of the enum is that of the search.
-            boolean earlier = field < 0 || head.field[i].compareTo(head.field[field]) < 0;
+            boolean earlier = place == null || found.compareTo(place) < 0;
             if (usherToken == foundUsherToken ? earlier : usherToken) {
                 foundUsherToken = usherToken;
                 bytes = candidate;
                 start = candidateStart;
                 length = candidateLength;
-                field = i;
+                place = found;
             }
         }
     }
 
-    /// Withholds the fields with a token from the Director: the one that authorised the request, and all
+    /// Withholds the fields with a token from the Director: the one that authorised the request, the listener's, and
+    /// all
     /// with a token that starts with `usher_`. Of WebSocket subprotocols, those beside the token remain.
     ///
     /// @param authorised whether the token that was found authorised the request
     public void hideFromDirector(HttpHead head, boolean authorised) {
         for (int i = 0; i < head.fieldCount; i++) {
-            boolean hasToken = containsToken(head, i);
-            if (hasToken && (authorised && i == field || isUsherToken())) {
+            var found = examine(head, i);
+            if (found != null && (authorised && found == place || found == Place.LISTENERS_HEADER || isUsherToken())) {
                 head.withheld[i] = true;
                 if (head.field[i] == KnownHeader.SEC_WEBSOCKET_PROTOCOL) {
                     keepOtherSubprotocols(head, i);
@@ -96,39 +113,67 @@ public final class AccessTokenExtractor implements PresentedToken.Value {
         return HttpCharacters.startsWith(candidate, candidateStart, candidateStart + candidateLength, USHER_PREFIX);
     }
 
-    /// Whether field `i` contains a token, which then is the candidate.
-    private boolean containsToken(HttpHead head, int i) {
+    /// Null unless field `i` contains a token, which then is the candidate.
+    private @Nullable Place examine(HttpHead head, int i) {
+        int from = head.valueStart[i];
+        int to = head.valueEnd[i];
+        if (listenersHeader != null
+                && HttpCharacters.isFoldedName(head.bytes, head.lineStart[i], head.nameEnd[i], listenersHeader)) {
+            return findAfterScheme(head, from, to) != null || setCandidate(head, from, to)
+                    ? Place.LISTENERS_HEADER
+                    : null;
+        }
         return switch (head.field[i]) {
-            case AUTHORIZATION -> findInAuthorization(head, head.valueStart[i], head.valueEnd[i]);
-            case X_API_KEY -> setCandidate(head, head.valueStart[i], head.valueEnd[i]);
-            case SEC_WEBSOCKET_PROTOCOL -> findInSubprotocol(head, head.valueStart[i], head.valueEnd[i]);
-            default -> false;
+            case AUTHORIZATION -> findAfterScheme(head, from, to);
+            case X_API_KEY -> setCandidate(head, from, to) ? Place.X_API_KEY : null;
+            case SEC_WEBSOCKET_PROTOCOL -> findInSubprotocol(head, from, to) ? Place.SUBPROTOCOL : null;
+            case DD_API_KEY -> setCandidate(head, from, to) ? Place.DD_API_KEY : null;
+            default -> null;
         };
     }
 
-    private boolean findInAuthorization(HttpHead head, int from, int to) {
-        if (HttpCharacters.startsWith(head.bytes, from, to, "bearer ")
-                || HttpCharacters.startsWith(head.bytes, from, to, "splunk ")) {
-            return setCandidate(head, from + "bearer ".length(), to);
+    private @Nullable Place findAfterScheme(HttpHead head, int from, int to) {
+        if (findAfter("bearer ", head, from, to)
+                || findAfter("splunk ", head, from, to)
+                || findAfter("basic ", head, from, to) && decodeCandidate(false)) {
+            return Place.AUTHORIZATION;
         }
-        return HttpCharacters.startsWith(head.bytes, from, to, "basic ")
-                && findInBasic(head, from + "basic ".length(), to);
+        if (findAfter("apikey ", head, from, to)) {
+            // A raw key may happen to be base64, but hardly that of a text with a colon.
+            if (!isUsherToken()) {
+                decodeCandidate(true);
+            }
+            return Place.VENDOR_AUTHORIZATION;
+        }
+        return findAfter("token ", head, from, to) ? Place.VENDOR_AUTHORIZATION : null;
     }
 
-    private boolean findInBasic(HttpHead head, int from, int to) {
+    private boolean findAfter(String scheme, HttpHead head, int from, int to) {
+        return HttpCharacters.startsWith(head.bytes, from, to, scheme)
+                && setCandidate(head, from + scheme.length(), to);
+    }
+
+    /// If the candidate is base64 of `name:token`, that token takes its place.
+    private boolean decodeCandidate(boolean onlyVisibleAscii) {
+        byte[] pair;
         try {
-            var userAndPassword = Base64.getDecoder().decode(Arrays.copyOfRange(head.bytes, from, to));
-            int colon = 0;
-            while (colon < userAndPassword.length && userAndPassword[colon] != ':') {
-                colon++;
-            }
-            candidate = userAndPassword;
-            candidateStart = Math.min(colon + 1, userAndPassword.length);
-            candidateLength = userAndPassword.length - candidateStart;
-            return candidateLength > 0;
+            pair = Base64.getDecoder()
+                    .decode(Arrays.copyOfRange(candidate, candidateStart, candidateStart + candidateLength));
         } catch (IllegalArgumentException notBase64) {
             return false;
         }
+        int colon = 0;
+        while (colon < pair.length && pair[colon] != ':') {
+            colon++;
+        }
+        if (colon + 1 >= pair.length
+                || onlyVisibleAscii && HttpCharacters.skip(pair, 0, HttpCharacters.VISIBLE) < pair.length) {
+            return false;
+        }
+        candidate = pair;
+        candidateStart = colon + 1;
+        candidateLength = pair.length - candidateStart;
+        return true;
     }
 
     /// `Sec-WebSocket-Protocol: bearer, <token>`: browsers can set no other field in a WebSocket handshake.

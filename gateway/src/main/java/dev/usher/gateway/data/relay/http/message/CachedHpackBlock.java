@@ -7,9 +7,10 @@ import org.jspecify.annotations.Nullable;
 /// loop.*
 public final class CachedHpackBlock {
 
-    /// What the block depends on besides the head: which of its fields were withheld, and the writer's options.
+    /// What the block depends on besides the head: the fields that were withheld and set, and the writer's options.
     private final boolean[] withheld;
 
+    private IdentityFields identity = IdentityFields.NONE;
     private int options;
     private byte @Nullable [] block;
     private int fieldCount;
@@ -21,7 +22,11 @@ public final class CachedHpackBlock {
     /// The block that was stored for the same head and `newOptions`; null if there is none.
     public byte @Nullable [] find(HttpHead head, int newOptions) {
         int fields = withheld.length;
-        return options == newOptions && Arrays.equals(withheld, 0, fields, head.withheld, 0, fields) ? block : null;
+        return options == newOptions
+                        && identity == head.identity
+                        && Arrays.equals(withheld, 0, fields, head.withheld, 0, fields)
+                ? block
+                : null;
     }
 
     public int fieldCount() {
@@ -31,6 +36,7 @@ public final class CachedHpackBlock {
     public void store(HttpHead head, int newOptions, byte[] written, int writtenFields) {
         System.arraycopy(head.withheld, 0, withheld, 0, withheld.length);
         options = newOptions;
+        identity = head.identity;
         block = written;
         fieldCount = writtenFields;
     }

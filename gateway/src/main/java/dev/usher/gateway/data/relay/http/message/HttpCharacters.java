@@ -61,6 +61,19 @@ public final class HttpCharacters {
         return FOLD[b & 0xff];
     }
 
+    /// Whether the field name from `start` to `end` is `folded` after [#foldNameByte].
+    static boolean isFoldedName(byte[] bytes, int start, int end, String folded) {
+        if (end - start != folded.length()) {
+            return false;
+        }
+        for (int i = start; i < end; i++) {
+            if (foldNameByte(bytes[i]) != folded.charAt(i - start)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /// Whether `bytes` from `start` to `end` equals `text` (lower case), ignoring case.
     public static boolean equalsIgnoreCase(byte[] bytes, int start, int end, String text) {
         return end - start == text.length() && startsWith(bytes, start, end, text);

@@ -79,6 +79,9 @@ public final class HttpHead extends HeaderFields implements RoutableRequest {
     /// What the Director gets in place of the request's own `traceparent`; null without tracing.
     public @Nullable String traceparent;
 
+    /// What the current Director gets about the sender of a request.
+    public IdentityFields identity = IdentityFields.NONE;
+
     /// The WebSocket subprotocols that remain when the access token is taken from their list; both 0 when
     /// none was taken.
     int otherSubprotocolsStart;
@@ -166,6 +169,7 @@ public final class HttpHead extends HeaderFields implements RoutableRequest {
         pathNormalised = other.pathNormalised;
         encoded = other.encoded;
         traceparent = other.traceparent;
+        identity = other.identity;
         styleOfUnparsed = other.styleOfUnparsed;
     }
 
@@ -215,6 +219,7 @@ public final class HttpHead extends HeaderFields implements RoutableRequest {
         pathNormalised = false;
         encoded = null;
         traceparent = null;
+        identity = IdentityFields.NONE;
     }
 
     /// Resets to a request that could not be parsed: no method, and the last one on its connection.

@@ -77,6 +77,7 @@ public final class HttpHeadWriter {
         writeForwardingFields(head, forwarding, fromTrustedProxy, out);
         out.writeBytes(head.isHttp2 ? VIA_HTTP2 : head.isHttp10 ? VIA_HTTP10 : VIA_HTTP11);
         out.writeBytes(forwarding.certificateLine().get());
+        head.identity.writeTo(out);
         if (head.otherSubprotocolsEnd > head.otherSubprotocolsStart) {
             writeLine(SUBPROTOCOL, head, head.otherSubprotocolsStart, head.otherSubprotocolsEnd, out);
         }
@@ -109,7 +110,7 @@ public final class HttpHeadWriter {
     /// @param trusted whether the sender is a Director or a trusted proxy
     public static boolean isForwarded(HttpHead head, int i, boolean trusted) {
         boolean forwardable = switch (head.field[i]) {
-            case OTHER, HOST, AUTHORIZATION, X_API_KEY, SEC_WEBSOCKET_PROTOCOL -> true;
+            case OTHER, HOST, AUTHORIZATION, X_API_KEY, DD_API_KEY, SEC_WEBSOCKET_PROTOCOL -> true;
             case X_FORWARDED_PROTO, X_FORWARDED_HOST, X_FORWARDED_PORT -> trusted;
             // These are written anew in requests.
             case EXPECT, FORWARDED, X_FORWARDED_FOR, X_REQUEST_ID -> !head.isRequest;
@@ -127,7 +128,10 @@ public final class HttpHeadWriter {
                     PROXY_AUTHENTICATE,
                     X_USHER -> false;
         };
-        return forwardable && !head.withheld[i] && !head.isListedInConnection(i);
+        return forwardable
+                && !head.withheld[i]
+                && !head.isListedInConnection(i)
+                && !head.identity.replaces(head.bytes, head.lineStart[i], head.nameEnd[i]);
     }
 
     /// Appends to the forwarding fields of a trusted proxy; replaces those of other peers.

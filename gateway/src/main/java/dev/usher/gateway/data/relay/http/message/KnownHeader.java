@@ -20,6 +20,7 @@ public enum KnownHeader {
     PROXY_AUTHORIZATION("proxy-authorization"),
     PROXY_AUTHENTICATE("proxy-authenticate"),
     X_API_KEY("x-api-key"),
+    DD_API_KEY("dd-api-key"),
     SEC_WEBSOCKET_PROTOCOL("sec-websocket-protocol"),
     FORWARDED("forwarded"),
     X_FORWARDED_FOR("x-forwarded-for"),
@@ -53,12 +54,7 @@ public enum KnownHeader {
     }
 
     private boolean matches(byte[] bytes, int start, int length) {
-        for (int i = 0; i < length; i++) {
-            if (HttpCharacters.foldNameByte(bytes[start + i]) != text.charAt(i)) {
-                return false;
-            }
-        }
-        return true;
+        return HttpCharacters.isFoldedName(bytes, start, start + length, text);
     }
 
     private static KnownHeader[][] byLength() {

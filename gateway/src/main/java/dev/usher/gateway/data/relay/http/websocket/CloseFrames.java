@@ -28,6 +28,7 @@ public final class CloseFrames {
                     TOKEN_EXPIRED,
                     TOKEN_REVOKED,
                     TOKEN_SCOPE,
+                    TOKEN_ATTRIBUTE_MISSING,
                     ACL_DENIED,
                     CLIENT_CERTIFICATE_INVALID -> POLICY_VIOLATION;
             case OVERLOADED, RATE_LIMITED -> TRY_AGAIN_LATER;

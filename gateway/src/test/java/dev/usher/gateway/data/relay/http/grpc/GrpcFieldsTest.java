@@ -32,6 +32,7 @@ class GrpcFieldsTest {
             RejectionCause.TOKEN_EXPIRED,
             RejectionCause.TOKEN_REVOKED,
             RejectionCause.TOKEN_SCOPE,
+            RejectionCause.TOKEN_ATTRIBUTE_MISSING,
             RejectionCause.ACL_DENIED,
             RejectionCause.NO_ROUTE,
             RejectionCause.BODY_TOO_LARGE,

@@ -23,6 +23,13 @@ class AccessTokenExtractorTest {
         "Authorization: Basic dTpwOnE=, p:q",
         "Authorization: Basic OnA=, p",
         "X-API-Key: abc, abc",
+        "Authorization: Token abc, abc",
+        "Authorization: ApiKey usher_abc, usher_abc",
+        "Authorization: apikey aWQ6a2V5, key",
+        "Authorization: ApiKey /zr/, /zr/",
+        "DD-API-KEY: abc, abc",
+        "X-SF-Token: abc, abc",
+        "X-SF-Token: Bearer abc, abc",
         "'Sec-WebSocket-Protocol: bearer, abc', abc",
         "'Sec-WebSocket-Protocol: Bearer,abc, graphql', abc",
         "Authorization: Bearer, ''",
@@ -40,6 +47,16 @@ class AccessTokenExtractorTest {
         parse(field);
 
         assertThat(foundToken()).isEqualTo(token);
+    }
+
+    @Test
+    void aVendorsCredentialBesideATokenIsForTheDirector() {
+        parse("Authorization: Token influx", "DD-API-KEY: datadog", "X-API-Key: key");
+
+        credential.hideFromDirector(head, true);
+
+        assertThat(foundToken()).isEqualTo("key");
+        assertThat(withheldFields()).containsExactly("X-API-Key");
     }
 
     @Test
@@ -125,6 +142,6 @@ class AccessTokenExtractorTest {
         var text = "GET / HTTP/1.1\r\nHost: a\r\n" + String.join("\r\n", fields) + "\r\n\r\n";
         assertThat(HttpHeadParser.parse(Unpooled.wrappedBuffer(text.getBytes(ISO_8859_1)), head, 8192))
                 .isPositive();
-        credential.find(head);
+        credential.find(head, "x-sf-token");
     }
 }

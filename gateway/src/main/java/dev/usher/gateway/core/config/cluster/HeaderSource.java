@@ -1,0 +1,27 @@
+package dev.usher.gateway.core.config.cluster;
+
+import dev.usher.foundation.configreader.SecretText;
+import dev.usher.gateway.core.model.EncryptedSecret;
+
+/// Where the value of a header that a service sets comes from.
+public sealed interface HeaderSource {
+    record Literal(String text) implements HeaderSource {}
+
+    /// An attribute of the request's access token.
+    record Attribute(String name) implements HeaderSource {}
+
+    /// A value that is never shown.
+    sealed interface Secret extends HeaderSource {}
+
+    /// A secret of the file or of a request, or one that was decrypted for use.
+    record PlainSecret(SecretText text) implements Secret {}
+
+    /// A secret of a stored cluster.
+    record SealedSecret(EncryptedSecret encrypted) implements Secret {}
+
+    /// What a request has in place of a secret that stays as it is stored.
+    record KeptSecret() implements Secret {}
+
+    /// A [SealedSecret] on its way to the store, the only place where it is written.
+    record Ciphertext(EncryptedSecret encrypted) implements HeaderSource {}
+}

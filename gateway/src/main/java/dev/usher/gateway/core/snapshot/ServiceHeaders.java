@@ -1,0 +1,63 @@
+package dev.usher.gateway.core.snapshot;
+
+import dev.usher.foundation.configreader.SecretText;
+import dev.usher.gateway.core.config.cluster.HeaderSettings;
+import dev.usher.gateway.core.config.cluster.HeaderSource;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// The header settings of a service, prepared for requests.
+///
+/// @param replaced the folded names of the headers that Directors do not get from the client
+/// @param fixed the texts and secrets, by the names of their headers
+/// @param complete false if a secret could not be decrypted
+public record ServiceHeaders(
+        List<String> replaced,
+        Map<String, SecretText> fixed,
+        List<FromAttribute> fromAttributes,
+        boolean healthChecks,
+        boolean complete) {
+    public static final ServiceHeaders NONE = of(HeaderSettings.NONE);
+
+    public record FromAttribute(String header, String attribute) {}
+
+    public static ServiceHeaders of(HeaderSettings settings) {
+        var fixed = new TreeMap<String, SecretText>();
+        var fromAttributes = new ArrayList<FromAttribute>();
+        settings.set().forEach((header, source) -> {
+            switch (source) {
+                case HeaderSource.Literal(var text) -> fixed.put(header, new SecretText(text));
+                case HeaderSource.PlainSecret(var text) -> fixed.put(header, text);
+                case HeaderSource.Attribute(var name) -> fromAttributes.add(new FromAttribute(header, name));
+                case HeaderSource.Secret _, HeaderSource.Ciphertext _ -> {}
+            }
+        });
+        boolean complete =
+                fixed.size() + fromAttributes.size() == settings.set().size();
+        return new ServiceHeaders(
+                settings.foldedNames(),
+                Collections.unmodifiableMap(fixed),
+                List.copyOf(fromAttributes),
+                settings.healthChecks(),
+                complete);
+    }
+
+    /// An attribute that a header needs and `token` lacks; null if there is none. Allocates nothing.
+    public @Nullable String missingAttribute(Token token) {
+        for (int i = 0; i < fromAttributes.size(); i++) {
+            var attribute = fromAttributes.get(i).attribute;
+            if (!token.attributes().containsKey(attribute)) {
+                return attribute;
+            }
+        }
+        return null;
+    }
+
+    public Map<String, SecretText> ofHealthChecks() {
+        return healthChecks ? fixed : Map.of();
+    }
+}

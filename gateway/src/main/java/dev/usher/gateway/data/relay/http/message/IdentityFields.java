@@ -1,0 +1,101 @@
+package dev.usher.gateway.data.relay.http.message;
+
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.snapshot.ServiceHeaders;
+import dev.usher.gateway.core.snapshot.Token;
+import io.netty.buffer.ByteBuf;
+import java.io.ByteArrayOutputStream;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/// The fields that tell a Director who sent a request: the token's name, and the headers that the service sets. They
+/// replace those of the client, in the head and in the trailer. *Immutable.*
+public final class IdentityFields {
+    static final IdentityFields NONE = new IdentityFields(ServiceHeaders.NONE, null);
+
+    private final ServiceHeaders headers;
+    private final @Nullable Token token;
+
+    /// The service's lines, and then the one with the token's name.
+    private final byte[] lines;
+
+    private final int serviceBytes;
+
+    /// Keeps the fields of a connection's last request, as the next mostly has the same. *Confined to one event loop.*
+    public static final class Cache {
+        private IdentityFields last = NONE;
+
+        @SuppressWarnings("ReferenceEquality") // Both are immutable, so a change makes new objects.
+        public IdentityFields of(AuthenticatedExchange exchange) {
+            var headers = exchange.routed().headers();
+            if (last.headers != headers || last.token != exchange.token()) {
+                last = new IdentityFields(headers, exchange.token());
+            }
+            return last;
+        }
+    }
+
+    private IdentityFields(ServiceHeaders headers, @Nullable Token token) {
+        this.headers = headers;
+        this.token = token;
+        var text = new StringBuilder(256);
+        headers.fixed().forEach((name, value) -> append(text, name, value.reveal()));
+        for (var each : headers.fromAttributes()) {
+            append(
+                    text,
+                    each.header(),
+                    token == null ? null : token.attributes().get(each.attribute()));
+        }
+        this.serviceBytes = text.length();
+        append(text, "X-Usher-Token-Name", token == null ? null : token.name().value());
+        this.lines = HttpCharacters.bytes(text.toString());
+    }
+
+    private static void append(StringBuilder text, String name, @Nullable String value) {
+        if (value != null) {
+            text.append(name).append(": ").append(value).append("\r\n");
+        }
+    }
+
+    /// How many bytes they add to a head.
+    public int length() {
+        return lines.length;
+    }
+
+    void writeTo(ByteBuf out) {
+        out.writeBytes(lines);
+    }
+
+    /// Whether both set and remove the same, apart from the token's name.
+    public boolean hasSameServiceHeaders(IdentityFields other) {
+        return Arrays.equals(lines, 0, serviceBytes, other.lines, 0, other.serviceBytes)
+                && headers.replaced().equals(other.headers.replaced());
+    }
+
+    /// Whether the Director must not get the client's field with the name from `start` to `end`.
+    boolean replaces(byte[] bytes, int start, int end) {
+        var names = headers.replaced();
+        for (int i = 0; i < names.size(); i++) {
+            if (HttpCharacters.isFoldedName(bytes, start, end, names.get(i))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// @param trailer valid fields, each with its line break
+    public byte[] withoutReplaced(byte[] trailer) {
+        if (trailer.length == 0 || headers.replaced().isEmpty()) {
+            return trailer;
+        }
+        var kept = new ByteArrayOutputStream(trailer.length);
+        for (int start = 0; start < trailer.length; ) {
+            int end = HttpCharacters.skip(trailer, start, HttpCharacters.VALUE) + 2;
+            if (!replaces(trailer, start, HttpCharacters.skip(trailer, start, HttpCharacters.TOKEN))) {
+                kept.write(trailer, start, end - start);
+            }
+            start = end;
+        }
+        return kept.toByteArray();
+    }
+}

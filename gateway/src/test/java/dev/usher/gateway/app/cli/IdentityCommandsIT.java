@@ -1,0 +1,82 @@
+package dev.usher.gateway.app.cli;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class IdentityCommandsIT extends CommandFixture {
+    private static final String CLUSTER = "clusters: [{name: made, services: {http: {headers: {set: {%s}}}}}]";
+
+    IdentityCommandsIT(@TempDir Path folder) {
+        super(folder);
+    }
+
+    @Test
+    void attributesAreGivenChangedAndRemoved() {
+        var token = "tokens: [{name: t, cluster: made, attributes: %s}]";
+        run("create token t --cluster made --attribute tenant=acme").ok();
+        assertThat(run("diff -f -", run("export").ok()).ok()).isEmpty();
+
+        environment.put("EDITOR", "sed -i s/acme/globex/");
+        run("edit token t --cluster made").ok();
+        assertThat(run("get activity").ok()).contains("attributes.tenant: acme → globex");
+        assertThat(run("apply -f -", token.formatted("{tenant: \"a\\r\\nb\"}")).failed(1))
+                .contains("attributes.tenant", "on one line");
+
+        assertThat(run("apply -f -", token.formatted("null")).ok()).contains("- attributes.tenant: globex");
+        assertThat(run("export").ok()).doesNotContain("attributes");
+    }
+
+    @Test
+    void secretsSurviveRoundTripsAndAreNeverShown() {
+        var manifest =
+                CLUSTER.formatted("A: 'x ${env:KEY}', Authorization: hunter2, B: plain, C: {token_attribute: t}");
+        environment.putAll(Map.of("KEY", "hunter3", "EDITOR", "sed -i s/plain$/edited/"));
+        assertThat(run("apply -f -", manifest).failed(1)).contains("--read-secrets");
+
+        var shown = run("apply --read-secrets -f -", manifest).ok()
+                + run("edit cluster made").ok();
+        var exported = run("export").ok();
+        assertThat(run("diff -f -", exported).ok()).isEmpty();
+        manifest = manifest.replace("plain", "edited");
+        assertThat(run("diff --read-secrets -f -", manifest).ok()).isEmpty();
+        environment.put("KEY", "hunter4");
+        shown += run("apply --read-secrets -f -", manifest).ok()
+                + run("get activity").ok();
+        run("delete cluster made --yes").ok();
+        Stream.of("d-1", "d-2", "d-3").forEach(this::connect);
+        assertThat(run("apply -f -", exported).failed(1)).contains("headers.set.Authorization", "none is stored");
+        shown += run("apply -f -", exported.replace("(not shown)", "hunter5")).ok();
+
+        assertThat(shown + exported + run("describe cluster made").ok())
+                .contains("headers.set.A: replaced (not shown)")
+                .doesNotContain("hunter");
+    }
+
+    @Test
+    void theApiRefusesBadHeadersWithoutShowingThem() {
+        Map.of(
+                        "A: \"hunter\\r\\nB: c\"",
+                        "on one line",
+                        "A: '$${env:HOME}'",
+                        "the value itself",
+                        "A: {secret: '$${file:hunter}'}",
+                        "the value itself",
+                        "A: {secret: hunter, token_attribute: t}",
+                        "beside secret",
+                        "A: null",
+                        "missing",
+                        "A-b: x, a_B: y",
+                        "a-b twice",
+                        "Content_Length: 1",
+                        "cannot be set",
+                        "X-Usher-Token-Name: x",
+                        "cannot be set")
+                .forEach((set, problem) -> assertThat(
+                                run("apply -f -", CLUSTER.formatted(set)).failed(1))
+                        .contains(problem)
+                        .doesNotContain("hunter"));
+    }
+}

@@ -1,0 +1,216 @@
+package dev.usher.gateway.data.relay.http;
+
+import dev.usher.foundation.configreader.SecretText;
+import dev.usher.gateway.core.config.cluster.HeaderSettings;
+import dev.usher.gateway.core.config.cluster.HeaderSource;
+import dev.usher.gateway.core.config.cluster.ServiceSettings;
+import dev.usher.gateway.core.model.TokenName;
+import dev.usher.gateway.core.snapshot.Cluster;
+import dev.usher.gateway.core.snapshot.ServiceHeaders;
+import dev.usher.gateway.core.snapshot.Token;
+import dev.usher.gateway.core.snapshot.TokenDigestIndex;
+import dev.usher.gateway.testkit.RawClient;
+import dev.usher.gateway.testkit.RawHttp2Connection;
+import dev.usher.gateway.testkit.ReceivedRequest;
+import dev.usher.gateway.testkit.StubDirector;
+import dev.usher.gateway.testkit.TestGateway;
+import dev.usher.gateway.testkit.TestGatewayOptions;
+import io.netty.handler.codec.http2.Http2FrameTypes;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// What Directors learn about the sender of a request, whatever the client claims.
+class IdentityHeadersIT {
+    private static final ServiceHeaders HEADERS = ServiceHeaders.of(new HeaderSettings(
+            Map.of(
+                    "X-Scope-OrgID",
+                    new HeaderSource.Attribute("tenant"),
+                    "Authorization",
+                    new HeaderSource.PlainSecret(new SecretText("Bearer own"))),
+            List.of("X-Debug"),
+            false));
+    private static final String FORGED = "X-Scope-OrgID: forged\r\nx-sCOPE-orgid: forged\r\nX_Scope_OrgID: forged\r\n"
+            + "X-Usher-Token-Name: forged\r\nX-Debug: forged\r\n";
+    private static final String[] FORGED_HTTP2 = FORGED.toLowerCase(Locale.ROOT).split("\r\n");
+
+    @Test
+    void http1GetsOnlyTheGatewaysValues() throws IOException {
+        try (var director = StubDirector.answering("d");
+                var gateway = start(director.port(), ServiceSettings.Protocol.AUTO);
+                var client = RawClient.connect(gateway.port())) {
+            for (var credential : List.of(
+                    "Authorization: Token key-a",
+                    "Authorization: ApiKey key-a",
+                    "DD-API-KEY: key-a\r\nDD-API-KEY: key-a",
+                    "X-API-Key: key-a\r\nAuthorization: forged\r\nConnection: X-Scope-OrgID, X-Usher-Token-Name")) {
+                client.send("POST / HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n" + credential + "\r\n"
+                        + FORGED + "\r\n1\r\nx\r\n0\r\n" + FORGED + "Checksum: 1\r\n\r\n");
+
+                assertThat(client.reply().status()).isEqualTo(200);
+                assertIdentity(director.received().getLast());
+                assertThat(director.received().getLast().trailers()).containsExactly("Checksum: 1");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"application/json", "application/grpc"})
+    void http2GetsOnlyTheGatewaysValuesAlsoAfterAChange(String type) throws IOException {
+        var fields = Stream.concat(Stream.of("x-api-key: key-a", "content-type: " + type), Stream.of(FORGED_HTTP2))
+                .toArray(String[]::new);
+        try (var listener = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
+                var gateway = start(listener.getLocalPort(), ServiceSettings.Protocol.H2C);
+                var client = RawHttp2Connection.connect(gateway.port());
+                var director = connectThrough(client, listener)) {
+            // From the third request on, the head is written from the cache.
+            for (int id = 3; id < 19; id += 2) {
+                var tenant = id < 13 ? "acme" : "initech";
+                if (id == 13) {
+                    setTenant(gateway, tenant);
+                }
+                client.request(id, "POST", "/", false, fields).headers(id, true, FORGED_HTTP2);
+
+                var head = director.nextRequest();
+                assertThat(new String(head.payload(), StandardCharsets.ISO_8859_1))
+                        .doesNotContain("forged", "key-a");
+                assertThat(director.decode(head))
+                        .containsEntry("x-scope-orgid", tenant)
+                        .containsEntry("x-usher-token-name", "a")
+                        .containsEntry("authorization", "Bearer own");
+                assertThat(director.response(head.streamId()).toString()).doesNotContain("forged");
+                director.respond(head.streamId(), 200, true);
+                assertThat(client.response(id).status()).isEqualTo("200");
+            }
+        }
+    }
+
+    @Test
+    void aWebSocketGetsThemAndEndsWhenItsTenantChanges() throws IOException {
+        try (var director = StubDirector.scripted("d", connection -> {
+                    connection.request();
+                    connection.send("HTTP/1.1 101 OK\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n"
+                            + "Sec-WebSocket-Accept: s3pPLMBiTxaQ9kYGzzhZRbK+xOo=\r\n\r\n");
+                    connection.answerCloseFrame();
+                });
+                var gateway = start(director.port(), ServiceSettings.Protocol.AUTO);
+                var client = RawClient.connect(gateway.port())) {
+            client.send("GET / HTTP/1.1\r\nHost: a\r\nConnection: Upgrade, X-Scope-OrgID\r\nUpgrade: websocket\r\n"
+                    + "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\nSec-WebSocket-Version: 13\r\n"
+                    + "X-API-Key: key-a\r\n" + FORGED + "\r\n");
+            assertThat(client.reply(true).status()).isEqualTo(101);
+            assertIdentity(director.received().getFirst());
+
+            setTenant(gateway, "acme");
+            assertThat(client.socket().getInputStream().available()).isZero();
+            setTenant(gateway, "initech");
+
+            assertThat(client.read(17)).endsWith("route_changed");
+        }
+    }
+
+    @Test
+    void aTokenWithoutTheAttributeIsRefused() throws IOException {
+        try (var director = StubDirector.answering("d");
+                var gateway = start(director.port(), ServiceSettings.Protocol.AUTO);
+                var client = RawClient.connect(gateway.port())) {
+            var reply = client.send("GET / HTTP/1.1\r\nHost: a\r\nX-API-Key: key-none\r\n" + FORGED + "\r\n")
+                    .reply();
+
+            assertThat(reply.status()).isEqualTo(403);
+            assertThat(reply.code()).isEqualTo("token_attribute_missing");
+            assertThat(director.received()).isEmpty();
+        }
+    }
+
+    @Test
+    void twoTokensOnOneConnectionAreNotMixedUp() throws IOException {
+        alternate(200);
+    }
+
+    @Test
+    @Tag("soak")
+    void norAreTheyInAMillionRequests() throws IOException {
+        alternate(1_000_000);
+    }
+
+    private static void alternate(int requests) throws IOException {
+        try (var listener = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
+                var gateway = start(listener.getLocalPort(), ServiceSettings.Protocol.H2C);
+                var client = RawHttp2Connection.connect(gateway.port());
+                var director = connectThrough(client, listener)) {
+            for (int first = 1; first <= requests; first += 50) {
+                for (int i = first; i < first + 50; i++) {
+                    client.request(
+                            2 * i + 1, "GET", "/" + i % 2, true, i % 2 == 0 ? "x-api-key: key-a" : "x-api-key: key-bb");
+                }
+                for (int i = 0; i < 50; i++) {
+                    var head = director.nextRequest();
+                    var seen = director.decode(head);
+                    assertThat(seen.get("x-usher-token-name") + " " + seen.get("x-scope-orgid"))
+                            .isEqualTo("/0".equals(seen.get(":path")) ? "a acme" : "bb globex");
+                    director.respond(head.streamId(), 200, true);
+                }
+                for (int i = 0; i < 50; i++) {
+                    client.awaitFrame(Http2FrameTypes.HEADERS);
+                }
+            }
+        }
+    }
+
+    /// Uses stream 1 to make the gateway connect.
+    private static RawHttp2Connection connectThrough(RawHttp2Connection client, ServerSocket listener)
+            throws IOException {
+        client.request(1, "GET", "/", true, "x-api-key: key-a");
+        var director = RawHttp2Connection.accept(listener);
+        director.respond(director.nextRequest().streamId(), 200, true);
+        client.response(1);
+        return director;
+    }
+
+    private static void assertIdentity(ReceivedRequest request) {
+        assertThat(request.fields())
+                .containsOnlyOnce("X-Scope-OrgID: acme", "X-Usher-Token-Name: a", "Authorization: Bearer own")
+                .noneMatch(field -> field.contains("forged") || field.contains("key-a"));
+    }
+
+    private static TestGateway start(int port, ServiceSettings.Protocol protocol) {
+        var gateway = TestGatewayOptions.withPooledBuffers()
+                .director("d", port)
+                .service(new Cluster.Service(protocol, null, HEADERS))
+                .token("a", "key-a", Long.MAX_VALUE)
+                .start();
+        setTenant(gateway, "acme");
+        return gateway;
+    }
+
+    private static void setTenant(TestGateway gateway, String tenant) {
+        gateway.changeAccess(
+                null,
+                TokenDigestIndex.of(List.of(
+                        token("a", Map.of("tenant", tenant)),
+                        token("bb", Map.of("tenant", "globex")),
+                        token("none", Map.of()))));
+        gateway.awaitReauthorised();
+    }
+
+    private static Token token(String name, Map<String, String> attributes) {
+        return new Token(
+                new TokenName(name),
+                TestGatewayOptions.digest("key-" + name),
+                Long.MAX_VALUE,
+                Set.of(),
+                null,
+                attributes);
+    }
+}
