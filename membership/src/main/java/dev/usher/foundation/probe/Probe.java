@@ -182,8 +182,7 @@ public final class Probe {
     private ProbeResult checkGrpc(ProbeTarget.Grpc grpc, DeadlineSocket connected, Deadline deadline)
             throws IOException {
         try (var socket = startTls(grpc.tls(), connected)) {
-            var answer = GrpcHealthCheck.call(
-                    socket, grpc.tls() == null ? "http" : "https", authority, grpc.headers());
+            var answer = GrpcHealthCheck.call(socket, grpc.tls() == null ? "http" : "https", authority, grpc.headers());
             return deadline.result(answer.cause(), answer.description());
         }
     }

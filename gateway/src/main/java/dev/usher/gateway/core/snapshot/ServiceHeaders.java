@@ -5,8 +5,10 @@ import dev.usher.gateway.core.config.cluster.HeaderSettings;
 import dev.usher.gateway.core.config.cluster.HeaderSource;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -14,10 +16,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param replaced the folded names of the headers that Directors do not get from the client
 /// @param fixed the texts and secrets, by the names of their headers
+/// @param secret which of `fixed` are secrets
 /// @param complete false if a secret could not be decrypted
 public record ServiceHeaders(
         List<String> replaced,
         Map<String, SecretText> fixed,
+        Set<String> secret,
         List<FromAttribute> fromAttributes,
         boolean healthChecks,
         boolean complete) {
@@ -27,11 +31,15 @@ public record ServiceHeaders(
 
     public static ServiceHeaders of(HeaderSettings settings) {
         var fixed = new TreeMap<String, SecretText>();
+        var secret = new HashSet<String>();
         var fromAttributes = new ArrayList<FromAttribute>();
         settings.set().forEach((header, source) -> {
             switch (source) {
                 case HeaderSource.Literal(var text) -> fixed.put(header, new SecretText(text));
-                case HeaderSource.PlainSecret(var text) -> fixed.put(header, text);
+                case HeaderSource.PlainSecret(var text) -> {
+                    fixed.put(header, text);
+                    secret.add(header);
+                }
                 case HeaderSource.Attribute(var name) -> fromAttributes.add(new FromAttribute(header, name));
                 case HeaderSource.Secret _, HeaderSource.Ciphertext _ -> {}
             }
@@ -41,6 +49,7 @@ public record ServiceHeaders(
         return new ServiceHeaders(
                 settings.foldedNames(),
                 Collections.unmodifiableMap(fixed),
+                Set.copyOf(secret),
                 List.copyOf(fromAttributes),
                 settings.healthChecks(),
                 complete);

@@ -1,5 +1,7 @@
 package dev.usher.gateway.app.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;

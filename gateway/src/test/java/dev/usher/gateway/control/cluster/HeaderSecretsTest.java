@@ -1,5 +1,7 @@
 package dev.usher.gateway.control.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.usher.foundation.configreader.SecretText;
 import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.change.ChangeResult;

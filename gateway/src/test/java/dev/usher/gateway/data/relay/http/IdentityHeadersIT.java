@@ -1,5 +1,7 @@
 package dev.usher.gateway.data.relay.http;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.usher.foundation.configreader.SecretText;
 import dev.usher.gateway.core.config.cluster.HeaderSettings;
 import dev.usher.gateway.core.config.cluster.HeaderSource;

@@ -11,10 +11,13 @@ import org.jspecify.annotations.Nullable;
 /// The fields that tell a Director who sent a request: the token's name, and the headers that the service sets. They
 /// replace those of the client, in the head and in the trailer. *Immutable.*
 public final class IdentityFields {
-    static final IdentityFields NONE = new IdentityFields(ServiceHeaders.NONE, null);
+    static final IdentityFields NONE = new IdentityFields(ServiceHeaders.NONE, null, false);
 
     private final ServiceHeaders headers;
     private final @Nullable Token token;
+
+    /// Anybody can send a request whose token is waived, so it is lent no secret.
+    private final boolean waived;
 
     /// The service's lines, and then the one with the token's name.
     private final byte[] lines;
@@ -28,18 +31,22 @@ public final class IdentityFields {
         @SuppressWarnings("ReferenceEquality") // Both are immutable, so a change makes new objects.
         public IdentityFields of(AuthenticatedExchange exchange) {
             var headers = exchange.routed().headers();
-            if (last.headers != headers || last.token != exchange.token()) {
-                last = new IdentityFields(headers, exchange.token());
+            boolean waived = exchange.routed().tokenWaived();
+            if (last.waived != waived || last.headers != headers || last.token != exchange.token()) {
+                last = new IdentityFields(headers, exchange.token(), waived);
             }
             return last;
         }
     }
 
-    private IdentityFields(ServiceHeaders headers, @Nullable Token token) {
+    private IdentityFields(ServiceHeaders headers, @Nullable Token token, boolean waived) {
         this.headers = headers;
         this.token = token;
+        this.waived = waived;
         var text = new StringBuilder(256);
-        headers.fixed().forEach((name, value) -> append(text, name, value.reveal()));
+        headers.fixed()
+                .forEach((name, value) ->
+                        append(text, name, waived && headers.secret().contains(name) ? null : value.reveal()));
         for (var each : headers.fromAttributes()) {
             append(
                     text,
