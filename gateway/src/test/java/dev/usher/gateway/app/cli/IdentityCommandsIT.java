@@ -24,7 +24,7 @@ class IdentityCommandsIT extends CommandFixture {
         environment.put("EDITOR", "sed -i s/acme/globex/");
         run("edit token t --cluster made").ok();
         assertThat(run("get activity").ok()).contains("attributes.tenant: acme → globex");
-        assertThat(run("apply -f -", token.formatted("{tenant: \"a\\r\\nb\"}")).failed(1))
+        assertThat(run("apply -f -", token.formatted("{tenant: \"a\\r\\nb\"}")).failed(78))
                 .contains("attributes.tenant", "on one line");
 
         assertThat(run("apply -f -", token.formatted("null")).ok()).contains("- attributes.tenant: globex");
@@ -36,7 +36,7 @@ class IdentityCommandsIT extends CommandFixture {
         var manifest =
                 CLUSTER.formatted("A: 'x ${env:KEY}', Authorization: hunter2, B: plain, C: {token_attribute: t}");
         environment.putAll(Map.of("KEY", "hunter3", "EDITOR", "sed -i s/plain$/edited/"));
-        assertThat(run("apply -f -", manifest).failed(1)).contains("--read-secrets");
+        assertThat(run("apply -f -", manifest).failed(78)).contains("--read-secrets");
 
         var shown = run("apply --read-secrets -f -", manifest).ok()
                 + run("edit cluster made").ok();
@@ -49,7 +49,7 @@ class IdentityCommandsIT extends CommandFixture {
                 + run("get activity").ok();
         run("delete cluster made --yes").ok();
         Stream.of("d-1", "d-2", "d-3").forEach(this::connect);
-        assertThat(run("apply -f -", exported).failed(1)).contains("headers.set.Authorization", "none is stored");
+        assertThat(run("apply -f -", exported).failed(78)).contains("headers.set.Authorization", "none is stored");
         shown += run("apply -f -", exported.replace("(not shown)", "hunter5")).ok();
 
         assertThat(shown + exported + run("describe cluster made").ok())
@@ -77,7 +77,7 @@ class IdentityCommandsIT extends CommandFixture {
                         "X-Usher-Token-Name: x",
                         "cannot be set")
                 .forEach((set, problem) -> assertThat(
-                                run("apply -f -", CLUSTER.formatted(set)).failed(1))
+                                run("apply -f -", CLUSTER.formatted(set)).failed(78))
                         .contains(problem)
                         .doesNotContain("hunter"));
     }

@@ -61,7 +61,7 @@ class OpenApiExamplesIT {
             "putRestriction",
             "createToken",
             "listTokens",
-            "getToken",
+            "getToken", "updateToken",
             "revokeToken",
             "startRollout",
             "pauseRollout",

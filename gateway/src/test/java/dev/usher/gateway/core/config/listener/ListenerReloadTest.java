@@ -25,6 +25,7 @@ class ListenerReloadTest {
             tcp  | proxy_protocol: {accept_from: [192.0.2.1]}       | AT_ONCE
             udp  | limits: {sessions: 5, sessions_per_source: 5}    | AT_ONCE
             http | limits: {connections: 5, body_size: 1MiB}        | NEW_CONNECTIONS
+            http | token_header: X-SF-Token                         | NEW_CONNECTIONS
             http | forward_credentials: true                        | NEW_CONNECTIONS
             http | proxy_protocol: {accept_from: [192.0.2.1]}       | NEW_CONNECTIONS
             tcp  | timeouts: {idle: 1s}                             | NEW_CONNECTIONS
