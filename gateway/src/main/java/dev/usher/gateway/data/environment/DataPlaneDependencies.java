@@ -6,6 +6,8 @@ import dev.usher.gateway.data.observability.AccessLog;
 import dev.usher.gateway.data.observability.GatewayMeters;
 import dev.usher.gateway.data.state.DirectorStateRegistry;
 import dev.usher.gateway.data.state.EndpointFailureListener;
+import dev.usher.gateway.data.state.FallbackSwitch;
+import java.util.Map;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +24,10 @@ public record DataPlaneDependencies(
         EndpointFailureListener endpointObserver,
         @Nullable X509ExtendedKeyManager clientCertificate,
         DataPlaneOptions options) {
+
+    public Map<FallbackSwitch.Services, FallbackSwitch> fallbacks() {
+        return meters.fallbacks;
+    }
 
     /// Whether finished exchanges are logged.
     @SuppressWarnings("ReferenceEquality")

@@ -25,7 +25,7 @@ public final class FallbackRouter {
 
     public FallbackRouter(EventLoopClusters clusters, DataPlaneDependencies shared) {
         this.clusters = clusters;
-        this.switches = shared.meters().fallbacks;
+        this.switches = shared.fallbacks();
         this.ticker = shared.ticker();
     }
 

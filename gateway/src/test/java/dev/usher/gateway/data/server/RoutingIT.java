@@ -67,13 +67,15 @@ class RoutingIT {
         try (var a = StubDirector.answering("a");
                 var b = StubDirector.scripted("b", connection -> {
                     connection.request();
-                    connection.send(WebSocketFrames.ACCEPT);
+                    connection.send(WebSocketFrames.ACCEPT + "\r\n");
                     connection.answerCloseFrame();
                 });
                 var gateway = start(withToken(FALLBACK + ", timeouts: {idle: 1h}"), a.port(), b.port());
                 var client = RawClient.connect(gateway.port())) {
             fail(gateway);
-            assertThat(client.send(WebSocketFrames.request("/", TOKEN)).reply().status())
+            assertThat(client.send(WebSocketFrames.request("/", TOKEN))
+                            .reply(true)
+                            .status())
                     .isEqualTo(101);
 
             if (revoked) {
