@@ -81,7 +81,9 @@ class IdentityHeadersIT {
                 if (id == 13) {
                     setTenant(gateway, tenant);
                 }
-                client.request(id, "POST", "/", false, fields).data(id, "x", false).headers(id, true, FORGED_HTTP2);
+                client.request(id, "POST", "/", false, fields)
+                        .data(id, "x", false)
+                        .headers(id, true, FORGED_HTTP2);
 
                 var head = director.nextRequest();
                 assertThat(new String(head.payload(), StandardCharsets.ISO_8859_1))

@@ -65,7 +65,8 @@ class TokensIT {
                         .putNull("last_used_at")
                         .put("connections", 0)
                         .put("listeners", new JsonArray().add("agents"))
-                        .put("sources", new JsonArray().add("10.0.0.0/8")).put("attributes", new JsonObject()));
+                        .put("sources", new JsonArray().add("10.0.0.0/8"))
+                        .put("attributes", new JsonObject()));
         assertThat(get(MADE).getJsonArray("items")).containsExactly(shown);
     }
 
