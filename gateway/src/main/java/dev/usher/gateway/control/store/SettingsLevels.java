@@ -87,6 +87,9 @@ public final class SettingsLevels {
                 choice.allowed()
                         .forEach(word ->
                                 levels.put(key + ": " + word, since.choices().getOrDefault(word, since.level())));
+            case Shape.Scalar either
+            when either.kind() == Shape.Kind.TEXT_OR_KEY ->
+                either.allowed().forEach(name -> levels.put(key + "." + name, since.level()));
             case Shape.Scalar _, Shape.Flat _ -> levels.put(key, since.level());
         }
     }

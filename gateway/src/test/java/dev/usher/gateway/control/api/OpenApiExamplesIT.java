@@ -65,6 +65,7 @@ class OpenApiExamplesIT {
             "createToken",
             "listTokens",
             "getToken",
+            "updateToken",
             "revokeToken",
             "startRollout",
             "pauseRollout",
