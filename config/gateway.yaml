@@ -394,7 +394,7 @@ clusters:
     # Unique. Required.
   - name: eu-west
     # Who configures its sidecars: managed (the gateway) or self_managed (you). A pool has none, and therefore no
-    # port, revision, plaintext, tls or update. Default: self_managed, or pool if a Director is written as host:port.
+    # port, revision, plaintext, tls or update. A Director written as host:port implies pool. Default: self_managed.
     type: self_managed
     # Coordination port of Directors that name none; without tls the next port is used too. 1..65534. Default: 8081.
     port: 8081
@@ -496,6 +496,8 @@ clusters:
         delay: 10s
         # Younger gRPC streams and event streams are left to end by themselves. Default: 30s.
         grace: 30s
+        # Whether TCP connections without framing are closed, so that their senders connect again. Default: false.
+        close_tcp: false
     # The gateway's health checks. After a failed check the next one follows at once. If `services` below has tls for the
     # checked service, the checks use it too; a tcp check then includes the TLS handshake.
     health:

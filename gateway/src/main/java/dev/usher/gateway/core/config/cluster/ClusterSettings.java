@@ -77,9 +77,9 @@ public record ClusterSettings(
                     "directors", new Shape.Nested(DIRECTOR_IN_FILE), ClusterSettings::readDirectors)
             .withShortItems()
             .check((_, values) -> checkCount(values))
-            .required()
             .doc("The Directors of the cluster, " + DirectorQuorum.SIZE_IN_WORDS + ". A pool has 1 to "
-                    + PoolKeys.SIZE_MAX + ", and with one service each can be written as `host:port`.");
+                    + PoolKeys.SIZE_MAX + ", and with one service each can be written as `host:port`."
+                    + " Required without `discover`.");
     private static final Key<ClusterPolicies> POLICIES = Keys.flat("policies", ClusterPolicies.KEYS);
     private static final Section<ClusterSettings> UNCHECKED = Section.of(
                     ClusterSettings.class,
@@ -153,13 +153,17 @@ public record ClusterSettings(
     private static ClusterPolicies policiesOf(Values values) {
         return isPool(values)
                 ? PoolKeys.withHealthDefaults(
-                        values.get(POLICIES), PoolKeys.servicesOf(values.get(DIRECTORS)), values.source())
+                        values.get(POLICIES),
+                        serviceNames(values.get(POLICIES), values.get(DIRECTORS)),
+                        values.source())
                 : values.get(POLICIES);
     }
 
     private void checkPool(Values values) {
         if (isPool()) {
             PoolKeys.rejectSidecarKeys(values.source(), tls);
+        } else if (values.has("discover")) {
+            values.mistake("discover", "given (expected: none without type: pool)");
         }
     }
 
@@ -222,7 +226,7 @@ public record ClusterSettings(
 
     private static void checkCount(Values values) {
         var count = values.source().count("directors");
-        var problem = PoolKeys.sizeProblem(values.get(TYPE), count);
+        var problem = PoolKeys.sizeProblem(values.get(TYPE), count, values.has("discover"));
         if (problem != null) {
             values.mistake("directors", count + " Directors " + problem);
         }
@@ -239,6 +243,10 @@ public record ClusterSettings(
 
     /// Adds a mistake when a Director lacks `service`.
     public void checkService(ConfigSection section, String key, ServiceName service) {
+        var undiscovered = undiscoveredService(service);
+        if (undiscovered != null) {
+            section.addMistake(key, undiscovered);
+        }
         var lacking = directorsWithout(service);
         if (!lacking.isEmpty()) {
             section.addMistake(
@@ -246,6 +254,26 @@ public record ClusterSettings(
                     service + " (expected: a service of every Director of cluster " + name + "; " + lacking.getFirst()
                             + " does not have it)");
         }
+    }
+
+    /// The services that any of its Directors has, or will have once it is discovered.
+    public List<ServiceName> serviceNames() {
+        return serviceNames(policies, directors);
+    }
+
+    private static List<ServiceName> serviceNames(ClusterPolicies policies, List<DirectorSettings> directors) {
+        return policies.discover() == null
+                ? PoolKeys.servicesOf(directors)
+                : policies.discover().serviceNames();
+    }
+
+    /// What is wrong if discovered Directors will not have `service`; otherwise null.
+    public @Nullable String undiscoveredService(ServiceName service) {
+        return policies.discover() == null
+                        || serviceNames().isEmpty()
+                        || serviceNames().contains(service)
+                ? null
+                : service + " (expected: a service in discover of pool " + name + ": " + serviceNames() + ")";
     }
 
     public List<DirectorName> directorsWithout(ServiceName service) {
@@ -261,8 +289,7 @@ public record ClusterSettings(
 
     /// The services that have settings although no Director has them, each with what is wrong.
     public Map<ServiceName, String> unknownServices() {
-        var existing =
-                PoolKeys.servicesOf(directors).stream().map(ServiceName::value).toList();
+        var existing = serviceNames().stream().map(ServiceName::value).toList();
         var unknown = new TreeMap<ServiceName, String>();
         for (var service : policies.services().keySet()) {
             // Without any service, the Directors themselves had mistakes.
