@@ -44,7 +44,7 @@ class HeaderSecretsTest {
     void sidecarsOnlyConnectWhereChecksNeedHeaders() {
         var cluster = TestClusterEditing.done(setHeaders()).settings();
 
-        assertThat(SidecarConfigWriter.write(cluster, List.of())).contains("check: tcp");
+        assertThat(SidecarConfigWriter.write(cluster, List.of(), List.of())).contains("check: tcp");
     }
 
     @Test
