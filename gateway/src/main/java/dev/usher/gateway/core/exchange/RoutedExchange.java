@@ -5,6 +5,7 @@ import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
+import dev.usher.gateway.core.snapshot.ServiceHeaders;
 import org.jspecify.annotations.Nullable;
 
 /// An exchange whose cluster, service and source address are known.
@@ -53,5 +54,10 @@ public record RoutedExchange(
                 route,
                 tokenWaived,
                 /* fallbackFrom= */ cluster);
+    }
+
+    /// What the gateway sets and removes in a request for this service.
+    public ServiceHeaders headers() {
+        return cluster.service(service).headers();
     }
 }

@@ -40,7 +40,8 @@ public final class OlderGatewayRule {
         check(gateways, Map.of(), Map.of("directors: a growth", GROWTH_LEVEL), violations);
     }
 
-    private static void check(
+    /// The same for any settings, each with the level that it needs.
+    public static void check(
             List<RunningGateway> gateways,
             Map<String, Integer> stored,
             Map<String, Integer> needed,
