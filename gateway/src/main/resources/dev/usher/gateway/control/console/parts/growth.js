@@ -95,7 +95,7 @@ export function growthSection(name, growth, download) {
           ${download} ${can('CLUSTER_UPDATE') ? button('Stop…', () => askToCancel(name, growth)) : nothing}
         </div>
       </div>
-      <p class="muted">${reason} It gives up at ${time(growth.deadline)}.</p>
+      <p class="muted">${reason} The growth times out at ${time(growth.deadline)}.</p>
       ${table('Newcomers', growth.directors, COLUMNS)}
     </section>
   `;

@@ -201,7 +201,7 @@ class ManagementLoadIT {
                     connection,
                     60,
                     "cluster",
-                    "'c' || i, 'MANAGED', 8081, 1, 0, 1, '', '', '', 0, '[]', 0, '" + options + "', 1, 1, ''");
+                    "'c' || i, 'MANAGED', 8081, 1, 0, 1, '', '', '', 0, '[]', 0, '" + options + "', 1, 1, '', null");
             run(
                     connection,
                     900,

@@ -259,7 +259,7 @@ class QueryPlansIT {
         run(
                 connection,
                 "insert into cluster " + numbers.formatted(60)
-                        + "select 'c' || i, 'MANAGED', 8081, 1, 0, 0, '', '', '', 0, '[]', 0, '{}', 1, 1, '' from n");
+                        + "select 'c' || i, 'MANAGED', 8081, 1, 0, 0, '', '', '', 0, '[]', 0, '{}', 1, 1, '', null from n");
         run(
                 connection,
                 "insert into member " + numbers.formatted(900)
