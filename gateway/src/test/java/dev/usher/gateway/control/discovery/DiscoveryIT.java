@@ -57,7 +57,7 @@ class DiscoveryIT {
                     protocol: tcp
                     address: 127.0.0.1:%d
                     framing: auto
-                    messages: {balance: message}
+                    spread: true
                     target: {cluster: edge, service: syslog}
                 clusters:
                   - name: edge

@@ -9,6 +9,7 @@ import static dev.usher.gateway.testkit.Sockets.write;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usher.gateway.core.config.cluster.BalancingPolicy;
 import dev.usher.gateway.core.config.cluster.RebalanceSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
@@ -286,7 +287,7 @@ class ByteRelayIT {
         var options = gateway("")
                 .directors(second)
                 .rebalance(new RebalanceSettings(true, 100, Duration.ZERO, Duration.ZERO, true));
-        try (var gateway = options.weights(1, 1000).start()) {
+        try (var gateway = options.policy(BalancingPolicy.WEIGHTED).weights(1, 1000).start()) {
             gateway.setHealth(second.name(), DirectorHealth.DOWN);
             try (var device = connect(gateway.port());
                     var director = first.accept()) {
