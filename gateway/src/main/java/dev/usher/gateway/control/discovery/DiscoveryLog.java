@@ -47,8 +47,10 @@ public record DiscoveryLog(String gateway, @Nullable Store store, ClusterStateTr
         }
         var text = settings.name() + " at gateway " + gateway + listed("added", added) + listed("removed", removed);
         LOG.log(Level.INFO, "pool {0}: {1}", pool, text);
-        change(changes ->
-                changes.logActivity(AUTHOR.activityEntry("Cluster", pool.value(), "DiscoveredDirectors", text)));
+        change(changes -> {
+            changes.markClustersChanged();
+            changes.logActivity(AUTHOR.activityEntry("Cluster", pool.value(), "DiscoveredDirectors", text));
+        });
         forgetDrainsLater(removed, settings.refresh());
     }
 
@@ -60,9 +62,16 @@ public record DiscoveryLog(String gateway, @Nullable Store store, ClusterStateTr
         if (!drained.isEmpty()) {
             timers.after(
                     refresh.plus(CACHE_TIME),
-                    () -> change(changes -> drained.stream()
-                            .filter(name -> states.previewUndrain(name) instanceof DrainResult.UnknownDirector)
-                            .forEach(changes::removeDrain)));
+                    () -> change(changes -> drained.forEach(name -> forgetDrain(changes, name))));
+        }
+    }
+
+    private void forgetDrain(ChangeTransaction changes, DirectorName name) {
+        if (states.previewUndrain(name) instanceof DrainResult.UnknownDirector
+                && changes.drain(name).isPresent()) {
+            changes.removeDrain(name);
+            changes.logActivity(
+                    AUTHOR.activityEntry("Director", name.value(), "UndrainedDirector", "it has left its pool"));
         }
     }
 

@@ -62,6 +62,7 @@ class DiscoveryIT {
                 clusters:
                   - name: edge
                     health: {timeout: 20s}
+                    balancing: {policy: weighted}
                     discover: {dns: edge.test, services: {http: %d, syslog: %d}, refresh: 100ms, resolvers: ["%s"]}
                 """.formatted(
                         agents, devices, fleet.httpPort, fleet.syslogPort, dns.address()));
@@ -144,6 +145,25 @@ class DiscoveryIT {
         } finally {
             dns.setSilent(false);
         }
+    }
+
+    @Test
+    @Tag("soak")
+    @Timeout(300)
+    void theDrainOfADirectorThatHasLeftIsForgotten() throws IOException {
+        scale(1, 3);
+        var name = "edge-127.0.8.3-" + fleet.httpPort;
+        gateway.adminApi().post("/api/v1/directors/" + name + "/drain", "{}");
+
+        scale(1, 2);
+
+        Eventually.holds(
+                "it is undrained",
+                LIMIT.multipliedBy(2),
+                () -> gateway.adminApi()
+                        .get("/api/v1/activity?object=" + name)
+                        .body()
+                        .contains("it has left its pool"));
     }
 
     @Test

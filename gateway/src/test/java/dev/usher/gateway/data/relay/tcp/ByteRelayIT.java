@@ -9,6 +9,7 @@ import static dev.usher.gateway.testkit.Sockets.write;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.core.config.cluster.BalancingPolicy;
 import dev.usher.gateway.core.config.cluster.RebalanceSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
@@ -286,12 +287,19 @@ class ByteRelayIT {
     void closeTcpSendsADeviceToADirectorThatJoinsAndLosesNoByte() throws Exception {
         var options = gateway("")
                 .directors(second)
-                .rebalance(new RebalanceSettings(true, 100, Duration.ZERO, Duration.ZERO, true));
-        try (var gateway = options.policy(BalancingPolicy.WEIGHTED).weights(1, 1000).start()) {
+                .rebalance(new RebalanceSettings(false, 100, Duration.ZERO, Duration.ZERO, true));
+        try (var gateway =
+                options.policy(BalancingPolicy.WEIGHTED).weights(1, 1000).start()) {
             gateway.setHealth(second.name(), DirectorHealth.DOWN);
             try (var device = connect(gateway.port());
                     var director = first.accept()) {
                 gateway.setHealth(second.name(), DirectorHealth.UP);
+                Eventually.holds(
+                        "the connection is counted",
+                        Duration.ofSeconds(30),
+                        () -> gateway.metrics()
+                                .lines()
+                                .anyMatch(line -> line.matches("usher_stream_imbalance_ratio.* 100[01].*")));
                 gateway.dataPlane()
                         .rebalancer()
                         .request(gateway.directorState(first.name()).cluster());
