@@ -53,6 +53,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -216,11 +217,14 @@ public final class TestGateway implements AutoCloseable {
         });
     }
 
-    /// Publishes a snapshot with the one cluster changed.
+    /// Publishes a snapshot with the cluster `eu-west` changed.
     public void changeCluster(UnaryOperator<Cluster> change) {
         publish(before -> {
-            var cluster = change.apply(before.clusters().values().iterator().next());
-            return new ConfigurationSnapshot(before.version(), before.listeners(), Map.of(cluster.name(), cluster));
+            var cluster = change.apply(Objects.requireNonNull(before.cluster(SampleClusters.EU_WEST)));
+            var clusters = new HashMap<>(before.clusters());
+            clusters.remove(SampleClusters.EU_WEST);
+            clusters.put(cluster.name(), cluster);
+            return new ConfigurationSnapshot(before.version(), before.listeners(), clusters);
         });
     }
 
