@@ -113,7 +113,7 @@ public record HttpPipeline(ConnectionAdmission admission, EventLoops loops, Data
 
         @Override
         public void connectUpstream(HttpExchange exchange) {
-            if (exchange.triedDirectors().all() == 0) {
+            if (!exchange.triedDirectors().any()) {
                 var limit = authoriser.checkRate(exchange.authenticated(), state.http.loop.lastNanos());
                 if (limit != null) {
                     exchange.summary().setDetail(limit);

@@ -62,7 +62,7 @@ final class CollectorFleet implements AutoCloseable {
     }
 
     private void answer(HttpServerRequest request, int number) {
-        if (request.path().equals("/held")) {
+        if ("/held".equals(request.path())) {
             held.add(request.response());
         } else if (request.version() == HttpVersion.HTTP_2) {
             reached.add("grpc " + number);
