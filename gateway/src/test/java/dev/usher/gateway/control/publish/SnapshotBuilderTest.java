@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.gateway.control.cluster.ClusterFixtures;
 import dev.usher.gateway.core.config.cluster.ClusterPolicies;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.SampleSettings;
 import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.config.cluster.ServiceSettings.Protocol;
 import dev.usher.gateway.core.model.ServiceName;
@@ -30,6 +31,17 @@ class SnapshotBuilderTest {
 
         assertThat(cluster.service(HTTP)).isEqualTo(new Cluster.Service(Protocol.H2C, null));
         assertThat(cluster.service(GRPC)).isEqualTo(new Cluster.Service(Protocol.AUTO, null));
+    }
+
+    @Test
+    void discoveredDirectorsMustHaveTheNameThatWasLookedUp() {
+        var policies = SampleSettings.parse("""
+                {"discover": {"dns": "collectors.test.", "services": {"http": 443}},
+                 "services": {"http": {"protocol": "h2"}}}""");
+
+        var cluster = build(settings(Map.of()).withPolicies(policies));
+
+        assertThat(tls(cluster, HTTP).serverName("10.0.0.1")).isEqualTo("collectors.test");
     }
 
     @Test
