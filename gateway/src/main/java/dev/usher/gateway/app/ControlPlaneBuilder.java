@@ -10,6 +10,8 @@ import dev.usher.gateway.control.cluster.DirectorHolds;
 import dev.usher.gateway.control.cluster.RebalanceRequestBroadcaster;
 import dev.usher.gateway.control.discovery.DiscoveryLog;
 import dev.usher.gateway.control.discovery.PoolDiscovery;
+import dev.usher.gateway.control.growth.GrowthEditor;
+import dev.usher.gateway.control.growth.GrowthPoller;
 import dev.usher.gateway.control.publish.LeavingDirectors;
 import dev.usher.gateway.control.publish.SnapshotPublisher;
 import dev.usher.gateway.control.reconcile.ConfigurationReconciler;
@@ -150,6 +152,14 @@ final class ControlPlaneBuilder {
         return repository;
     }
 
+    private GrowthEditor startGrowth(StoreComponents components, RolloutRepository rollouts) {
+        var poller = new GrowthPoller(components.copyCache(), ticker);
+        var editor = new GrowthEditor(
+                components.store(), context::declarations, rollouts, clusterStates::sidecarReport, poller::isReachable);
+        context.onStop(poller.start(editor, context.timers())::cancel);
+        return editor;
+    }
+
     /// What the management API needs to read and change the store.
     private StoreApiDependencies storeApi(
             StoreComponents components, SharedStoreHeartbeat heartbeat, RolloutRepository rollouts) {
@@ -166,6 +176,7 @@ final class ControlPlaneBuilder {
                 new ClusterEditor(store, components.secretEncryptor(), context::declarations, connected, ticker),
                 new DeviceEditor(store, context::declarations, ticker),
                 rollouts,
+                startGrowth(components, rollouts),
                 new AccessTokenLifecycle(store, declared, ticker, random),
                 heartbeat.revocationAwaiter(),
                 heartbeat.useRecorder(),

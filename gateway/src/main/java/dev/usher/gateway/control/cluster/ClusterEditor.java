@@ -11,6 +11,7 @@ import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.control.cluster.rules.ClusterRequestBody;
 import dev.usher.gateway.control.cluster.rules.ClusterRules;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
+import dev.usher.gateway.control.cluster.rules.GrowthRules;
 import dev.usher.gateway.control.cluster.rules.MemberChanges;
 import dev.usher.gateway.control.cluster.rules.OlderGatewayRule;
 import dev.usher.gateway.control.cluster.rules.ValidationContext;
@@ -49,6 +50,7 @@ public final class ClusterEditor {
 
     private final Store store;
     private final ClusterTlsValidator tlsValidator;
+    private final HeaderSecrets headerSecrets;
     private final Supplier<DeclaredClustersAndListeners> declared;
     private final Predicate<DirectorName> connected;
     private final Ticker ticker;
@@ -62,6 +64,7 @@ public final class ClusterEditor {
             Ticker ticker) {
         this.store = store;
         this.tlsValidator = new ClusterTlsValidator(encryptor, ticker);
+        this.headerSecrets = new HeaderSecrets(encryptor);
         this.declared = declared;
         this.connected = connected;
         this.ticker = ticker;
@@ -79,6 +82,7 @@ public final class ClusterEditor {
             var tls = tlsValidator.validate(body, body.settings().type(), violations);
             var row = ClusterRules.create(context, body, tls, now, violations);
             if (row != null) {
+                row = headerSecrets.seal(row, ClusterSettings.BLANK, violations);
                 OlderGatewayRule.check(records.runningGateways(), ClusterSettings.BLANK, row.settings(), violations);
             }
             return row == null || !violations.hasNoErrors()
@@ -135,6 +139,7 @@ public final class ClusterEditor {
                     : ClusterRules.directorsToEnable(context, row, body, violations);
             var after = ClusterRules.update(context, row, body, tls, violations);
             if (after != null) {
+                after = headerSecrets.seal(after, settings, violations);
                 OlderGatewayRule.check(gateways, settings, after.settings(), violations);
             }
             if (after == null || !violations.hasNoErrors()) {
@@ -275,7 +280,7 @@ public final class ClusterEditor {
                 gateways.add(address);
             }
             return new ChangeResult.Done<>(
-                    SidecarConfigWriter.write(row.settings(), List.copyOf(gateways)), false, List.of());
+                    SidecarConfigWriter.write(row.settings(), row.joining(), List.copyOf(gateways)), false, List.of());
         });
     }
 
@@ -303,11 +308,10 @@ public final class ClusterEditor {
         }
         boolean sameSidecarConfig =
                 ClusterRules.sidecarRelevantValues(before).equals(ClusterRules.sidecarRelevantValues(edited));
-        long revision = before.revision() + 1;
-        var settings = sameSidecarConfig
-                ? edited.settings()
-                : edited.settings().withRevision((int) Math.min(revision, Integer.MAX_VALUE));
-        var after = new ClusterRow(settings, revision, before.createdEpochMillis());
+        if (!sameSidecarConfig && before.isGrowing()) {
+            return ChangePlan.rejected(GrowthRules.checkNotGrowing(before));
+        }
+        var after = edited.nextRevision(!sameSidecarConfig);
         return ChangePlan.changed(
                 after,
                 violations.warnings(),
@@ -327,7 +331,9 @@ public final class ClusterEditor {
     }
 
     private static List<DirectorName> directorNames(ClusterRow row) {
-        return row.directors().stream().map(DirectorSettings::name).toList();
+        return row.grownSettings().directors().stream()
+                .map(DirectorSettings::name)
+                .toList();
     }
 
     private interface Change {

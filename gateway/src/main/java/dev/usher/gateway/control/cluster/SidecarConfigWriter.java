@@ -21,17 +21,19 @@ final class SidecarConfigWriter {
     private static final Duration PROBE_DURATION_MAX = Duration.ofMinutes(1);
 
     private final ClusterSettings cluster;
+    private final List<DirectorSettings> joining;
     private final List<String> gateways;
     private final List<String> requiredFiles = new ArrayList<>();
 
-    private SidecarConfigWriter(ClusterSettings cluster, List<String> gateways) {
+    private SidecarConfigWriter(ClusterSettings cluster, List<DirectorSettings> joining, List<String> gateways) {
         this.cluster = cluster;
+        this.joining = joining;
         this.gateways =
                 gateways.stream().map(TypedText::withoutOctalOctets).distinct().toList();
     }
 
-    static String write(ClusterSettings cluster, List<String> gateways) {
-        return new SidecarConfigWriter(cluster, gateways).render();
+    static String write(ClusterSettings cluster, List<DirectorSettings> joining, List<String> gateways) {
+        return new SidecarConfigWriter(cluster, joining, gateways).render();
     }
 
     private String render() {
@@ -54,9 +56,11 @@ final class SidecarConfigWriter {
         return "cluster:\n  name: " + quoted(cluster.name().value()) + "\n  port: " + cluster.coordinationPort()
                 + "\n  revision: "
                 + cluster.revision() + "\n" + tlsSection() + "  directors:\n"
-                + cluster.directors().stream()
-                        .map(SidecarConfigWriter::directorEntry)
-                        .collect(Collectors.joining());
+                + entries(cluster.directors()) + (joining.isEmpty() ? "" : "  joining:\n" + entries(joining));
+    }
+
+    private static String entries(List<DirectorSettings> directors) {
+        return directors.stream().map(SidecarConfigWriter::directorEntry).collect(Collectors.joining());
     }
 
     private String tlsSection() {
@@ -113,10 +117,11 @@ final class SidecarConfigWriter {
     /// Clamps interval and timeout, as sidecars have narrower limits for them than gateways.
     private String probeSection() {
         var health = cluster.policies().health();
-        var path = health.check() == HealthSettings.CheckKind.HTTP
+        var check = cluster.policies().sidecarCheck();
+        var path = check == HealthSettings.CheckKind.HTTP
                 ? ", path: " + quoted(ConfigSection.escapeFreeText(health.path()))
                 : "";
-        return "probe: {check: " + health.check().name().toLowerCase(Locale.ROOT) + ", service: "
+        return "probe: {check: " + check.name().toLowerCase(Locale.ROOT) + ", service: "
                 + quoted(health.service().value()) + path
                 + (cluster.policies().healthCheckUsesTls() ? ", tls: true" : "") + ", interval: "
                 + DurationAndSizeFormat.format(clamp(PROBE_INTERVAL_MIN, health.interval())) + ", timeout: "

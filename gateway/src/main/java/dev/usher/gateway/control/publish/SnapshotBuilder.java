@@ -19,6 +19,7 @@ import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.snapshot.DirectorCertificateVerifier;
 import dev.usher.gateway.core.snapshot.DirectorTls;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
+import dev.usher.gateway.core.snapshot.ServiceHeaders;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
 import java.util.ArrayList;
@@ -116,7 +117,12 @@ public final class SnapshotBuilder {
                 tls = new ServiceSettings.Tls(
                         tls.authorities(), policies.discover().serverName());
             }
-            services.put(name, new Cluster.Service(settings.protocol(), tls == null ? null : directorTls(tls)));
+            services.put(
+                    name,
+                    new Cluster.Service(
+                            settings.protocol(),
+                            tls == null ? null : directorTls(tls),
+                            ServiceHeaders.of(settings.headers())));
         });
         return services;
     }
@@ -154,6 +160,7 @@ public final class SnapshotBuilder {
                 settings.digest(),
                 expires == null ? Long.MAX_VALUE : expires.toEpochMilli(),
                 settings.listeners(),
-                sources.isEmpty() ? null : IpAllowList.of(sources));
+                sources.isEmpty() ? null : IpAllowList.of(sources),
+                settings.attributes());
     }
 }

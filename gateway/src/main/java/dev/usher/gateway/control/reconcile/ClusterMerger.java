@@ -1,6 +1,7 @@
 package dev.usher.gateway.control.reconcile;
 
 import dev.usher.gateway.control.channel.ServedClusters;
+import dev.usher.gateway.control.store.ClusterGrowth;
 import dev.usher.gateway.control.store.ClusterOverrideRow;
 import dev.usher.gateway.control.store.ClusterRow;
 import dev.usher.gateway.control.store.DirectorRow;
@@ -17,6 +18,7 @@ import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.net.IpRange;
 import java.lang.System.Logger.Level;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +40,7 @@ final class ClusterMerger {
 
     private static final System.Logger LOG = System.getLogger(ClusterMerger.class.getName());
 
+    private final UnaryOperator<ClusterSettings> openSecrets;
     private Set<ClusterName> shadowed = Set.of();
     private Map<ClusterName, CachedSettings> previous = Map.of();
 
@@ -47,6 +51,11 @@ final class ClusterMerger {
 
     private record DeclaredOrigin(
             ClusterSettings settings, @Nullable ClusterOverrideRow override, Set<TokenDigest> revoked) {}
+
+    /// @param openSecrets decrypts the secrets of a stored cluster's headers
+    ClusterMerger(UnaryOperator<ClusterSettings> openSecrets) {
+        this.openSecrets = openSecrets;
+    }
 
     ServedClusters merge(List<ClusterSettings> declared, StoreCopy copy) {
         var next = new LinkedHashMap<ClusterName, CachedSettings>();
@@ -69,7 +78,18 @@ final class ClusterMerger {
                 clusters,
                 standalone,
                 declared.stream().map(ClusterSettings::name).collect(Collectors.toSet()),
-                understoodAssignments(copy));
+                understoodAssignments(copy),
+                growths(copy));
+    }
+
+    private Map<ClusterName, ClusterGrowth> growths(StoreCopy copy) {
+        var growths = new HashMap<ClusterName, ClusterGrowth>();
+        for (var row : copy.clusters()) {
+            if (row.growth() != null && !shadowed.contains(row.name())) {
+                growths.put(row.name(), row.growth());
+            }
+        }
+        return growths;
     }
 
     private void addDeclared(List<ClusterSettings> declared, StoreCopy copy, Map<ClusterName, CachedSettings> next) {
@@ -116,7 +136,8 @@ final class ClusterMerger {
                         next,
                         row.name(),
                         origin,
-                        () -> toSettings(row, clusterTokens, disabled).withPolicies(policies));
+                        () -> openSecrets.apply(
+                                toSettings(row, clusterTokens, disabled).withPolicies(policies)));
             }
         }
         shadowed = nowShadowed;
@@ -164,7 +185,8 @@ final class ClusterMerger {
                     token.digest(),
                     expires == null ? null : Instant.ofEpochMilli(expires),
                     token.sources().stream().map(IpRange::parse).toList(),
-                    token.listeners()));
+                    token.listeners(),
+                    token.attributes()));
         } catch (IllegalArgumentException _) {
             // The store copy has it among its problems.
             return Optional.empty();

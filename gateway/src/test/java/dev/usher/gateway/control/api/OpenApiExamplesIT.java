@@ -65,7 +65,11 @@ class OpenApiExamplesIT {
             "createToken",
             "listTokens",
             "getToken",
+            "updateToken",
             "revokeToken",
+            "startGrowth",
+            "getGrowth",
+            "cancelGrowth",
             "startRollout",
             "pauseRollout",
             "resumeRollout",
@@ -93,7 +97,8 @@ class OpenApiExamplesIT {
 
     OpenApiExamplesIT(@TempDir Path folder) throws Exception {
         estate = new StoredTestEstate(folder);
-        List.of("north-1", "north-2", "north-3").forEach(name -> estate.director(name, name.charAt(6) - '0'));
+        List.of("north-1", "north-2", "north-3", "north-6", "north-7")
+                .forEach(name -> estate.director(name, name.charAt(6) - '0'));
         server = new TestAdminServer(estate);
     }
 
