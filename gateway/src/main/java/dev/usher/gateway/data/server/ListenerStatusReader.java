@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Describes a listener from its settings and meters, without asking an event loop.
 final class ListenerStatusReader {
@@ -95,8 +94,11 @@ final class ListenerStatusReader {
 
     private static List<ListenerStatus.Certificate> certificates(ListenerContext listener) {
         var now = Instant.ofEpochMilli(listener.ticker.epochMillis());
-        return Stream.ofNullable(listener.setup().certificates())
-                .flatMap(certificates -> certificates.served().stream())
+        var certificates = listener.setup().certificates();
+        if (certificates == null) {
+            return List.of();
+        }
+        return certificates.served().stream()
                 .map(each -> new ListenerStatus.Certificate(
                         each.file().toString(),
                         each.names(),

@@ -57,7 +57,6 @@ const askToDisable = ({ name, directors }) =>
   openDialog({
     title: `Disable ${name}?`,
     body: () => html`
-      ${warnings.map((warning) => html`<p><strong>${warning}.</strong></p>`)}
       <p>
         Its ${count(directors.length, 'Director')} ${directors.length === 1 ? 'is' : 'are'} disabled too, and Agents are
         told to try again later. Enabling it restores the state of each Director.
@@ -121,6 +120,7 @@ async function askToDelete({ name }, warnings = []) {
   const connections = sum(tokens.map((token) => token.connections));
   const listeners = listenersOf(name).map((listener) => listener.name);
   const consequences = html`
+    ${warnings.map((warning) => html`<p><strong>${warning}.</strong></p>`)}
     <p>
       ${isPool(cluster) ? 'Its collectors are not touched.' : `Its ${directors.length} Directors become standalone.`}
       ${
