@@ -132,6 +132,10 @@ final class DataPlaneBuilder {
             meters.spanCounts(tracer::spanCounts);
         }
         return new DataPlaneOptions(
-                settings.loadShedding(), new HeapUsage(context.ticker())::exceeds, settings.explainHistory(), tracer);
+                settings.loadShedding(),
+                new HeapUsage(context.ticker())::exceeds,
+                settings.explainHistory(),
+                tracer,
+                settings.dataDir());
     }
 }

@@ -99,6 +99,7 @@ final class GracefulShutdown {
         int cut = finished ? 0 : dataPlane.cutAll().join();
         dataPlane.closeIdleDownstream();
         boolean disconnected = becomesZero(dataPlane::downstreamConnections, DISCONNECT_TIMEOUT);
+        dataPlane.spools().close();
         var losses = describe(LostMessages.read(meters).since(lostBefore));
         LOG.log(
                 losses.isEmpty() ? System.Logger.Level.INFO : System.Logger.Level.WARNING,

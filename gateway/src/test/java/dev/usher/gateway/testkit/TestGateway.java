@@ -115,7 +115,8 @@ public final class TestGateway implements AutoCloseable {
                                 options.loadShedding,
                                 _ -> options.heapFull.get(),
                                 options.explainHistory,
-                                options.tracer)),
+                                options.tracer,
+                                options.dataDir)),
                 new NettyResources(
                         acceptors,
                         eventLoops,
@@ -411,6 +412,7 @@ public final class TestGateway implements AutoCloseable {
     private void stop() {
         healthMonitor.close();
         stopListening();
+        dataPlane.spools().close();
         options.stubs.forEach(StubDirector::close);
         options.closeOwnCertificates();
         scheduler.shutdownNow();

@@ -62,6 +62,7 @@ public final class TestGatewayOptions {
     LoadSheddingSettings loadShedding = new LoadSheddingSettings(Duration.ZERO, 0);
     AtomicBoolean heapFull = new AtomicBoolean();
     int explainHistory = GatewayProcessSettings.EXPLAIN_HISTORY_DEFAULT;
+    Path dataDir = Path.of("target", "data");
 
     @Nullable
     RequestTracer tracer;

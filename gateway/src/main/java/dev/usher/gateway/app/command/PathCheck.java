@@ -25,6 +25,10 @@ final class PathCheck {
     static List<String> problems(GatewayConfiguration configuration) {
         var problems = new ArrayList<String>();
         checkFolder("gateway.data_dir", configuration.gateway().dataDir(), problems);
+        for (var listener : configuration.listeners()) {
+            var spool = listener.protocol().spool();
+            checkFolder("listener " + listener.name() + ": spool.dir", spool == null ? null : spool.dir(), problems);
+        }
         var accessLog = configuration.log().accessLog();
         if (accessLog != null && accessLog.file() != null) {
             checkFile("log.access.file", accessLog.file(), problems);

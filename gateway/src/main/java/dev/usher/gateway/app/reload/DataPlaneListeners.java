@@ -48,6 +48,7 @@ public final class DataPlaneListeners implements AutoCloseable {
         }
         running = change.commit();
         dependencies.dataPlane().warnIfOpenFilesAreTooFew();
+        dependencies.dataPlane().spools().findOrphans();
         listening = true;
     }
 
@@ -78,6 +79,7 @@ public final class DataPlaneListeners implements AutoCloseable {
         }
         running = change.commit();
         dependencies.dataPlane().warnIfOpenFilesAreTooFew();
+        dependencies.dataPlane().spools().findOrphans();
         configured = next;
     }
 
@@ -90,6 +92,7 @@ public final class DataPlaneListeners implements AutoCloseable {
     public synchronized void stopListening() {
         listening = false;
         running.forEach(BoundListener::stopListening);
+        dependencies.dataPlane().spools().releaseSockets();
     }
 
     @Override

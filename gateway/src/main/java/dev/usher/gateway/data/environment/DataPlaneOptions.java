@@ -2,6 +2,7 @@ package dev.usher.gateway.data.environment;
 
 import dev.usher.gateway.core.config.process.LoadSheddingSettings;
 import dev.usher.gateway.data.tracing.RequestTracer;
+import java.nio.file.Path;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -14,4 +15,5 @@ public record DataPlaneOptions(
         LoadSheddingSettings loadShedding,
         IntPredicate heapExceedsPercent,
         int explainHistory,
-        @Nullable RequestTracer tracer) {}
+        @Nullable RequestTracer tracer,
+        Path dataDir) {}

@@ -21,6 +21,7 @@ import dev.usher.gateway.data.environment.DataPlaneDependencies;
 import dev.usher.gateway.data.limit.ListenerRateLimiters;
 import dev.usher.gateway.data.observability.ListenerMeters;
 import dev.usher.gateway.data.relay.http.message.ErrorResponse;
+import dev.usher.gateway.data.spool.Spool;
 import dev.usher.gateway.data.state.DeviceAccount;
 import dev.usher.gateway.data.tls.PresentedCertificate;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
@@ -39,6 +40,7 @@ public final class ListenerContext {
     public final LogThrottle lossWarnings;
     public final LogThrottle stallWarnings;
     public final LogThrottle truncationWarnings;
+    public final @Nullable Spool spool;
 
     private final DataPlaneDependencies shared;
     private final DecisionHistory refusals;
@@ -59,7 +61,9 @@ public final class ListenerContext {
             @Nullable ReloadableCertificates certificates,
             DataPlaneDependencies shared,
             DecisionHistory refusals,
-            Map<ListenerName, ListenerContext> listening) {
+            Map<ListenerName, ListenerContext> listening,
+            @Nullable Spool spool) {
+        this.spool = spool;
         this.ticker = shared.ticker();
         this.name = settings.name();
         this.setup = new AppliedListenerSettings(settings, certificates);
@@ -94,6 +98,14 @@ public final class ListenerContext {
         setup = setup.replacedBy(settings, certificates);
         httpProxyHeaderSenders = httpProxyHeaderSenders(settings);
         limiter.setLimits(settings.limits());
+        resizeSpool();
+    }
+
+    private void resizeSpool() {
+        var settings = settings().protocol().spool();
+        if (spool != null && settings != null) {
+            spool.resize(settings.sizeBytes());
+        }
     }
 
     private static IpAllowList httpProxyHeaderSenders(ListenerSettings settings) {
@@ -116,6 +128,7 @@ public final class ListenerContext {
     }
 
     public void open() {
+        resizeSpool();
         listening.put(name, this);
     }
 

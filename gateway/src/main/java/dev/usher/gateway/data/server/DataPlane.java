@@ -26,12 +26,17 @@ import dev.usher.gateway.data.loop.TokenUsageCollector;
 import dev.usher.gateway.data.pipeline.HttpPipeline;
 import dev.usher.gateway.data.pipeline.TcpPipeline;
 import dev.usher.gateway.data.rebalance.StreamRebalancer;
+import dev.usher.gateway.data.spool.Spool;
+import dev.usher.gateway.data.spool.Spools;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.state.MessageCounters;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
 import dev.usher.gateway.data.traffic.TrafficHistoryRecorder;
 import dev.usher.gateway.data.traffic.TrafficSample;
 import dev.usher.gateway.data.upstream.ReconnectTargets;
 import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -41,6 +46,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// It builds the parts, and none of them refers back to it. *Thread-safe.*
 public final class DataPlane {
+    private static final Duration ORPHAN_CHECK_INTERVAL = Duration.ofSeconds(10);
 
     private final DataPlaneDependencies shared;
     private final NettyResources netty;
@@ -57,6 +63,7 @@ public final class DataPlane {
     /// Those that listen now.
     private final Map<ListenerName, ListenerContext> listeners = new ConcurrentHashMap<>();
 
+    private final Spools spools;
     private final StreamRebalancer rebalancer;
     private final TrafficHistoryRecorder trafficRecorder;
 
@@ -71,6 +78,7 @@ public final class DataPlane {
         this.http = new HttpPipeline(admission, loops, shared);
         this.tcp = new TcpPipeline(admission, loops, shared.ticker());
         this.refusals = new DecisionHistory(shared.options().explainHistory());
+        this.spools = new Spools(shared.options().dataDir(), new SecureRandom(), spool -> listenerOf(spool) != null);
         this.rebalancer = new StreamRebalancer(loops, condition, shared, reconnectTargets);
         this.trafficRecorder = new TrafficHistoryRecorder(
                 shared.snapshots(), shared.directorStates(), shared.ticker(), this::sampleTraffic);
@@ -79,6 +87,11 @@ public final class DataPlane {
     /// Starts what watches for overload and cleans up the rate limits. Both may take a while, so `timers` must not be
     /// those of an event loop.
     public void startLimits(Timers timers) {
+        timers.every(ORPHAN_CHECK_INTERVAL, () -> {
+            if (spools.mayHaveOrphans()) {
+                spools.findOrphans();
+            }
+        });
         timers.every(OverloadGuard.CHECK_INTERVAL, () -> {
             condition.overload.check();
             ProcessFiles.refreshLimit();
@@ -106,7 +119,11 @@ public final class DataPlane {
             @Nullable ReloadableCertificates certificates,
             @Nullable BoundListener predecessor)
             throws IOException {
-        var listener = new ListenerContext(settings, certificates, shared, refusals, listeners);
+        var meters = shared.meters().listener(settings.name());
+        var spool = spools.open(
+                settings,
+                lost -> meters.messages().of(MessageCounters.Outcome.DROPPED).add(lost));
+        var listener = new ListenerContext(settings, certificates, shared, refusals, listeners, spool);
         if (settings.protocol() instanceof TcpListenerSettings) {
             tcp.prepare(listener);
         }
@@ -117,6 +134,16 @@ public final class DataPlane {
         return listener.settings().protocol() instanceof UdpListenerSettings
                 ? UdpListenerSocket.bind(listener, new UdpListenerSocket.Resources(netty, loops.states(), openFiles))
                 : TcpListenerSocket.bind(listener, netty, http, tcp);
+    }
+
+    /// Null if no listener uses `spool` now.
+    private @Nullable ListenerContext listenerOf(Spool spool) {
+        var listener = listeners.get(spool.folder.listener());
+        return listener != null && spool.equals(listener.spool) ? listener : null;
+    }
+
+    public Spools spools() {
+        return spools;
     }
 
     public ExchangeExplainer explainer() {

@@ -1,5 +1,7 @@
 package dev.usher.gateway.core.config.listener;
 
+import org.jspecify.annotations.Nullable;
+
 /// The protocol of a listener, with the settings that only this protocol has.
 public sealed interface ListenerProtocol permits HttpListenerSettings, TcpListenerSettings, UdpListenerSettings {
     /// The values of a listener's `protocol`.
@@ -22,4 +24,9 @@ public sealed interface ListenerProtocol permits HttpListenerSettings, TcpListen
 
     /// Whether clients send a token when the cluster asks for one, without the listener saying how.
     boolean carriesTokens();
+
+    /// Null if the listener keeps nothing on disk.
+    default @Nullable SpoolSettings spool() {
+        return null;
+    }
 }

@@ -95,7 +95,7 @@ public record ListenerSettings(
 
     /// What a running listener with these settings needs to have `next`.
     public ListenerReload reloadTo(ListenerSettings next) {
-        if ((tls == null) != (next.tls == null)) {
+        if ((tls == null) != (next.tls == null) || (protocol.spool() == null) != (next.protocol.spool() == null)) {
             return NEW_LISTENER;
         }
         return Difference.between(KEYS, this, next).stream()

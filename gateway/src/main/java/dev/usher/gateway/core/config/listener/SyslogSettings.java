@@ -118,7 +118,7 @@ public record SyslogSettings(
         return messages.confirmTimeout;
     }
 
-    private static <T> Key<T> withFraming(Key<T> key) {
+    static <T> Key<T> withFraming(Key<T> key) {
         return key.onlyIf(
                 values -> values.get(FRAMING) != Framing.NONE,
                 "has no effect (expected: together with framing: lf, octet_counted or auto)");

@@ -19,7 +19,9 @@ import org.jspecify.annotations.Nullable;
 public record TcpListenerSettings(
         boolean passesTlsThrough,
         SourceAddressMode sourceAddress,
-        @Nullable SyslogSettings syslog) implements ListenerProtocol {
+        @Nullable SyslogSettings syslog,
+        @Nullable SpoolSettings spool)
+        implements ListenerProtocol {
 
     static final Key<Boolean> PASSTHROUGH = bool("tls_passthrough", false)
             .in("passesTlsThrough")
@@ -33,7 +35,11 @@ public record TcpListenerSettings(
                     + " framing) or transparent (needs CAP_NET_ADMIN and routing).");
 
     static final Section<TcpListenerSettings> KEYS = Section.of(
-                    TcpListenerSettings.class, PASSTHROUGH, SOURCE_ADDRESS, flat("syslog", SyslogSettings.KEYS))
+                    TcpListenerSettings.class,
+                    PASSTHROUGH,
+                    SOURCE_ADDRESS,
+                    flat("syslog", SyslogSettings.KEYS),
+                    SyslogSettings.withFraming(SpoolSettings.TCP))
             .derive("sourceAddress", TcpListenerSettings::readSourceAddress)
             .check(TcpListenerSettings::checkPassthrough)
             .check(TcpListenerSettings::checkRoutes);

@@ -15,6 +15,7 @@ import dev.usher.foundation.setting.Values;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The settings that only a listener with `protocol: udp` has. Its sessions count as the connections of
 /// [ListenerLimits]; [ListenerTimeouts] has their idle time, and the time for a reply as `response`.
@@ -26,7 +27,8 @@ public record UdpListenerSettings(
         Flows flows,
         SourceAddressMode sourceAddress,
         int receiveBufferBytes,
-        Duration batchDelay)
+        Duration batchDelay,
+        @Nullable SpoolSettings spool)
         implements ListenerProtocol {
 
     private static final Key<FlowProtocol> FLOW = choice("flow", FlowProtocol.NONE)
@@ -57,7 +59,8 @@ public record UdpListenerSettings(
                             + " `net.core.rmem_max`."),
             duration("batch_delay", "1ms", "0s", "20ms")
                     .doc("While datagrams arrive in quick succession, they are read at this interval, which saves"
-                            + " most of the CPU time. At most 1ms is used for each MiB of receive buffer."));
+                            + " most of the CPU time. At most 1ms is used for each MiB of receive buffer."),
+            SpoolSettings.UDP);
 
     /// As the file has them; the session limits in force are those of [ListenerLimits].
     record Limits(int sessions, int sessionsPerSource, int queueSize) {
@@ -165,6 +168,11 @@ public record UdpListenerSettings(
                     "session",
                     lowerCaseName(session)
                             + " (expected: source with flow, as an exporter's records need its templates)");
+        }
+        if (spool != null && session == SessionMode.REQUEST_REPLY) {
+            values.mistake(
+                    "session",
+                    "request_reply (expected: none or source with spool, as no Device waits for a late reply)");
         }
         if (values.has("templates") && (flow == FlowProtocol.NONE || flow == FlowProtocol.SFLOW)) {
             values.mistake("templates", "has no effect (expected: together with flow: netflow_v9, ipfix or auto)");

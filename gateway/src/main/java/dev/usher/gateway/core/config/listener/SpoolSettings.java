@@ -1,0 +1,38 @@
+package dev.usher.gateway.core.config.listener;
+
+import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Keys;
+import dev.usher.foundation.setting.Section;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/// Where and how much a listener keeps on disk while no Director takes its messages.
+///
+/// @param dir null for `spool` below the gateway's `data_dir`
+/// @param replayRate datagrams a second; null to follow the rate at which they arrived
+public record SpoolSettings(
+        long sizeBytes, @Nullable Path dir, @Nullable Integer replayRate) {
+    private static final Section<SpoolSettings> COMMON = Section.of(
+            SpoolSettings.class,
+            Keys.size("size", "1GiB", "1MiB", "1024GiB")
+                    .in("sizeBytes")
+                    .tagged(ListenerReload.AT_ONCE)
+                    .doc("How much disk space the spool may take. When it is full, TCP connections are no longer read"
+                            + " and datagrams are dropped."),
+            Keys.path("dir")
+                    .defaultNote("`spool` below `gateway.data_dir`")
+                    .doc("The folder in which the listener's spool gets a folder of its own. Listeners may share it,"
+                            + " but gateways may not."));
+
+    static final Key<SpoolSettings> TCP = Keys.optionalSection("spool", COMMON.fixed("replayRate", null))
+            .doc("Keeps messages on disk while no Director takes them. It needs `framing`.");
+
+    static final Key<SpoolSettings> UDP = Keys.optionalSection(
+                    "spool",
+                    COMMON.with(Keys.integer("replay_rate", 1, 10_000_000)
+                            .tagged(ListenerReload.AT_ONCE)
+                            .defaultNote("four times the rate of arrival, and at least 5000")
+                            .doc("How many datagrams a second each target gets from the spool. New datagrams queue"
+                                    + " behind the spooled ones, so it must exceed the rate at which Devices send.")))
+            .doc("Keeps datagrams on disk while no Director takes them. It is not for `session: request_reply`.");
+}

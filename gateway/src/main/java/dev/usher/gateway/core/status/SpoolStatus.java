@@ -1,0 +1,35 @@
+package dev.usher.gateway.core.status;
+
+import dev.usher.gateway.core.model.ListenerName;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/// The spool of one listener. The counts are messages since the start of the process, and in every status
+/// `adopted + written = messages + replayed + damaged`.
+///
+/// @param protocol `tcp` or `udp`
+/// @param orphaned whether no listener uses the folder, so that nothing in it is replayed
+/// @param sizeBytes the limit; 0 if it is not known
+/// @param bytes what the segments take, also those that another process still owns
+/// @param messages on disk and not confirmed
+/// @param waiting handed to the spool, and not on disk yet
+/// @param oldestArrival null if it is empty
+/// @param adopted found on disk, where another process had left them
+/// @param dropped given up because the spool was full or could not be written
+/// @param fault why the disk cannot be used; null if it can
+public record SpoolStatus(
+        ListenerName listener,
+        String protocol,
+        String folder,
+        boolean orphaned,
+        long sizeBytes,
+        long bytes,
+        long messages,
+        long waiting,
+        @Nullable Instant oldestArrival,
+        long adopted,
+        long written,
+        long replayed,
+        long damaged,
+        long dropped,
+        @Nullable String fault) {}

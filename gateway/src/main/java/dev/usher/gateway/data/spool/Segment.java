@@ -1,0 +1,198 @@
+package dev.usher.gateway.data.spool;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// One append-only file of records, and how far it is read and confirmed. *Confined to one thread.*
+final class Segment {
+    private static final int READ_BYTES = 256 << 10;
+    private static final int CURSOR_BYTES = 16;
+    private static final Position START = new Position(SegmentFormat.FILE_HEADER_BYTES, 0);
+
+    final SegmentName name;
+
+    /// Whether another process wrote it.
+    final boolean adopted;
+
+    final long marker;
+    int bytes;
+    int messages;
+    long oldestMillis;
+    long newestMillis;
+
+    /// Its content while the disk does not take it; it is replayed from here all the same.
+    @Nullable
+    ByteBuffer unwritten;
+
+    /// How many of its messages newer ones can no longer overtake.
+    int deliveredMessages;
+
+    private Position confirmed = START;
+    private Position read = START;
+
+    /// A Director may have got the records before this offset.
+    private int sentOffset;
+
+    /// @param messages how many lie before `offset`
+    record Position(int offset, int messages) {}
+
+    /// @param damagedMessages how many were skipped
+    record Part(List<SpoolBatch> batches, Position end, int damagedMessages) {}
+
+    Segment(SegmentName name, long marker, boolean adopted) {
+        this.name = name;
+        this.marker = marker;
+        this.adopted = adopted;
+    }
+
+    /// Reads only the ends of the file, unless its tail is cut.
+    ///
+    /// @throws IOException also if it has a newer format
+    static Segment open(SegmentName name) throws IOException {
+        var file = name.file();
+        var header = SegmentFormat.readFileHeader(SpoolFiles.read(file, 0, SegmentFormat.FILE_HEADER_BYTES));
+        if (header != null && header.version() != SegmentFormat.VERSION) {
+            throw new IOException(file + ": format " + header.version() + " (expected: 1; a newer release wrote it)");
+        }
+        var segment = new Segment(name, header == null ? name.marker() : header.marker(), true);
+        segment.bytes = (int) Math.min(Files.size(file), Integer.MAX_VALUE - SegmentFormat.RECORD_BYTES_MAX);
+        segment.newestMillis = Files.getLastModifiedTime(file).toMillis();
+        segment.oldestMillis = segment.newestMillis;
+        segment.countMessages();
+        segment.loadCursor();
+        segment.findOldest();
+        return segment;
+    }
+
+    private void countMessages() throws IOException {
+        int length = SegmentFormat.TRAILER_BYTES;
+        messages = bytes <= START.offset ? 0 : SegmentFormat.readTrailer(bytesAt(bytes - length, length), marker);
+        if (messages < 0) {
+            while (hasUnread()) {
+                read = peek().end;
+            }
+            messages = read.messages;
+            rewind();
+        }
+    }
+
+    /// Without an intact cursor everything is replayed, and counts as possibly duplicated.
+    private void loadCursor() throws IOException {
+        var cursor = SpoolFiles.read(name.cursorFile(), 0, CURSOR_BYTES);
+        sentOffset = bytes;
+        if (SegmentFormat.endsWithChecksum(cursor, 0, CURSOR_BYTES)) {
+            confirmed = new Position(Math.min(cursor.getInt(), bytes), Math.min(cursor.getInt(), messages));
+            sentOffset = cursor.getInt();
+            deliveredMessages = confirmed.messages;
+        }
+    }
+
+    void saveCursor() {
+        if (unwritten != null) {
+            return;
+        }
+        var cursor = ByteBuffer.allocate(CURSOR_BYTES);
+        cursor.putInt(confirmed.offset).putInt(confirmed.messages).putInt(sentOffset);
+        cursor.putInt(SegmentFormat.checksum(cursor, 0, cursor.position()));
+        try {
+            SpoolFiles.write(name.cursorFile(), 0, cursor.flip());
+        } catch (IOException _) {
+            // The cursor only spares duplicates, and a full disk must not stop the replay that frees it.
+        }
+    }
+
+    void findOldest() throws IOException {
+        var next = SegmentFormat.readHeader(bytesAt(confirmed.offset, SegmentFormat.HEADER_BYTES), 0, marker);
+        oldestMillis = next == null ? oldestMillis : next.arrivalMillis();
+    }
+
+    int unconfirmedMessages() {
+        return messages - confirmed.messages;
+    }
+
+    boolean isConfirmed() {
+        return confirmed.offset >= bytes;
+    }
+
+    boolean hasUnread() {
+        return read.offset < bytes;
+    }
+
+    /// The next records. Of those that are confirmed it has only the templates, which later ones may need.
+    Part peek() throws IOException {
+        var in = bytesAt(read.offset, READ_BYTES);
+        var first = SegmentFormat.readHeader(in, 0, marker);
+        int wanted = first == null ? READ_BYTES : Math.max(READ_BYTES, first.bytes());
+        in = wanted > READ_BYTES ? bytesAt(read.offset, wanted) : in;
+        return parse(in, in.limit() < wanted || read.offset + wanted >= bytes);
+    }
+
+    private Part parse(ByteBuffer in, boolean isLast) {
+        var batches = new ArrayList<SpoolBatch>();
+        int passed = read.messages;
+        int intact = 0;
+        int start = 0;
+        int recordEnd = 0;
+        while (start + SegmentFormat.HEADER_BYTES <= in.limit()) {
+            var header = SegmentFormat.readHeader(in, start, marker);
+            if (header == null) {
+                start++;
+                continue;
+            }
+            if (!isLast && start + header.bytes() > in.limit()) {
+                break;
+            }
+            var batch = SegmentFormat.readBody(in, start, header, read.offset + start < sentOffset);
+            if (batch != null && (read.offset + start >= confirmed.offset || batch.messages() == 0)) {
+                batches.add(batch);
+                intact += batch.messages();
+            }
+            passed = header.earlierMessages() + header.messages();
+            start += header.bytes();
+            recordEnd = start;
+        }
+        // While the messages are being counted, a tail without a header stands for one.
+        int total = messages >= 0 ? messages : passed + (recordEnd < in.limit() ? 1 : 0);
+        var end = isLast ? new Position(bytes, total) : new Position(read.offset + start, passed);
+        return new Part(batches, end, Math.max(0, end.messages - Math.max(read.messages, confirmed.messages) - intact));
+    }
+
+    /// Stands for the next bytes if the disk cannot read them. Their messages are counted with the next record.
+    Part unreadablePart() {
+        return parse(ByteBuffer.allocate(READ_BYTES), read.offset + READ_BYTES >= bytes);
+    }
+
+    void advancePast(Part part) {
+        read = part.end;
+        sentOffset = Math.max(sentOffset, read.offset);
+    }
+
+    /// Returns how many more messages are confirmed now.
+    int confirm(Position end) {
+        int before = confirmed.messages;
+        confirmed = end.offset > confirmed.offset ? end : confirmed;
+        deliveredMessages = Math.max(deliveredMessages, confirmed.messages);
+        return confirmed.messages - before;
+    }
+
+    void rewind() {
+        read = START;
+        deliveredMessages = confirmed.messages;
+    }
+
+    void delete() throws IOException {
+        if (unwritten == null) {
+            Files.deleteIfExists(name.file());
+            Files.deleteIfExists(name.cursorFile());
+        }
+    }
+
+    private ByteBuffer bytesAt(int offset, int lengthMax) throws IOException {
+        int length = Math.clamp((long) bytes - offset, 0, lengthMax);
+        return unwritten == null ? SpoolFiles.read(name.file(), offset, length) : unwritten.slice(offset, length);
+    }
+}

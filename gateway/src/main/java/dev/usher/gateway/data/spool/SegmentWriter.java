@@ -1,0 +1,164 @@
+package dev.usher.gateway.data.spool;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Appends the batches of one queue to its last segment, many by one system call. What the disk refuses becomes a
+/// segment in memory, which keeps its place in the order. *Confined to the spool's thread.*
+final class SegmentWriter {
+    private static final int WRITE_BYTES = 512 << 10;
+    private static final int TEMPLATES_MAX = 16_384;
+
+    private final SpoolDisk disk;
+    private final String queue;
+    private final NavigableMap<Path, Segment> segments;
+
+    /// Those that the current segment has. Each segment repeats them, as earlier ones are deleted.
+    private final Set<SpoolBatch> writtenTemplates = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    private final List<SpoolBatch> group = new ArrayList<>();
+    private int groupBytes;
+    private @Nullable Segment current;
+
+    SegmentWriter(SpoolDisk disk, String queue, NavigableMap<Path, Segment> segments) {
+        this.disk = disk;
+        this.queue = queue;
+        this.segments = segments;
+    }
+
+    /// The payload is needed until [#flush].
+    void add(SpoolBatch batch, List<SpoolBatch> templates) {
+        if ((current == null ? 0 : current.bytes) + groupBytes >= disk.segmentBytes()) {
+            flush();
+            endSegment();
+        }
+        if (writtenTemplates.size() >= TEMPLATES_MAX) {
+            writtenTemplates.clear();
+        }
+        for (var each : templates) {
+            if (writtenTemplates.add(each)) {
+                add(each);
+            }
+        }
+        add(batch);
+    }
+
+    private void add(SpoolBatch batch) {
+        group.add(batch);
+        groupBytes += SegmentFormat.recordBytes(batch);
+        if (groupBytes >= WRITE_BYTES) {
+            flush();
+        }
+    }
+
+    void endSegment() {
+        current = null;
+        writtenTemplates.clear();
+    }
+
+    void onDeleted(Segment segment) {
+        if (segment.equals(current)) {
+            endSegment();
+        }
+    }
+
+    void flush() {
+        if (group.isEmpty()) {
+            return;
+        }
+        if (current != null && current.name.file().toFile().length() != current.bytes) {
+            // Somebody has deleted or cut the file.
+            endSegment();
+        }
+        var segment = current == null ? newSegment() : current;
+        var bytes = encode(segment);
+        int messages = group.stream().mapToInt(SpoolBatch::messages).sum();
+        if (disk.writeFault == null && tryWrite(segment, segment.bytes, bytes)) {
+            current = segment;
+            disk.written += messages;
+        } else {
+            endSegment();
+            segment = newSegment();
+            bytes = encode(segment);
+            segment.unwritten = ByteBuffer.allocate(bytes.limit()).put(bytes).flip();
+        }
+        if (segments.put(segment.name.file(), segment) == null) {
+            segment.oldestMillis = group.getFirst().arrivalMillis();
+            segment.saveCursor();
+        }
+        segment.newestMillis = group.getLast().arrivalMillis();
+        segment.bytes += bytes.limit();
+        segment.messages += messages;
+        disk.usedBytes.addAndGet(bytes.limit());
+        group.clear();
+        groupBytes = 0;
+    }
+
+    /// Tries again to write the segments in memory, and returns whether none is left.
+    boolean retry() {
+        for (var segment : segments.values()) {
+            if (segment.unwritten != null) {
+                if (!tryWrite(segment, 0, segment.unwritten)) {
+                    return false;
+                }
+                segment.unwritten = null;
+                segment.saveCursor();
+                disk.written += segment.unconfirmedMessages();
+            }
+        }
+        return true;
+    }
+
+    private Segment newSegment() {
+        var name = disk.locks.nextName(queue);
+        return new Segment(name, name.marker(), false);
+    }
+
+    private ByteBuffer encode(Segment segment) {
+        var out = disk.emptyBuffer();
+        if (segment.bytes == 0) {
+            SegmentFormat.writeFileHeader(out, segment.marker);
+        }
+        int messages = segment.messages;
+        for (var batch : group) {
+            SegmentFormat.writeRecord(out, segment.marker, messages, batch);
+            messages += batch.messages();
+        }
+        return out.flip();
+    }
+
+    private boolean tryWrite(Segment segment, int offset, ByteBuffer bytes) {
+        var file = segment.name.file();
+        try {
+            SpoolFiles.write(file, offset, bytes);
+            disk.unsynced.addAll(offset == 0 ? List.of(file, disk.folder.resolve(queue), disk.folder) : List.of(file));
+            return true;
+        } catch (IOException failure) {
+            disk.writeFault = disk.report(failure);
+            removeFrom(file, offset);
+            return false;
+        }
+    }
+
+    private static void removeFrom(Path file, int offset) {
+        try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            channel.truncate(offset);
+            if (offset == 0) {
+                Files.delete(file);
+            }
+        } catch (IOException _) {
+            // This process never reads the rest, and the next one takes it for a cut tail.
+        }
+    }
+}

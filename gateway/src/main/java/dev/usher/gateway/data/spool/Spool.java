@@ -1,0 +1,207 @@
+package dev.usher.gateway.data.spool;
+
+import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.core.status.SpoolStatus;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongConsumer;
+import java.util.random.RandomGenerator;
+
+/// The spool of one listener: a queue for each target, so that one which is away holds up no other. It outlasts
+/// reloads, and adopts the segments of processes that have ended. *Thread-safe:* one thread does all disk access.
+public final class Spool {
+    private static final Duration PERIOD = Duration.ofSeconds(1);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration SOCKETS_POLL = Duration.ofMillis(2);
+    private static final int SOCKETS_POLLS_MAX = 5000;
+
+    public final SpoolFolder folder;
+    private final SpoolDisk disk;
+
+    /// At most one for each target that the listener has had.
+    private final Map<String, SpoolQueue> queues = new ConcurrentHashMap<>();
+
+    private final AtomicBoolean syncing = new AtomicBoolean();
+    private volatile Counts counts = new Counts(0, 0, 0, 0, 0, Long.MAX_VALUE);
+    private long foreignBytes;
+
+    private record Counts(long adopted, long written, long replayed, long damaged, long abandoned, long oldestMillis) {}
+
+    /// Blocks until it knows its backlog. A failure of the disk shows in its status.
+    ///
+    /// @param random must be unpredictable
+    /// @param onLost gets the number of appended messages that are lost, on any thread
+    public Spool(SpoolFolder folder, long sizeBytes, RandomGenerator random, LongConsumer onLost) {
+        this.folder = folder;
+        this.disk = new SpoolDisk(folder.path(), random, onLost, this::publish);
+        resize(sizeBytes);
+        refresh();
+        Timers.on(disk.thread).every(PERIOD, () -> {
+            disk.runNow(this::check);
+            syncInBackground();
+        });
+    }
+
+    public void resize(long sizeBytes) {
+        disk.sizeBytes = sizeBytes;
+    }
+
+    /// @param name that of its folder
+    public SpoolQueue queue(String name) {
+        return queues.computeIfAbsent(name, _ -> new SpoolQueue(disk, name));
+    }
+
+    public Collection<SpoolQueue> queues() {
+        return queues.values();
+    }
+
+    public SpoolStatus status(boolean orphaned) {
+        var now = counts;
+        long appended =
+                queues().stream().mapToLong(SpoolQueue::appendedMessages).sum();
+        var writeFault = disk.writeFault;
+        return new SpoolStatus(
+                folder.listener(),
+                folder.protocol(),
+                folder.path().toString(),
+                orphaned,
+                disk.sizeBytes,
+                disk.usedBytes.get(),
+                now.adopted + now.written - now.replayed - now.damaged,
+                appended - now.written - now.abandoned,
+                now.oldestMillis == Long.MAX_VALUE ? null : Instant.ofEpochMilli(now.oldestMillis),
+                now.adopted,
+                now.written,
+                now.replayed,
+                now.damaged,
+                now.abandoned + disk.refused.get(),
+                writeFault == null ? disk.otherFault : writeFault);
+    }
+
+    /// Runs `read` once no other process reads the listener's UDP sockets, or after ten seconds. If two read at once,
+    /// the datagrams of a Device would alternate between their segments.
+    public void whenSocketsAreFree(Runnable read) {
+        disk.execute(() -> pollSockets(read, SOCKETS_POLLS_MAX));
+    }
+
+    private void pollSockets(Runnable read, int polls) throws IOException {
+        boolean waits = false;
+        try {
+            waits = polls > 0 && !disk.locks.tryOwnSockets();
+        } finally {
+            if (waits) {
+                Timers.on(disk.thread).after(SOCKETS_POLL, () -> disk.runNow(() -> pollSockets(read, polls - 1)));
+            } else {
+                read.run();
+            }
+        }
+    }
+
+    public void releaseSockets() {
+        disk.execute(disk.locks::releaseSockets);
+    }
+
+    /// Writes what waits, and leaves the segments to the next process. Blocks.
+    public void close() {
+        disk.run(this::writeAndUnlock)
+                .completeOnTimeout(null, CLOSE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                .join();
+        disk.thread.shutdown();
+    }
+
+    private void writeAndUnlock() throws IOException {
+        for (var queue : queues()) {
+            queue.write();
+            queue.segments.writer.retry();
+        }
+        disk.abandoned =
+                queues().stream().mapToLong(SpoolQueue::appendedMessages).sum() - disk.written;
+        disk.reportLoss(disk.abandoned, "they could not be written before the shutdown");
+        disk.closed = true;
+        disk.locks.close();
+        sync();
+    }
+
+    /// Does now what is otherwise done once a second, and waits for it.
+    void refresh() {
+        disk.run(this::check).join();
+    }
+
+    private void check() throws IOException {
+        try {
+            disk.locks.open();
+        } catch (IOException failure) {
+            disk.writeFault = disk.report(failure);
+            return;
+        }
+        if (queues().stream().allMatch(queue -> queue.segments.writer.retry())) {
+            disk.writeFault = null;
+        }
+        queues().forEach(SpoolQueue::write);
+        var names = SpoolFiles.segments(folder.path());
+        boolean gained = false;
+        for (var name : names) {
+            gained |= !disk.locks.owns(name) && disk.locks.tryOwn(name);
+        }
+        // Their process may have written more just before it ended.
+        adopt(gained ? SpoolFiles.segments(folder.path()) : names);
+    }
+
+    private void adopt(List<SegmentName> names) {
+        queues().forEach(queue -> queue.segments.firstForeign = null);
+        long bytes = 0;
+        IOException failure = null;
+        for (var name : names.reversed()) {
+            var segments = queue(name.queue()).segments;
+            try {
+                if (disk.locks.owns(name) && disk.locks.tryOwn(name)) {
+                    segments.adopt(name);
+                    continue;
+                }
+                segments.firstForeign = disk.locks.isOfSuccessor(name) ? null : name.file();
+            } catch (IOException unreadable) {
+                failure = unreadable;
+            }
+            bytes += name.file().toFile().length();
+        }
+        disk.otherFault = failure == null ? null : disk.report(failure);
+        disk.usedBytes.addAndGet(bytes - foreignBytes);
+        foreignBytes = bytes;
+    }
+
+    private void publish() {
+        long oldest = Long.MAX_VALUE;
+        for (var queue : queues()) {
+            oldest = Math.min(oldest, queue.publish());
+        }
+        counts = new Counts(disk.adopted, disk.written, disk.replayed, disk.damaged, disk.abandoned, oldest);
+    }
+
+    /// A busy disk takes seconds to sync, in which writing must go on.
+    private void syncInBackground() {
+        if (!disk.unsynced.isEmpty() && syncing.compareAndSet(false, true)) {
+            Thread.ofPlatform().daemon().name("spool-sync").start(() -> {
+                sync();
+                syncing.set(false);
+            });
+        }
+    }
+
+    private synchronized void sync() {
+        for (var path : List.copyOf(disk.unsynced)) {
+            disk.unsynced.remove(path);
+            try {
+                SpoolFiles.sync(path);
+            } catch (IOException failure) {
+                disk.otherFault = disk.report(failure);
+            }
+        }
+    }
+}
