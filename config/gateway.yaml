@@ -290,7 +290,7 @@ listeners:
     # CAP_NET_ADMIN and routing). Default: none.
     source_address: syslog_header
     # Where syslog messages end: lf, octet_counted, or auto (either of them, a NUL, or no line end at all). With none,
-    # bytes are relayed both ways, a connection ends with its Director, and the next four keys are not allowed. Default: none.
+    # bytes are relayed both ways, a connection ends with its Director, and the next five keys are not allowed. Default: none.
     framing: auto
     # The framing for Directors: as_received, octet_counted, or lf, for which a line feed within a message becomes a space.
     # Default: as_received.
@@ -300,6 +300,12 @@ listeners:
     # on: messages that a failed Director may not have read are sent again, and some arrive twice. off: they are not, and
     # some are lost. Default: on.
     resend: on
+    # Keeps messages on disk while no Director takes them; docs/traffic/spool.md explains it. Default: none.
+    spool:
+      # When it is full, Devices are no longer read. 1MiB..1024GiB. Default: 1GiB.
+      size: 10GiB
+      # The listener gets a folder of its own in it. Default: spool below gateway.data_dir.
+      dir: data/spool
     # Limits for the messages of one connection.
     messages:
       # Longer messages are truncated; the origin of syslog_header counts too. 480B..1MiB. Default: 64KiB.
@@ -364,6 +370,10 @@ listeners:
     # While datagrams arrive in quick succession, they are read at this interval, which saves most of the CPU time. At
     # most 1ms is used for each MiB of receive buffer. 0s..20ms. Default: 1ms.
     batch_delay: 1ms
+    # Keeps datagrams on disk while no Director takes them; not with request_reply. Default: none.
+    spool:
+      # When it is full, datagrams are dropped. 1MiB..1024GiB. Default: 1GiB.
+      size: 10GiB
     # The cache of templates, options templates and options data; only with flow.
     templates:
       # For one observation domain of one exporter. 1KiB..1MiB. Default: 64KiB.

@@ -176,6 +176,11 @@ public final class TestGatewayOptions {
         return this;
     }
 
+    public TestGatewayOptions dataDir(Path folder) {
+        dataDir = folder;
+        return this;
+    }
+
     public TestGatewayOptions withoutEpoll() {
         epoll = false;
         return this;

@@ -269,11 +269,13 @@ record QuickstartConfigRenderer(
                     address: "127.0.0.1:%1$d"
                     framing: auto
                     token: not_required
+                    spool: {size: 1GiB}
                     target: {cluster: quickstart, service: syslog}
                   - name: syslog-udp
                     protocol: udp
                     address: "127.0.0.1:%1$d"
                     token: not_required
+                    spool: {size: 1GiB}
                     target: {cluster: quickstart, service: syslog_udp}
                 """.formatted(ports.syslog());
     }

@@ -92,7 +92,6 @@ public final class DataPlaneListeners implements AutoCloseable {
     public synchronized void stopListening() {
         listening = false;
         running.forEach(BoundListener::stopListening);
-        dependencies.dataPlane().spools().releaseSockets();
     }
 
     @Override

@@ -57,7 +57,7 @@ public final class BufferMemoryMonitor {
 
     /// How many bytes of one connection may wait for slow Directors: much less once all connections together hold a
     /// quarter of the memory.
-    int heldBytesMax() {
+    public int heldBytesMax() {
         return plentiful ? heldBytesNormally : HELD_BYTES_MIN;
     }
 

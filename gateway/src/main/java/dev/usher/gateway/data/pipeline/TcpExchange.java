@@ -1,9 +1,7 @@
 package dev.usher.gateway.data.pipeline;
 
-import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.SourceAddressMode;
-import dev.usher.gateway.core.config.listener.TcpListenerSettings;
 import dev.usher.gateway.core.exchange.AccessLogEntry.DeviceConnection;
 import dev.usher.gateway.core.exchange.AccessLogEntry.Timings;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
@@ -14,15 +12,11 @@ import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.admit.Authoriser;
 import dev.usher.gateway.data.decision.DecisionRecord;
 import dev.usher.gateway.data.listener.AdmittedConnection;
-import dev.usher.gateway.data.listener.ListenerContext;
-import dev.usher.gateway.data.loop.BufferMemoryMonitor;
 import dev.usher.gateway.data.loop.EventLoopState;
-import dev.usher.gateway.data.relay.device.DirectorSelector;
 import dev.usher.gateway.data.relay.device.MessageAccounting;
-import dev.usher.gateway.data.relay.device.ProxyHeaderWriter;
+import dev.usher.gateway.data.relay.device.RouteQueue;
 import dev.usher.gateway.data.relay.device.SyslogOriginInserter;
 import dev.usher.gateway.data.relay.device.UnreadLedger;
-import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.data.relay.syslog.SyslogRelay;
 import dev.usher.gateway.data.relay.tcp.ByteRelay;
 import dev.usher.gateway.data.relay.tcp.ClientIdentity;
@@ -30,39 +24,26 @@ import dev.usher.gateway.data.relay.tcp.ProxyHeader;
 import dev.usher.gateway.data.relay.tcp.TcpPeer;
 import dev.usher.gateway.data.relay.tcp.TcpRelay;
 import dev.usher.gateway.data.relay.tcp.TcpRelayCallbacks;
+import dev.usher.gateway.data.spool.SpoolOrigin;
 import dev.usher.gateway.data.state.DeviceAccount;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
-import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.MessageCounters;
 import dev.usher.gateway.data.state.TrafficCounters.Count;
 import dev.usher.gateway.data.upstream.ServiceDirectorSelector;
-import java.time.Duration;
-import java.util.function.Consumer;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /// One authorised TCP connection: gives its [TcpRelay] what it needs of the gateway, authorises it again when the
 /// configuration changes, and counts and logs it. *Confined to one event loop.*
-final class TcpExchange implements TcpRelayCallbacks {
+final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
     private static final System.Logger LOG = System.getLogger(TcpExchange.class.getName());
-
-    /// A timeout that is noticed this much too late shows that the gateway itself was not running.
-    private static final long STALLED_NANOS = Duration.ofMillis(200).toNanos();
 
     final Client client;
     final TcpRelay relay;
 
-    private final ListenerContext listener;
-
-    /// As they were when the connection was accepted.
-    private final ListenerSettings listenerSettings;
-
-    private final TcpListenerSettings settings;
-    private final EventLoopState state;
     private final TcpExchangeRegistry registry;
     private final Authoriser authoriser;
-    private final BufferMemoryMonitor memory;
-    private final Ticker ticker;
-    private final ServiceDirectorSelector directors;
+
     private final MessageCounters counters;
     private final DeviceAccount account;
     private final long startedNanos;
@@ -75,7 +56,6 @@ final class TcpExchange implements TcpRelayCallbacks {
     private long bytesIn;
     private long bytesOut;
     private long messages;
-    private long lostMessages;
 
     /// @param addresses those of the socket; behind a trusted proxy those in the PROXY header
     /// @param awaitsConnectResponse whether it has sent an HTTP `CONNECT` request
@@ -84,7 +64,23 @@ final class TcpExchange implements TcpRelayCallbacks {
             TcpPeer connection,
             ProxyHeader.Forwarded addresses,
             ClientIdentity identity,
-            boolean awaitsConnectResponse) {}
+            boolean awaitsConnectResponse) {
+
+        ListenerSettings settings() {
+            return admitted.setup().settings();
+        }
+
+        SpoolOrigin origin() {
+            var to = addresses.destination();
+            return new SpoolOrigin(
+                    admitted.client(),
+                    addresses.source().getPort(),
+                    IpAddress.of(to.getAddress()),
+                    to.getPort(),
+                    identity.serverName().name(),
+                    new String(identity.proxyTlvs(), StandardCharsets.ISO_8859_1));
+        }
+    }
 
     TcpExchange(
             EventLoopState state,
@@ -92,17 +88,19 @@ final class TcpExchange implements TcpRelayCallbacks {
             Authoriser authoriser,
             Client client,
             AuthenticatedExchange authenticated) {
-        this.listener = client.admitted().listener();
-        this.listenerSettings = client.admitted().setup().settings();
-        this.settings = listenerSettings.tcp();
-        this.state = state;
+        super(
+                client.admitted().listener(),
+                client.settings(),
+                state,
+                new ServiceDirectorSelector(
+                        state.clusters, authenticated, client.settings().protocol()),
+                client.origin());
         this.registry = registry;
         this.authoriser = authoriser;
-        this.memory = state.condition.memory;
+
         this.client = client;
         this.authenticated = authenticated;
-        this.ticker = listener.ticker;
-        this.directors = new ServiceDirectorSelector(state.clusters, authenticated, settings);
+
         this.counters = listener.meters.messages();
         this.account = listener.acquireAccount(source());
         this.startedNanos = ticker.nanos();
@@ -113,11 +111,11 @@ final class TcpExchange implements TcpRelayCallbacks {
         if (settings.syslog() == null) {
             return new ByteRelay(client.connection(), this, listenerSettings.timeouts(), registry.splicer());
         }
-        var origin = settings.sourceAddress() == SourceAddressMode.SYSLOG_HEADER
+        var inserter = settings.sourceAddress() == SourceAddressMode.SYSLOG_HEADER
                 ? new SyslogOriginInserter(source(), ticker::epochMillis)
                 : null;
         return new SyslogRelay(
-                client.connection(), this, listenerSettings, new MessageAccounting(counters, directors), origin);
+                client.connection(), this, listenerSettings, new MessageAccounting(counters, directors), inserter);
     }
 
     void start() {
@@ -210,50 +208,8 @@ final class TcpExchange implements TcpRelayCallbacks {
     }
 
     @Override
-    public long nowNanos() {
-        return ticker.nanos();
-    }
-
-    @Override
-    public DirectorSelector directors() {
-        return directors;
-    }
-
-    @Override
-    public void connect(EndpointHealth endpoint, TcpPeer peer, Consumer<@Nullable ConnectFailure> done) {
-        var connector = directors.connector(endpoint);
-        if (connector == null) {
-            done.accept(new ConnectFailure(RejectionCause.ROUTE_CHANGED, "the Director was removed"));
-            return;
-        }
-        var foreignSource = settings.sourceAddress() == SourceAddressMode.TRANSPARENT
-                ? client.addresses.source().getAddress()
-                : null;
-        var timeout = listenerSettings.timeouts().connect();
-        long deadlineNanos = ticker.nanos() + timeout.toNanos();
-        connector.openForRelay(peer, proxyHeader(), foreignSource, timeout, failure -> {
-            if (failure == null || !failure.cause().directorFailed()) {
-                done.accept(failure);
-                return;
-            }
-            long overdueNanos = settings.syslog() == null ? -1 : ticker.nanos() - deadlineNanos;
-            // From a Device's address, a failure may be that of the route back to it: no reason to eject a Director.
-            if (foreignSource == null && !peer.isAbandoned() && overdueNanos < STALLED_NANOS) {
-                state.clusters.recordConnectFailure(endpoint, failure);
-            }
-            done.accept(
-                    overdueNanos < 0 ? failure : new ConnectFailure(RejectionCause.DIRECTOR_TIMEOUT, failure.reason()));
-        });
-    }
-
-    private byte[] proxyHeader() {
-        var from = client.addresses.source();
-        var to = client.addresses.destination();
-        return switch (settings.sourceAddress()) {
-            case PROXY_V1 -> ProxyHeaderWriter.version1(from, to);
-            case PROXY_V2 -> ProxyHeaderWriter.forStream(from, to, client.identity.proxyTlvs());
-            case NONE, SYSLOG_HEADER, TRANSPARENT -> new byte[0];
-        };
+    public @Nullable SpoolAccess spool() {
+        return listener.spool == null ? null : new SpoolAccess(new RouteQueue(listener.spool), origin, ticker);
     }
 
     @Override
@@ -264,24 +220,6 @@ final class TcpExchange implements TcpRelayCallbacks {
     @Override
     public UnreadLedger unreadMessages() {
         return registry.unreadMessages;
-    }
-
-    @Override
-    public void onDirectorFailure(EndpointHealth endpoint, String reason) {
-        state.clusters.recordRequestFailure(endpoint, reason);
-    }
-
-    @Override
-    public void onDirectorStalled(EndpointHealth endpoint) {
-        listener.stallWarnings.log(suppressed -> LOG.log(
-                System.Logger.Level.WARNING,
-                "listener {0}: director {1} has not confirmed the messages from {2} within messages.confirm_timeout "
-                        + "(expected: that it reads them and closes the connection; if it never closes, set "
-                        + "resend: off){3}",
-                listener.name,
-                endpoint.director(),
-                source(),
-                suppressed));
     }
 
     @Override
@@ -306,21 +244,6 @@ final class TcpExchange implements TcpRelayCallbacks {
     }
 
     @Override
-    public void onMessagesLost(long count, String reason) {
-        if (count > 0) {
-            lostMessages += count;
-            listener.lossWarnings.log(suppressed -> LOG.log(
-                    System.Logger.Level.WARNING,
-                    "listener {0}: messages from {2} may be lost ({1}): {3}{4}",
-                    listener.name,
-                    Long.toString(count),
-                    source(),
-                    reason,
-                    suppressed));
-        }
-    }
-
-    @Override
     public void onMessageTruncated() {
         listener.truncationWarnings.log(suppressed -> LOG.log(
                 System.Logger.Level.WARNING,
@@ -338,25 +261,8 @@ final class TcpExchange implements TcpRelayCallbacks {
     }
 
     @Override
-    public void addBufferedBytes(long change) {
-        if (change != 0) {
-            memory.addPendingBytes(change);
-        }
-    }
-
-    @Override
-    public boolean isMemoryShort() {
-        return !memory.plentiful();
-    }
-
-    @Override
     public boolean isMemoryExhausted() {
         return memory.nearlyScarce();
-    }
-
-    @Override
-    public RejectionCause onInternalError(Throwable error) {
-        return state.condition.reportInternalError(error);
     }
 
     @Override

@@ -23,6 +23,7 @@ import dev.usher.gateway.data.relay.datagram.DatagramRelay;
 import dev.usher.gateway.data.relay.datagram.DatagramRelayContext;
 import dev.usher.gateway.data.relay.datagram.UdpSocket;
 import dev.usher.gateway.data.relay.device.DirectorSelector;
+import dev.usher.gateway.data.spool.Spool;
 import dev.usher.gateway.data.state.DeviceAccount;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
@@ -99,12 +100,16 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     }
 
     private void start() {
+        if (finishing) {
+            return;
+        }
         try {
             relay.start();
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
         state.register(this);
+        SpoolReplays.start(listener, state, relay::newReplay);
     }
 
     /// Waits until the socket is no longer read. Not for an event loop.
@@ -134,6 +139,16 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     @Override
     public DirectorSelector directors() {
         return Objects.requireNonNull(selector);
+    }
+
+    @Override
+    public @Nullable Spool spool() {
+        return listener.spool;
+    }
+
+    @Override
+    public @Nullable Integer replayRate() {
+        return Objects.requireNonNull(listener.settings().protocol().spool()).replayRate();
     }
 
     @Override

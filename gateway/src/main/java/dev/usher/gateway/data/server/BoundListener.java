@@ -72,6 +72,9 @@ public final class BoundListener {
     /// Accepts nothing more, and waits until that is so; what was accepted goes on.
     public void stopListening() {
         socket.stop();
+        if (context.spool != null) {
+            context.spool.releaseSockets();
+        }
     }
 
     /// Frees its address for a listener that cannot be bound beside it.

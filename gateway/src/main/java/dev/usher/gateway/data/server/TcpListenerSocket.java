@@ -79,6 +79,7 @@ final class TcpListenerSocket implements ListenerSocket {
 
     @Override
     public void start() {
+        acceptor.tcp.replaySpool(listener);
         acceptor.listener = listener;
         if (!inherited) {
             channel.config().setAutoRead(true);

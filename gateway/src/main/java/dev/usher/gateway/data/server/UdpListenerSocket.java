@@ -138,9 +138,21 @@ final class UdpListenerSocket implements ListenerSocket {
         report(bufferBytes(listener));
         descriptors().forEach(netty.serverSockets()::addUdp);
         if (inherited) {
-            netty.serverSockets().whenAccepting(() -> pipelines.forEach(UdpSocketPipeline::startListening));
+            netty.serverSockets().whenAccepting(this::startReading);
         } else {
-            pipelines.forEach(UdpSocketPipeline::startListening);
+            startReading();
+        }
+    }
+
+    private void startReading() {
+        Runnable read = () -> pipelines.forEach(UdpSocketPipeline::startListening);
+        var spool = listener.spool;
+        boolean waits = inherited && spool != null && spool.awaitsPredecessor();
+        if (!waits) {
+            read.run();
+        }
+        if (spool != null) {
+            spool.whenSocketsAreFree(waits ? read : () -> {});
         }
     }
 

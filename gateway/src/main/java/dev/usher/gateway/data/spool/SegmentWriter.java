@@ -48,7 +48,7 @@ final class SegmentWriter {
         }
         for (var each : templates) {
             if (writtenTemplates.add(each)) {
-                add(each);
+                add(new SpoolBatch(each.origin(), each.kind(), batch.arrivalMillis(), false, 0, each.payload()));
             }
         }
         add(batch);

@@ -85,6 +85,11 @@ public final class Spool {
                 writeFault == null ? disk.otherFault : writeFault);
     }
 
+    /// Whether an earlier process that still runs has messages here.
+    public boolean awaitsPredecessor() {
+        return queues().stream().anyMatch(queue -> queue.messagesAhead(null) == Long.MAX_VALUE);
+    }
+
     /// Runs `read` once no other process reads the listener's UDP sockets, or after ten seconds. If two read at once,
     /// the datagrams of a Device would alternate between their segments.
     public void whenSocketsAreFree(Runnable read) {
@@ -110,6 +115,9 @@ public final class Spool {
 
     /// Writes what waits, and leaves the segments to the next process. Blocks.
     public void close() {
+        if (disk.thread.isShutdown()) {
+            return;
+        }
         disk.run(this::writeAndUnlock)
                 .completeOnTimeout(null, CLOSE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 .join();

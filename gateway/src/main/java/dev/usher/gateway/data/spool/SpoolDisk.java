@@ -112,7 +112,7 @@ final class SpoolDisk {
     /// Has room for the largest record, and is valid until the next call.
     ByteBuffer emptyBuffer() {
         if (buffer == null) {
-            buffer = ByteBuffer.allocateDirect(SegmentFormat.RECORD_BYTES_MAX);
+            buffer = ByteBuffer.allocate(SegmentFormat.RECORD_BYTES_MAX);
         }
         return buffer.clear();
     }

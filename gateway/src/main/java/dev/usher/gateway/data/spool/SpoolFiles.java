@@ -19,6 +19,9 @@ import java.util.Set;
 
 /// Lists and creates the files of spools, which only their owner may read. *Stateless.*
 final class SpoolFiles {
+    /// The JDK copies each call through direct memory, of which Netty leaves little.
+    private static final int CALL_BYTES_MAX = 256 << 10;
+
     private SpoolFiles() {}
 
     /// Creates the file and its folders if they are missing.
@@ -40,8 +43,8 @@ final class SpoolFiles {
 
     static void write(Path file, long offset, ByteBuffer bytes) throws IOException {
         try (var channel = openForWriting(file)) {
-            for (var rest = bytes.slice(); rest.hasRemaining(); ) {
-                channel.write(rest, offset + rest.position());
+            for (int done = 0; done < bytes.limit(); ) {
+                done += channel.write(bytes.slice(done, Math.min(CALL_BYTES_MAX, bytes.limit() - done)), offset + done);
             }
         }
     }
@@ -51,7 +54,8 @@ final class SpoolFiles {
         var bytes = ByteBuffer.allocate(length);
         try (var channel = FileChannel.open(file)) {
             int count = 0;
-            while (bytes.hasRemaining() && count >= 0) {
+            while (bytes.position() < length && count >= 0) {
+                bytes.limit(Math.min(length, bytes.position() + CALL_BYTES_MAX));
                 count = channel.read(bytes, offset + bytes.position());
             }
             return bytes.flip();

@@ -9,6 +9,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Consumer;
@@ -26,6 +28,13 @@ public final class SpoolQueue {
     private static final int SOURCE_BUCKETS = 4096;
 
     public final String name;
+
+    /// Held by the event loop that replays.
+    public final Semaphore replayPermit = new Semaphore(1);
+
+    /// What the replay has read for each flow session, until the live session takes it. The replay limits it.
+    public final Map<Object, SpoolBatch> replayedTemplates = new ConcurrentHashMap<>();
+
     final SegmentList segments;
     private final SpoolDisk disk;
 
@@ -148,10 +157,10 @@ public final class SpoolQueue {
         });
     }
 
-    /// Notes that new messages can no longer overtake the chunk, which stays on disk.
-    public void markDelivered(SpoolChunk.Receipt receipt) {
-        var segment = receipt.segment;
-        disk.execute(() -> segment.deliveredMessages = Math.max(segment.deliveredMessages, receipt.end.messages()));
+    /// Notes that new messages can no longer overtake the chunks, which stay on disk.
+    public void markDelivered(List<SpoolChunk.Receipt> receipts) {
+        disk.execute(() -> receipts.forEach(each ->
+                each.segment.deliveredMessages = Math.max(each.segment.deliveredMessages, each.end.messages())));
     }
 
     /// Forgets chunks for good.

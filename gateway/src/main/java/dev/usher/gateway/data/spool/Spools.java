@@ -88,11 +88,6 @@ public final class Spools {
         return !orphans.isEmpty() || !open.values().stream().allMatch(isInUse);
     }
 
-    /// Lets a successor read the UDP sockets.
-    public void releaseSockets() {
-        open.values().forEach(Spool::releaseSockets);
-    }
-
     /// Blocks until all that was appended is on disk.
     public synchronized void close() {
         for (var spool : open.values()) {

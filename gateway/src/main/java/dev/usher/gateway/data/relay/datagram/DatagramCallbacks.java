@@ -5,6 +5,7 @@ import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.relay.device.DirectorSelector;
+import dev.usher.gateway.data.spool.Spool;
 import dev.usher.gateway.data.state.DeviceAccount;
 import dev.usher.gateway.data.state.EndpointHealth;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,14 @@ public interface DatagramCallbacks {
 
     /// The Directors of the source that was authorised last; the same instance for all sources of one route.
     DirectorSelector directors();
+
+    /// Null if the listener has none.
+    @Nullable
+    Spool spool();
+
+    /// The current `spool.replay_rate`; null if there is none.
+    @Nullable
+    Integer replayRate();
 
     /// Counts a session against the limits of the listener.
     ///

@@ -4,6 +4,7 @@ import dev.usher.foundation.address.HostLookup;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.relay.device.DirectorSelector;
+import dev.usher.gateway.data.spool.SpoolBatch;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
@@ -30,6 +31,7 @@ final class DatagramForwarder {
     private final @Nullable FlowExporter exporter;
     private final @Nullable TemplateReplay templates;
     private final DatagramQueue queue;
+    private final @Nullable DatagramSpill spill;
     private final DirectorSelector firstDirectors;
     private @Nullable DirectorSocket socket;
     private @Nullable EndpointHealth preferred;
@@ -47,6 +49,13 @@ final class DatagramForwarder {
         this.exporter = session == null ? null : session.exporter;
         this.templates = session == null ? null : session.templates;
         this.queue = new DatagramQueue(templates);
+        var spool = context.replays ? null : context.callbacks.spool();
+        this.spill = spool == null
+                ? null
+                : new DatagramSpill(
+                        new DatagramSpill.Listener(spool, context.settings, context.port, context.ticker),
+                        queue,
+                        session == null ? null : session.key);
     }
 
     /// Those of its session, which may get another route.
@@ -79,12 +88,15 @@ final class DatagramForwarder {
 
     /// Adds a datagram, whose `length` bytes the caller must write to the result; null if there is no room.
     @Nullable
-    ByteBuf append(int length) {
+    ByteBuf append(int length, DatagramSession from) {
         boolean writable = socket != null && socket.isWritable();
         if (hasQueued() && (writable ? queue.usedBytes() >= FLUSH_BYTES : !listedAsUnflushed || !hasRoom(length))) {
             flush();
         }
-        if (!hasRoom(length) && !connect()) {
+        if (!hasRoom(length) && (isBehindSpool() || !connect())) {
+            if (spill != null) {
+                spill.queue(directors()).countDropped(1);
+            }
             return null;
         }
         if (queue.isEmpty()) {
@@ -95,6 +107,9 @@ final class DatagramForwarder {
             context.unflushed.add(this);
         }
         context.queuedBytes += length + DatagramQueue.OVERHEAD_BYTES;
+        if (spill != null) {
+            spill.onAppended(from.key);
+        }
         return queue.append(length);
     }
 
@@ -117,8 +132,48 @@ final class DatagramForwarder {
         flush();
     }
 
-    /// Sends as much as possible.
+    /// Sends as much as possible, and spools what should not wait.
     void flush() {
+        if (spill != null && templates != null && session != null) {
+            templates.adopt(spill.queue(directors()).replayedTemplates, session.key);
+        }
+        if (!isBehindSpool()) {
+            sendQueued();
+        }
+        if (spill != null
+                && hasQueued()
+                && (context.closing
+                        || !spill.mayWait(directors(), context.nowNanos - waitingSinceNanos, context.queuedBytes))) {
+            spill(false);
+        }
+    }
+
+    private boolean isBehindSpool() {
+        return spill != null && spill.messagesAhead(directors()) > 0;
+    }
+
+    /// Moves its datagrams to the spool, if there is one.
+    ///
+    /// @param last whether they would be lost otherwise, so that the spool's size does not count
+    void spill(boolean last) {
+        if (spill == null) {
+            return;
+        }
+        var spool = spill.queue(directors());
+        while (hasQueued() && (last ? spool.isWritable() : spool.hasRoom(context.closing))) {
+            leave();
+            context.sent.spoolUnread();
+            var batch = spill.copyFirst(queue.size(), false, context.nowNanos - waitingSinceNanos);
+            spool.append(batch, neededTemplates(), () -> {});
+            remove(batch.messages());
+        }
+    }
+
+    private List<SpoolBatch> neededTemplates() {
+        return exporter == null || session == null ? List.of() : exporter.templatesFor(session);
+    }
+
+    private void sendQueued() {
         for (int attempt = 0; attempt < ATTEMPTS_MAX && hasQueued() && connect(); attempt++) {
             var current = socket;
             if (current != null && sendTemplates(current)) {
@@ -157,9 +212,9 @@ final class DatagramForwarder {
                 drop(1, RejectionCause.DIRECTOR_CONNECT_FAILED, "the kernel did not send the datagram");
             } else if (sent > 0) {
                 current.onSent(sent);
-                context.count(directors(), Outcome.RELAYED, sent);
+                context.count(directors(), Outcome.RELAYED, context.replays ? 0 : sent);
                 waitingSinceNanos = context.nowNanos;
-                remove(sent);
+                removeSent(sent, current.endpoint());
             }
         }
     }
@@ -259,7 +314,9 @@ final class DatagramForwarder {
         }
         openFailure = null;
         flush();
-        if (hasQueued()
+        boolean expires = context.settings.spool() == null || context.closing;
+        if (expires
+                && hasQueued()
                 && context.nowNanos - waitingSinceNanos
                         >= context.settings.queueTimeout().toNanos()) {
             drop(queue.size(), waitCause(), openFailure);
@@ -269,6 +326,8 @@ final class DatagramForwarder {
 
     /// @param datagrams how many the Director may not have read
     void onDirectorFailed(DirectorSocket failed, long datagrams) {
+        context.failed = failed.endpoint();
+        context.sent.onFailed(failed.endpoint(), context.nowNanos);
         context.count(directors(), Outcome.POSSIBLY_LOST, datagrams);
         if (session != null) {
             session.countLost(datagrams);
@@ -284,8 +343,12 @@ final class DatagramForwarder {
         (relayed ? context.counters.repliesRelayed : context.counters.repliesDropped).increment();
     }
 
-    /// Drops what is queued, for `cause`, and closes its socket.
+    /// Spools what is queued, or drops it for `cause`, and closes its socket.
     void close(RejectionCause cause) {
+        spill(cause == RejectionCause.SHUTTING_DOWN);
+        if (context.replays) {
+            remove(queue.size());
+        }
         if (hasQueued()) {
             drop(queue.size(), cause, openFailure);
         }
@@ -314,6 +377,18 @@ final class DatagramForwarder {
         context.drop(directors(), source, cause, count, detail);
     }
 
+    private void removeSent(int count, EndpointHealth endpoint) {
+        int rest = count;
+        while (spill != null && rest > 0) {
+            var batch = spill.copyFirst(rest, true, 0);
+            context.sent.add(new SentDatagrams.Entry(
+                    endpoint, directors(), spill.queue(directors()), batch, neededTemplates(), context.nowNanos));
+            remove(batch.messages());
+            rest -= batch.messages();
+        }
+        remove(rest);
+    }
+
     private void remove(int count) {
         int before = queue.usedBytes();
         for (int i = 0; i < count; i++) {
@@ -321,6 +396,9 @@ final class DatagramForwarder {
                 templates.learnFromFirst(queue);
             }
             queue.removeFirst();
+        }
+        if (spill != null) {
+            spill.onRemoved(count);
         }
         context.queuedBytes -= before - queue.usedBytes();
     }

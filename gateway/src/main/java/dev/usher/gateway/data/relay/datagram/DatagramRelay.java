@@ -5,6 +5,8 @@ import dev.usher.gateway.core.config.listener.UdpListenerSettings.FlowProtocol;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings.SessionMode;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.relay.device.DirectorSelector;
+import dev.usher.gateway.data.relay.device.QueueReplay;
+import dev.usher.gateway.data.relay.device.SpoolReader;
 import dev.usher.gateway.data.relay.flow.FlowHeader;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
@@ -51,6 +53,10 @@ public final class DatagramRelay {
 
     public void start() throws IOException {
         listener.start();
+    }
+
+    public QueueReplay newReplay(SpoolReader reader) {
+        return new DatagramReplay(context.forReplay(), reader);
     }
 
     private int readRound() {
@@ -147,9 +153,7 @@ public final class DatagramRelay {
     public void check() {
         context.handle(() -> {
             checkRoutes();
-            context.retiring.stream().filter(DirectorSocket::isSettled).forEach(each -> each.close(false));
-            context.retiring.removeIf(each -> !each.isOpen());
-            context.unread.runPeriodicTasks(context.nowNanos);
+            context.checkRetiring();
             if (finishing && inFlight() == 0) {
                 shared.values().forEach(each -> each.close(RejectionCause.SHUTTING_DOWN));
                 context.socket.close();
@@ -235,6 +239,7 @@ public final class DatagramRelay {
     /// Relays what the kernel has received, and reads no more. Closes the socket once all is sent and answered.
     public void finish() {
         finishing = true;
+        context.closing = true;
         context.handle(listener::stopReading);
         if (!context.relaysReplies()) {
             context.socket.close();

@@ -11,6 +11,7 @@ import dev.usher.gateway.data.relay.device.DirectorSelector;
 import dev.usher.gateway.data.relay.device.MessageAccounting;
 import dev.usher.gateway.data.relay.device.UnreadLedger;
 import dev.usher.gateway.data.state.DatagramCounters;
+import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.MessageCounters;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import io.netty.channel.EventLoop;
@@ -42,6 +43,7 @@ public final class DatagramRelayContext {
     final DatagramCounters counters;
     final DatagramReader reader;
     final DatagramWriter writer;
+    final SentDatagrams sent;
     final IcmpErrorFilter icmpErrors = new IcmpErrorFilter();
     /// The forwarders that got datagrams in the current round of reading.
     final List<DatagramForwarder> unflushed = new ArrayList<>();
@@ -59,6 +61,16 @@ public final class DatagramRelayContext {
     /// For how long a Director that has stopped reading may still be shown as healthy.
     Duration unreadWindow = UNREAD_MIN;
 
+    /// Whether the socket is no longer read.
+    boolean closing;
+
+    /// Whether its datagrams come from the spool, which keeps them until they are confirmed.
+    boolean replays;
+
+    /// The last endpoint that has failed with datagrams; a replay resets it.
+    @Nullable
+    EndpointHealth failed;
+
     public DatagramRelayContext(
             ListenerSettings listener,
             UdpSocket socket,
@@ -69,6 +81,7 @@ public final class DatagramRelayContext {
             DatagramCounters counters) {
         this.listener = listener;
         this.settings = (UdpListenerSettings) listener.protocol();
+        this.sent = new SentDatagrams(settings.queueBytes() / 2, DirectorSocket::hasFailed);
         this.socket = socket;
         this.port = socket.localAddress().getPort();
         this.eventLoop = eventLoop;
@@ -79,6 +92,22 @@ public final class DatagramRelayContext {
         this.callbacks = callbacks;
         this.messages = messages;
         this.counters = counters;
+    }
+
+    /// A context with queues, sockets and a template cache of its own.
+    DatagramRelayContext forReplay() {
+        var replay = new DatagramRelayContext(
+                listener, socket, eventLoop, ticker, callbacks, messages, new DatagramCounters());
+        replay.replays = true;
+        return replay;
+    }
+
+    /// Closes the retiring sockets whose Directors have had their time.
+    void checkRetiring() {
+        retiring.stream().filter(DirectorSocket::isSettled).forEach(each -> each.close(false));
+        retiring.removeIf(each -> !each.isOpen());
+        unread.runPeriodicTasks(nowNanos);
+        sent.runPeriodicTasks(nowNanos);
     }
 
     /// Takes the longest time that any of `routes` needs.

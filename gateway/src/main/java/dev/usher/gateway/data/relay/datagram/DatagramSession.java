@@ -51,9 +51,13 @@ final class DatagramSession {
 
     /// @param key its source must be the one that was authorised last
     DatagramSession(DatagramRelayContext context, SessionKey key, boolean ownSocket) {
+        this(context, key, ownSocket, context.callbacks.directors());
+    }
+
+    DatagramSession(DatagramRelayContext context, SessionKey key, boolean ownSocket, DirectorSelector directors) {
         this.context = context;
         this.key = key;
-        this.directors = context.callbacks.directors();
+        this.directors = directors;
         this.startNanos = context.nowNanos;
         this.lastNanos = context.nowNanos;
         var mode = context.settings.sourceAddress();
@@ -105,14 +109,26 @@ final class DatagramSession {
             drop(datagram, RejectionCause.BODY_TOO_LARGE, total + " bytes to send (expected: at most 65507)");
             return;
         }
-        var out = target.append(total);
+        var out = target.append(total, this);
         if (out == null) {
-            drop(datagram, target.waitCause(), "limits.queue_size is reached");
+            drop(
+                    datagram,
+                    target.waitCause(),
+                    context.settings.spool() == null ? "limits.queue_size is reached" : "the spool has no room");
         } else if (origin == null) {
             out.writeBytes(prefix).writeBytes(datagram, start, length);
         } else {
             origin.write(datagram, start, length, out);
         }
+    }
+
+    /// Queues a spooled datagram, which has its origin already, and returns false if there is no room.
+    boolean replay(ByteBuf in, int start, int length, DatagramForwarder target) {
+        var out = target.append(prefix.length + length, this);
+        if (out != null) {
+            out.writeBytes(prefix).writeBytes(in, start, length);
+        }
+        return out != null;
     }
 
     private void drop(ByteBuf datagram, RejectionCause cause, String detail) {
@@ -224,6 +240,8 @@ final class DatagramSession {
         count();
         if (forwarder != null) {
             forwarder.close(cause == null ? RejectionCause.IDLE_TIMEOUT : cause);
+        }
+        if (forwarder != null && !context.replays) {
             context.callbacks.onSessionEnded(summary(cause));
         }
         if (templates != null) {

@@ -2,13 +2,17 @@ package dev.usher.gateway.data.relay.datagram;
 
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.data.relay.flow.DomainSequence;
+import dev.usher.gateway.data.spool.SpoolBatch;
 import dev.usher.gateway.data.state.EndpointHealth;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The sessions of one source address at a flow listener. A router may send its sampling rate in one observation domain
@@ -18,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// Its collections have at most one entry for each session. *Confined to one event loop,* to which [SourceSteering]
 /// brings all datagrams of the address.
 final class FlowExporter {
+    private static final int SPOOLED_SESSIONS_MAX = 64;
+
     private final DatagramRelayContext context;
     /// In the order of their last datagrams, so that a replay ends with what the exporter said last.
     private final SequencedSet<DatagramSession> sessions = new LinkedHashSet<>();
@@ -118,6 +124,20 @@ final class FlowExporter {
             numberedFor = next.director().name();
             domains.values().forEach(domain -> domain.sequence.restart());
         }
+    }
+
+    /// What a Director needs to read the next data of `session`: its templates, and the options of the latest others.
+    List<SpoolBatch> templatesFor(DatagramSession session) {
+        var found = new ArrayList<SpoolBatch>();
+        var others = sessions.reversed().stream().limit(SPOOLED_SESSIONS_MAX).filter(each -> !each.equals(session));
+        for (var each : Stream.concat(Stream.of(session), others).toList().reversed()) {
+            var replay = each.templates;
+            if (replay != null
+                    && (each.equals(session) ? !replay.cache.isEmpty() : replay.cache.hasOptionsTemplates())) {
+                found.add(replay.snapshot(each.key));
+            }
+        }
+        return found;
     }
 
     /// Has all sessions replay before the next data.

@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.relay.datagram;
 
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.spool.SpoolOrigin;
 import java.util.Comparator;
 
 /// What the datagrams of a session have in common. Comparable, so that a map stays fast when senders choose keys with
@@ -16,6 +17,10 @@ record SessionKey(IpAddress source, int port, int scope, IpAddress destination, 
             .thenComparingInt(SessionKey::scope)
             .thenComparing(SessionKey::destination)
             .thenComparingLong(SessionKey::domain);
+
+    SpoolOrigin toOrigin(int listenerPort) {
+        return new SpoolOrigin(source, port, destination, listenerPort, "", "");
+    }
 
     @Override
     public int compareTo(SessionKey other) {

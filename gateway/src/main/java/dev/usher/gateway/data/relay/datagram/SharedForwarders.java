@@ -50,6 +50,8 @@ final class SharedForwarders {
         boolean idle = context.nowNanos - lastUseNanos
                 >= context.listener.timeouts().idle().toNanos();
         if (idle || !selectable.equals(endpoints) || isMisassigned()) {
+            // What waits must not be overtaken by the datagrams of their successors.
+            active.forEach(forwarder -> forwarder.spill(false));
             replaced.addAll(active);
             active.clear();
         }

@@ -3,10 +3,14 @@ package dev.usher.gateway.data.relay.datagram;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.relay.flow.DomainSequence;
 import dev.usher.gateway.data.relay.flow.TemplateCache;
+import dev.usher.gateway.data.spool.SpoolBatch;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /// Sends the templates and options of one session ahead of its data, whenever its [FlowExporter] asks for that.
@@ -34,6 +38,9 @@ final class TemplateReplay implements DatagramWriter.Rewriter {
     private boolean gotTemplates;
     /// The Director that failed soon after getting them, unless one has outlasted them since.
     private @Nullable DirectorRuntimeState failedBefore;
+
+    private @Nullable SpoolBatch snapshot;
+    private long snapshotChanges;
 
     TemplateReplay(DatagramRelayContext context, byte[] prefix, IpAddress source, DomainSequence sequence) {
         this.sequence = sequence;
@@ -91,6 +98,40 @@ final class TemplateReplay implements DatagramWriter.Rewriter {
             noteNewTemplates();
         }
         sequence.advancePast(in, start, cache.lastDataRecords());
+    }
+
+    /// The cache as a batch for the spool; the same object until the cache changes.
+    SpoolBatch snapshot(SessionKey key) {
+        if (snapshot == null || snapshotChanges != cache.changes()) {
+            var out = Unpooled.buffer();
+            sequence.copy(
+                    cache, datagram -> out.writeShort(datagram.readableBytes()).writeBytes(datagram));
+            snapshot =
+                    new SpoolBatch(key.toOrigin(context.port), SpoolBatch.Kind.TEMPLATES, 0, false, 0, out.nioBuffer());
+            snapshotChanges = cache.changes();
+        }
+        return snapshot;
+    }
+
+    /// Learns a [#snapshot], and returns whether it had a new template.
+    boolean restore(SpoolBatch templates) {
+        var in = Unpooled.wrappedBuffer(templates.payload());
+        var added = new AtomicBoolean();
+        templates.forEachMessage((start, length) -> {
+            if (cache.learn(in, start, length)) {
+                added.set(true);
+                sequence.advancePast(in, start, cache.lastDataRecords());
+            }
+        });
+        return added.get();
+    }
+
+    /// Takes the templates that an earlier process has spooled, unless the exporter has sent any since.
+    void adopt(Map<Object, SpoolBatch> replayed, SessionKey key) {
+        var templates = replayed.isEmpty() ? null : replayed.remove(key);
+        if (templates != null && cache.isEmpty() && restore(templates)) {
+            request();
+        }
     }
 
     /// Whether any of the datagrams that are `waiting` has options.

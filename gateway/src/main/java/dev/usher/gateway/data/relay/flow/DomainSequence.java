@@ -61,6 +61,11 @@ public final class DomainSequence {
         });
     }
 
+    /// As [TemplateCache#replay], for datagrams that go to no Director.
+    public void copy(TemplateCache cache, Consumer<ByteBuf> out) {
+        cache.write(next, 0, out);
+    }
+
     /// Gives a datagram the number that the Director expects.
     public void renumber(ByteBuffer datagram, int start) {
         datagram.putInt(start + sequenceIndex, datagram.getInt(start + sequenceIndex) + offset);

@@ -34,6 +34,7 @@ public final class TemplateCache {
     private final SequencedSet<Template> withOptionsData = new LinkedHashSet<>();
     private final Updater updater = new Updater();
     private int usedBytes;
+    private long changes;
     private boolean established;
 
     private static final class Template {
@@ -93,6 +94,16 @@ public final class TemplateCache {
     ///
     /// @param out gets each datagram, which is valid only during the call
     public void replay(ByteBuf next, int start, Consumer<ByteBuf> out) {
+        write(next, start, out);
+        counters.templatesReplayed.add((long) templates.size() + optionsTemplates.size());
+    }
+
+    /// Grows with each change of its content.
+    public long changes() {
+        return changes;
+    }
+
+    void write(ByteBuf next, int start, Consumer<ByteBuf> out) {
         var writer = new TemplateDatagramWriter(next, start);
         templates.values().forEach(template -> writer.addSet(template.setId, template.record, 1));
         optionsTemplates.values().forEach(template -> writer.addSet(template.setId, template.record, 1));
@@ -103,7 +114,6 @@ public final class TemplateCache {
             }
         }
         writer.finish(out);
-        counters.templatesReplayed.add((long) templates.size() + optionsTemplates.size());
     }
 
     public boolean isEmpty() {
@@ -155,6 +165,7 @@ public final class TemplateCache {
 
     private void count(int bytes) {
         usedBytes += bytes;
+        changes++;
         counters.templateBytes.addAndGet(bytes);
         counters.templateBytesBySource.merge(source, (long) bytes, (sum, more) -> sum + more == 0 ? null : sum + more);
     }

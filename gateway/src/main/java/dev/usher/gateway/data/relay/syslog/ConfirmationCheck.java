@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.relay.syslog;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.relay.tcp.TcpRelayCallbacks;
+import dev.usher.gateway.data.relay.tcp.UpstreamCallbacks;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import java.time.Duration;
 
@@ -30,7 +30,7 @@ final class ConfirmationCheck implements DirectorConnection.Owner {
 
     /// @param onFailed called if the confirmation was false; the check has ended then
     ConfirmationCheck(
-            DirectorConnection confirmed, TcpRelayCallbacks callbacks, TimeoutClock clock, Runnable onFailed) {
+            DirectorConnection confirmed, UpstreamCallbacks callbacks, TimeoutClock clock, Runnable onFailed) {
         this.afterHalfClose = confirmed.endedFirst();
         this.connection = new DirectorConnection(confirmed.endpoint(), callbacks, clock, this);
         this.startNanos = callbacks.nowNanos();

@@ -5,7 +5,7 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.relay.socket.NamedHostConnections;
 import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
 import dev.usher.gateway.data.relay.tcp.TcpPeer;
-import dev.usher.gateway.data.relay.tcp.TcpRelayCallbacks;
+import dev.usher.gateway.data.relay.tcp.UpstreamCallbacks;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.InFlightSlot;
 import io.netty.buffer.ByteBuf;
@@ -32,7 +32,7 @@ final class DirectorConnection implements TcpPeer.Listener {
     private static final long DELIVERY_CHECK_MILLIS_MAX = 128;
 
     private final InFlightSlot slot;
-    private final TcpRelayCallbacks callbacks;
+    private final UpstreamCallbacks callbacks;
     private final Owner owner;
     private final TimeoutClock clock;
     private final TcpPeer peer = new TcpPeer(this);
@@ -74,7 +74,7 @@ final class DirectorConnection implements TcpPeer.Listener {
         void onFailed(RejectionCause cause, String reason);
     }
 
-    DirectorConnection(EndpointHealth endpoint, TcpRelayCallbacks callbacks, TimeoutClock clock, Owner owner) {
+    DirectorConnection(EndpointHealth endpoint, UpstreamCallbacks callbacks, TimeoutClock clock, Owner owner) {
         this.clock = clock;
         this.slot = InFlightSlot.acquireIdle(endpoint);
         this.callbacks = callbacks;

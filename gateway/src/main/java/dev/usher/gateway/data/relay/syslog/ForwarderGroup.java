@@ -5,6 +5,7 @@ import dev.usher.gateway.data.relay.device.DirectorSelector;
 import dev.usher.gateway.data.state.WeightedTurns;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 /// Keeps the forwarders of one [SyslogRelay] in step with the Directors, and says which gets the next message.
@@ -42,6 +43,16 @@ final class ForwarderGroup {
             all.stream().filter(forwarder -> !forwarder.isFinishing()).forEach(receiving::add);
         }
         turns.setReceivers(receiving, forwarder -> directors.share(forwarder.endpoint()));
+    }
+
+    /// Notes that the gateway or the listener ends.
+    void onClosing() {
+        all.stream().map(forwarder -> forwarder.spill).filter(Objects::nonNull).forEach(SyslogSpill::onClosing);
+    }
+
+    /// With a spool, messages are not given up for their age: they wait until it has room.
+    boolean mayAbort() {
+        return all.stream().allMatch(forwarder -> forwarder.spill == null || forwarder.spill.hasRoom());
     }
 
     void clearReceivers() {

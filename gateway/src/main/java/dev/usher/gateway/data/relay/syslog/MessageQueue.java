@@ -6,6 +6,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.util.ArrayDeque;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 
 /// The messages of one [SyslogForwarder], from their arrival until a Director has confirmed them.
 ///
@@ -36,6 +37,14 @@ final class MessageQueue {
     /// In place of `confirmed`, while a [ConfirmationCheck] runs.
     private final Batches doubted = new Batches();
 
+    private final LongSupplier clock;
+
+    /// Whether the messages that are appended now may have reached a Director before they were spooled.
+    private boolean sentBefore;
+
+    /// A batch that leaves for the spool, which has to release `bytes`.
+    record Spilled(ByteBuf bytes, int messages, boolean countsOctets, boolean sentBefore, long arrivalNanos) {}
+
     /// What has happened to a batch before.
     enum History {
         NEW,
@@ -50,6 +59,11 @@ final class MessageQueue {
         private int messages;
         private boolean written;
         private boolean resentForDoubt;
+        private long arrivalNanos;
+        private boolean countsOctets;
+
+        /// Whether a Director may have got it before it was spooled.
+        private boolean sentBefore;
 
         /// How many Directors closed their connection while they had it.
         private int brokenConnections;
@@ -88,25 +102,59 @@ final class MessageQueue {
         }
     }
 
-    MessageQueue(ByteBufAllocator allocator, MessageAccounting accounting, LongConsumer addBufferedBytes) {
+    MessageQueue(
+            ByteBufAllocator allocator,
+            MessageAccounting accounting,
+            LongConsumer addBufferedBytes,
+            LongSupplier clock) {
+        this.clock = clock;
         this.allocator = allocator;
         this.accounting = accounting;
         this.addBufferedBytes = addBufferedBytes;
     }
 
-    /// Adds a message; the caller appends it, with its framing, to the buffer that is returned.
+    /// Adds messages; the caller appends them, with their framing, to the buffer that is returned.
     ///
     /// @param expectedBytes about how much is going to be added with this read, from this message on
-    ByteBuf append(int messageBytes, int expectedBytes) {
+    ByteBuf append(int messages, int messageBytes, int expectedBytes, boolean countsOctets) {
         var batch = waiting.list.peekLast();
-        if (batch == null || batch.written || batch.bytes.writableBytes() < messageBytes) {
+        if (batch == null
+                || batch.written
+                || batch.bytes.writableBytes() < messageBytes
+                || batch.countsOctets != countsOctets
+                || batch.sentBefore != sentBefore) {
             int capacity = Math.max(messageBytes, Math.min(expectedBytes, BATCH_BYTES_MAX));
             batch = new Batch(allocator.directBuffer(capacity, capacity));
+            batch.arrivalNanos = clock.getAsLong();
+            batch.countsOctets = countsOctets;
+            batch.sentBefore = sentBefore;
             waiting.addLast(batch);
             addBufferedBytes.accept(batch.size());
         }
-        batch.messages++;
+        batch.messages += messages;
         return batch.bytes;
+    }
+
+    void setSentBefore(boolean value) {
+        sentBefore = value;
+    }
+
+    /// When the first waiting batch arrived; there must be one.
+    long firstArrivalNanos() {
+        return waiting.list.getFirst().arrivalNanos;
+    }
+
+    /// Removes the first waiting batch.
+    Spilled spill() {
+        var batch = waiting.removeFirst();
+        addBufferedBytes.accept(-batch.size());
+        return new Spilled(batch.bytes, batch.messages, batch.countsOctets, batch.written, batch.arrivalNanos);
+    }
+
+    /// Forgets, without counting them, messages that the spool still has.
+    void forgetUndelivered() {
+        releaseAll(unconfirmed);
+        releaseAll(waiting);
     }
 
     long waitingBytes() {
@@ -130,7 +178,8 @@ final class MessageQueue {
     ByteBuf takeNext() {
         var batch = waiting.removeFirst();
         unconfirmed.addLast(batch);
-        accounting.count(batch.written ? Outcome.POSSIBLY_DUPLICATED : Outcome.RELAYED, batch.messages);
+        accounting.count(
+                batch.written || batch.sentBefore ? Outcome.POSSIBLY_DUPLICATED : Outcome.RELAYED, batch.messages);
         batch.written = true;
         return batch.bytes.retainedSlice();
     }

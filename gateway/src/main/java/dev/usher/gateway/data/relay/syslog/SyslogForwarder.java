@@ -5,7 +5,7 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.relay.device.MessageAccounting;
 import dev.usher.gateway.data.relay.device.UnreadLedger;
 import dev.usher.gateway.data.relay.syslog.MessageQueue.History;
-import dev.usher.gateway.data.relay.tcp.TcpRelayCallbacks;
+import dev.usher.gateway.data.relay.tcp.UpstreamCallbacks;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
@@ -47,9 +47,10 @@ final class SyslogForwarder implements DirectorConnection.Owner {
     private static final int TIMEOUT_DOUBLINGS_MAX = 6;
 
     final MessageQueue queue;
+    final @Nullable SyslogSpill spill;
 
     private final SyslogSettings settings;
-    private final TcpRelayCallbacks callbacks;
+    private final UpstreamCallbacks callbacks;
     private final MessageAccounting accounting;
     private final Observer observer;
     private final Set<DirectorRuntimeState> failedDirectors = new HashSet<>();
@@ -85,19 +86,24 @@ final class SyslogForwarder implements DirectorConnection.Owner {
     interface Observer {
         TimeoutClock clock();
 
+        /// Null if nothing is to be spooled.
+        default @Nullable SyslogSpill newSpill() {
+            return null;
+        }
+
         /// Called when messages were written, confirmed or put back.
-        void onQueueChanged();
+        default void onQueueChanged() {}
 
         void onConfirmed();
 
-        void onDirectorChosen(DirectorRuntimeState director);
+        default void onDirectorChosen(DirectorRuntimeState director) {}
 
-        void onDirectorFailed(DirectorRuntimeState director, String reason);
+        default void onDirectorFailed(DirectorRuntimeState director, String reason) {}
     }
 
     SyslogForwarder(
             SyslogSettings settings,
-            TcpRelayCallbacks callbacks,
+            UpstreamCallbacks callbacks,
             MessageAccounting accounting,
             ByteBufAllocator allocator,
             Observer observer) {
@@ -105,7 +111,8 @@ final class SyslogForwarder implements DirectorConnection.Owner {
         this.callbacks = callbacks;
         this.accounting = accounting;
         this.observer = observer;
-        this.queue = new MessageQueue(allocator, accounting, callbacks::addBufferedBytes);
+        this.queue = new MessageQueue(allocator, accounting, callbacks::addBufferedBytes, callbacks::nowNanos);
+        this.spill = observer.newSpill();
         this.nextAttemptNanos = callbacks.nowNanos();
         this.lastDeliveryNanos = nextAttemptNanos;
         this.withoutResend = new UnconfirmedCount(settings.windowBytes());
@@ -138,7 +145,12 @@ final class SyslogForwarder implements DirectorConnection.Owner {
     }
 
     boolean isFinished() {
-        return finishing && connection == null && queue.waitingBytes() == 0 && check == null;
+        return finishing && isIdle() && check == null;
+    }
+
+    /// Whether all its messages are confirmed, though that may still be in doubt.
+    boolean isIdle() {
+        return connection == null && queue.waitingBytes() == 0;
     }
 
     /// How long messages have been waiting without any being written.
@@ -163,6 +175,10 @@ final class SyslogForwarder implements DirectorConnection.Owner {
             current.abort(true);
             callbacks.onDirectorStalled(current.endpoint());
             failOver(current.endpoint(), "it did not read its messages within messages.confirm_timeout");
+        } else if (current != null && spill != null && spill.isConfirmationOverdue(queue, nowNanos)) {
+            current.abort(false);
+            queue.forgetConfirmed();
+            failOver(current.endpoint(), "it was too slow, so its messages were spooled");
         } else {
             advance();
         }
@@ -201,7 +217,7 @@ final class SyslogForwarder implements DirectorConnection.Owner {
         return true;
     }
 
-    /// Gives up and counts all that is not confirmed.
+    /// Spools, or gives up and counts, all that is not confirmed.
     void abort() {
         endCheck();
         if (connection != null) {
@@ -209,7 +225,8 @@ final class SyslogForwarder implements DirectorConnection.Owner {
             connection = null;
         }
         reportUnconfirmedWithoutResend();
-        callbacks.onMessagesLost(queue.discard(), "no Director had confirmed them when their connection was given up");
+        long lost = spill == null ? queue.discard() : spill.rescue(queue);
+        callbacks.onMessagesLost(lost, "no Director had confirmed them when their connection was given up");
         finishing = true;
     }
 
@@ -240,7 +257,9 @@ final class SyslogForwarder implements DirectorConnection.Owner {
         if (current == null) {
             connect(nowNanos);
         } else if (current.isOpen()) {
-            boolean leaving = !current.endpoint().equals(endpoint) || current.hasOutdatedAddress();
+            boolean leaving = !current.endpoint().equals(endpoint)
+                    || current.hasOutdatedAddress()
+                    || spill != null && spill.overflows(queue, nowNanos);
             if (!leaving && !staysEmpty) {
                 write(current, nowNanos);
             }
@@ -262,7 +281,9 @@ final class SyslogForwarder implements DirectorConnection.Owner {
     }
 
     private void connect(long nowNanos) {
-        if (queue.waitingBytes() == 0 || nowNanos - nextAttemptNanos < 0) {
+        if (queue.waitingBytes() == 0
+                || spill != null && spill.divert(queue, failuresInARow >= IMMEDIATE_ATTEMPTS, finishing, nowNanos)
+                || nowNanos - nextAttemptNanos < 0) {
             return;
         }
         if (queue.nextHistory() == History.SUSPECT && trial.pauses(nowNanos)) {

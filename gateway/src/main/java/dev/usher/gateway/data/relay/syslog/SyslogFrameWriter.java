@@ -3,7 +3,9 @@ package dev.usher.gateway.data.relay.syslog;
 import dev.usher.gateway.core.config.listener.SyslogSettings;
 import dev.usher.gateway.data.relay.device.SyslogOriginInserter;
 import dev.usher.gateway.data.relay.device.SyslogSyntax;
+import dev.usher.gateway.data.spool.SpoolBatch;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import org.jspecify.annotations.Nullable;
 
 /// Appends messages to a [MessageQueue] in the framing for Directors, with the Device's address if the listener asks
@@ -26,11 +28,7 @@ final class SyslogFrameWriter {
     /// @param followingBytes about how much more `queue` gets from the same read
     /// @return how many bytes of the message were cut off to make room for the address
     int write(Message message, boolean cameCounted, MessageQueue queue, int followingBytes) {
-        boolean countsOctets = switch (framing) {
-            case AS_RECEIVED -> cameCounted;
-            case LF -> false;
-            case OCTET_COUNTED -> true;
-        };
+        boolean countsOctets = countsOctets(cameCounted);
         int whole = cameCounted && !countsOctets ? lengthAsLine(message) : message.length;
         int kept = whole;
         int length = origin == null ? kept : origin.prepare(message.in, message.start, kept);
@@ -40,7 +38,7 @@ final class SyslogFrameWriter {
         }
         int digits = countsOctets ? digits(length) : 0;
         int frameBytes = digits + length + 1;
-        var out = queue.append(frameBytes, frameBytes + followingBytes);
+        var out = queue.append(1, frameBytes, frameBytes + followingBytes, countsOctets);
         if (countsOctets) {
             writeLength(out, length, digits);
         }
@@ -53,6 +51,29 @@ final class SyslogFrameWriter {
             endLine(out, out.writerIndex() - length, cameCounted);
         }
         return whole - kept;
+    }
+
+    /// Appends spooled messages, which are framed anew only if `director_framing` has changed since.
+    void write(SpoolBatch batch, MessageQueue queue, int followingBytes) {
+        boolean counted = batch.kind() == SpoolBatch.Kind.OCTET_COUNTED;
+        int bytes = batch.payload().limit();
+        queue.setSentBefore(batch.sentBefore());
+        if (countsOctets(counted) == counted) {
+            queue.append(batch.messages(), bytes, bytes + followingBytes, counted)
+                    .writeBytes(batch.payload().duplicate());
+        } else {
+            var in = Unpooled.wrappedBuffer(batch.payload());
+            batch.forEachMessage(
+                    (start, length) -> write(new Message(in, start, length), counted, queue, bytes - start));
+        }
+    }
+
+    private boolean countsOctets(boolean cameCounted) {
+        return switch (framing) {
+            case AS_RECEIVED -> cameCounted;
+            case LF -> false;
+            case OCTET_COUNTED -> true;
+        };
     }
 
     /// Many senders count a line end too, which must not become a space.

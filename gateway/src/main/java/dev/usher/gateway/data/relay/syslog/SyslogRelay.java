@@ -46,6 +46,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
     private final TcpRelayCallbacks callbacks;
     private final SyslogSettings settings;
     private final Duration idleTimeout;
+    private final TcpRelayCallbacks.@Nullable SpoolAccess spool;
     private final MessageAccounting accounting;
     private final SyslogFramer framer;
     private final SyslogFrameWriter writer;
@@ -93,6 +94,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
         this.settings = Objects.requireNonNull(listener.tcp().syslog());
         this.idleTimeout = listener.timeouts().idle();
         this.accounting = accounting;
+        this.spool = callbacks.spool();
         this.framer = new SyslogFramer(
                 settings.framing(), settings.messageBytesMax(), device.channel().alloc(), this);
         this.writer = new SyslogFrameWriter(origin, settings);
@@ -291,6 +293,13 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
     }
 
     @Override
+    public @Nullable SyslogSpill newSpill() {
+        return spool == null
+                ? null
+                : new SyslogSpill(spool, callbacks.directors(), () -> isFull(forwarders.waitingBytes()));
+    }
+
+    @Override
     public void onConfirmed() {
         lastProgressNanos = clock.at(callbacks.nowNanos());
     }
@@ -339,7 +348,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
         }
         switch (input) {
             case OPEN -> {
-                if (undeliverable && device.isPaused()) {
+                if (undeliverable && device.isPaused() && spool == null) {
                     askDeviceToClose(
                             callbacks.directors().noDirectorCause(), "the queue was full for messages.queue_timeout");
                 } else if (silentNanos >= idleTimeout.toNanos()) {
@@ -355,7 +364,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
                 }
             }
             case CLOSED -> {
-                if (nowNanos - lastProgressNanos >= settings.queueTimeout().toNanos()) {
+                if (nowNanos - lastProgressNanos >= settings.queueTimeout().toNanos() && forwarders.mayAbort()) {
                     abort(undeliverable ? callbacks.directors().noDirectorCause() : RejectionCause.DIRECTOR_TIMEOUT);
                 }
             }
@@ -404,6 +413,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
 
     @Override
     public void finish(RejectionCause reason) {
+        forwarders.onClosing();
         askDeviceToClose(reason, null);
     }
 
@@ -413,7 +423,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
             stopReading(false);
         }
         cause = reason;
-        detail = "messages that no Director had confirmed were given up";
+        detail = "messages that no Director had confirmed were " + (spool == null ? "given up" : "left to the spool");
         end();
     }
 

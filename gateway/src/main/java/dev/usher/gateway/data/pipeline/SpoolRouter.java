@@ -1,0 +1,63 @@
+package dev.usher.gateway.data.pipeline;
+
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.exchange.RoutedExchange;
+import dev.usher.gateway.core.exchange.ServerName;
+import dev.usher.gateway.core.exchange.StageResult;
+import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
+import dev.usher.gateway.core.snapshot.ListenerPolicy;
+import dev.usher.gateway.data.listener.ListenerContext;
+import dev.usher.gateway.data.loop.EventLoopState;
+import dev.usher.gateway.data.relay.device.RouteQueue;
+import dev.usher.gateway.data.spool.SpoolOrigin;
+import dev.usher.gateway.data.stage.RouteStage;
+import dev.usher.gateway.data.upstream.RouteSelectors;
+import dev.usher.gateway.data.upstream.ServiceDirectorSelector;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the Directors for the batches of one queue. They were authorised when they arrived, so allow-lists and tokens
+/// are not checked again. *Confined to one event loop.*
+final class SpoolRouter {
+    private final ListenerContext listener;
+    private final EventLoopState state;
+    private final String queue;
+    private final RouteSelectors selectors;
+
+    SpoolRouter(ListenerContext listener, EventLoopState state, String queue) {
+        this.listener = listener;
+        this.state = state;
+        this.queue = queue;
+        this.selectors = new RouteSelectors(state.clusters, listener.settings().protocol());
+    }
+
+    /// Null while there is no route, or its cluster is missing or disabled.
+    @Nullable
+    ServiceDirectorSelector route(SpoolOrigin origin) {
+        var snapshot = state.clusters.currentSnapshot();
+        var policy = listener.policy(snapshot);
+        var routed = policy == null ? null : route(snapshot, policy, origin);
+        return routed == null
+                ? null
+                : selectors.of(new AuthenticatedExchange(state.fallbacks.apply(routed, null), null));
+    }
+
+    /// Messages stay with the target of their queue while any route leads there, and follow their source otherwise.
+    private @Nullable RoutedExchange route(ConfigurationSnapshot snapshot, ListenerPolicy policy, SpoolOrigin origin) {
+        var source = origin.source();
+        var result = RouteStage.route(snapshot, policy, source, source, new ServerName(origin.serverName()));
+        var current = result instanceof StageResult.Passed(var routed) ? routed : null;
+        if (current != null && RouteQueue.name(policy, current.route()).equals(queue)) {
+            return current;
+        }
+        for (int i = 0; i < policy.routes().size(); i++) {
+            if (RouteQueue.name(policy, i).equals(queue)) {
+                var rule = policy.routes().get(i);
+                var cluster = snapshot.cluster(rule.cluster());
+                return cluster == null || !cluster.enabled()
+                        ? null
+                        : new RoutedExchange(source, policy, source, cluster, rule.service(), i);
+            }
+        }
+        return current;
+    }
+}

@@ -1,0 +1,159 @@
+package dev.usher.gateway.data.pipeline;
+
+import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.SourceAddressMode;
+import dev.usher.gateway.core.config.listener.TcpListenerSettings;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.listener.ListenerContext;
+import dev.usher.gateway.data.loop.BufferMemoryMonitor;
+import dev.usher.gateway.data.loop.EventLoopState;
+import dev.usher.gateway.data.relay.device.DirectorSelector;
+import dev.usher.gateway.data.relay.device.ProxyHeaderWriter;
+import dev.usher.gateway.data.relay.socket.ConnectFailure;
+import dev.usher.gateway.data.relay.tcp.TcpPeer;
+import dev.usher.gateway.data.relay.tcp.UpstreamCallbacks;
+import dev.usher.gateway.data.spool.SpoolOrigin;
+import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.upstream.ServiceDirectorSelector;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Connects to Directors in the name of one Device, for its live connection or for its spooled messages. *Confined to
+/// one event loop.*
+abstract class TcpUpstream implements UpstreamCallbacks {
+    private static final System.Logger LOG = System.getLogger(TcpUpstream.class.getName());
+
+    /// A timeout that is noticed this much too late shows that the gateway itself was not running.
+    private static final long STALLED_NANOS = Duration.ofMillis(200).toNanos();
+
+    final ListenerContext listener;
+
+    /// As they were when the connection was accepted.
+    final ListenerSettings listenerSettings;
+
+    final TcpListenerSettings settings;
+    final EventLoopState state;
+    final BufferMemoryMonitor memory;
+    final Ticker ticker;
+    final ServiceDirectorSelector directors;
+    final SpoolOrigin origin;
+    long lostMessages;
+
+    TcpUpstream(
+            ListenerContext listener,
+            ListenerSettings listenerSettings,
+            EventLoopState state,
+            ServiceDirectorSelector directors,
+            SpoolOrigin origin) {
+        this.listener = listener;
+        this.listenerSettings = listenerSettings;
+        this.settings = listenerSettings.tcp();
+        this.state = state;
+        this.memory = state.condition.memory;
+        this.ticker = listener.ticker;
+        this.directors = directors;
+        this.origin = origin;
+    }
+
+    @Override
+    public long nowNanos() {
+        return ticker.nanos();
+    }
+
+    @Override
+    public DirectorSelector directors() {
+        return directors;
+    }
+
+    @Override
+    public void connect(EndpointHealth endpoint, TcpPeer peer, Consumer<@Nullable ConnectFailure> done) {
+        var connector = directors.connector(endpoint);
+        if (connector == null) {
+            done.accept(new ConnectFailure(RejectionCause.ROUTE_CHANGED, "the Director was removed"));
+            return;
+        }
+        var foreignSource = settings.sourceAddress() == SourceAddressMode.TRANSPARENT
+                ? origin.source().toInetAddress()
+                : null;
+        var timeout = listenerSettings.timeouts().connect();
+        long deadlineNanos = ticker.nanos() + timeout.toNanos();
+        connector.openForRelay(peer, proxyHeader(), foreignSource, timeout, failure -> {
+            if (failure == null || !failure.cause().directorFailed()) {
+                done.accept(failure);
+                return;
+            }
+            long overdueNanos = settings.syslog() == null ? -1 : ticker.nanos() - deadlineNanos;
+            // From a Device's address, a failure may be that of the route back to it: no reason to eject a Director.
+            if (foreignSource == null && !peer.isAbandoned() && overdueNanos < STALLED_NANOS) {
+                state.clusters.recordConnectFailure(endpoint, failure);
+            }
+            done.accept(
+                    overdueNanos < 0 ? failure : new ConnectFailure(RejectionCause.DIRECTOR_TIMEOUT, failure.reason()));
+        });
+    }
+
+    @Override
+    public void onDirectorFailure(EndpointHealth endpoint, String reason) {
+        state.clusters.recordRequestFailure(endpoint, reason);
+    }
+
+    @Override
+    public void onDirectorStalled(EndpointHealth endpoint) {
+        listener.stallWarnings.log(suppressed -> LOG.log(
+                System.Logger.Level.WARNING,
+                "listener {0}: director {1} has not confirmed the messages from {2} within messages.confirm_timeout "
+                        + "(expected: that it reads them and closes the connection; if it never closes, set "
+                        + "resend: off){3}",
+                listener.name,
+                endpoint.director(),
+                origin.source(),
+                suppressed));
+    }
+
+    @Override
+    public void onMessagesLost(long count, String reason) {
+        if (count > 0) {
+            lostMessages += count;
+            listener.lossWarnings.log(suppressed -> LOG.log(
+                    System.Logger.Level.WARNING,
+                    "listener {0}: messages from {2} may be lost ({1}): {3}{4}",
+                    listener.name,
+                    Long.toString(count),
+                    origin.source(),
+                    reason,
+                    suppressed));
+        }
+    }
+
+    @Override
+    public void addBufferedBytes(long change) {
+        if (change != 0) {
+            memory.addPendingBytes(change);
+        }
+    }
+
+    @Override
+    public boolean isMemoryShort() {
+        return !memory.plentiful();
+    }
+
+    @Override
+    public RejectionCause onInternalError(Throwable error) {
+        return state.condition.reportInternalError(error);
+    }
+
+    private byte[] proxyHeader() {
+        var from = new InetSocketAddress(origin.source().toInetAddress(), origin.sourcePort());
+        var to = new InetSocketAddress(origin.destination().toInetAddress(), origin.destinationPort());
+        return switch (settings.sourceAddress()) {
+            case PROXY_V1 -> ProxyHeaderWriter.version1(from, to);
+            case PROXY_V2 ->
+                ProxyHeaderWriter.forStream(from, to, origin.proxyTlvs().getBytes(StandardCharsets.ISO_8859_1));
+            case NONE, SYSLOG_HEADER, TRANSPARENT -> new byte[0];
+        };
+    }
+}

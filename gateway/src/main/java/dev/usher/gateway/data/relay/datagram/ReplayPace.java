@@ -1,0 +1,62 @@
+package dev.usher.gateway.data.relay.datagram;
+
+import org.jspecify.annotations.Nullable;
+
+/// Says how many spooled datagrams may be sent now. UDP has no back-pressure, so the only sign of what Directors can
+/// take is what Devices have sent. *Confined to one event loop.*
+final class ReplayPace {
+    private static final double RATE_MIN = 5000;
+    private static final int BACKLOG_FACTOR = 4;
+    private static final int INFLOW_FACTOR = 2;
+
+    /// A shorter burst is spread over this time, so that it is not replayed even faster than it came.
+    private static final long SPAN_MILLIS_MIN = 5000;
+
+    /// A pause is made up for only up to this time, as a burst overflows a Director's receive buffer.
+    private static final double BURST_SECONDS = 0.004;
+
+    private double backlogRate;
+    private double inflowRate;
+    private long appended;
+    private long sampleNanos;
+    private long creditNanos;
+    private double credit = 1;
+
+    ReplayPace(long appended, long nowNanos) {
+        this.appended = appended;
+        this.sampleNanos = nowNanos;
+        this.creditNanos = nowNanos;
+    }
+
+    /// @param spanMillis the time in which `backlog` arrived
+    /// @param appendedNow how many datagrams the queue has got so far
+    void observe(long backlog, long spanMillis, long appendedNow, long nowNanos) {
+        backlogRate = Math.max(backlogRate, backlog * 1000.0 / Math.max(SPAN_MILLIS_MIN, spanMillis));
+        double seconds = (nowNanos - sampleNanos) / 1e9;
+        if (seconds >= 1) {
+            inflowRate = (appendedNow - appended) / seconds;
+            appended = appendedNow;
+            sampleNanos = nowNanos;
+        }
+    }
+
+    /// Forgets the highest rate, while nothing can be replayed.
+    void reset() {
+        backlogRate = 0;
+    }
+
+    /// @param fixedRate datagrams a second; null to follow the Devices
+    void refill(@Nullable Integer fixedRate, long nowNanos) {
+        double rate = fixedRate == null
+                ? Math.max(RATE_MIN, Math.max(BACKLOG_FACTOR * backlogRate, INFLOW_FACTOR * inflowRate))
+                : fixedRate;
+        credit = Math.min(credit + rate * (nowNanos - creditNanos) / 1e9, 1 + rate * BURST_SECONDS);
+        creditNanos = nowNanos;
+    }
+
+    boolean tryTake() {
+        boolean allowed = credit >= 1;
+        credit -= allowed ? 1 : 0;
+        return allowed;
+    }
+}

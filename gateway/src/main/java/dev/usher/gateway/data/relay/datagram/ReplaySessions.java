@@ -1,0 +1,109 @@
+package dev.usher.gateway.data.relay.datagram;
+
+import dev.usher.gateway.core.config.listener.UdpListenerSettings.FlowProtocol;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings.SessionMode;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.relay.device.DirectorSelector;
+import dev.usher.gateway.data.relay.flow.FlowHeader;
+import dev.usher.gateway.data.spool.SpoolBatch;
+import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.state.EndpointHealth;
+import io.netty.buffer.Unpooled;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The sessions by which one queue of the spool is replayed. They add headers and send templates as live sessions do.
+/// *Confined to one event loop.*
+final class ReplaySessions {
+    /// Further sources share sockets, if the listener allows that.
+    private static final int OWN_SOCKETS_MAX = 256;
+
+    private final DatagramRelayContext context;
+
+    /// The least recently used first.
+    private final SequencedMap<SessionKey, DatagramSession> sessions = new LinkedHashMap<>(16, 0.75f, true);
+
+    private final Map<DirectorSelector, SharedForwarders> shared = new HashMap<>();
+
+    ReplaySessions(DatagramRelayContext context) {
+        this.context = context;
+    }
+
+    /// Null while the batch has to wait for another session to send its datagrams.
+    @Nullable
+    DatagramSession of(SpoolBatch batch, DirectorSelector directors) {
+        var key = keyOf(batch);
+        var session = sessions.get(key);
+        if (session == null) {
+            if (sessions.size() >= context.listener.limits().connections()) {
+                if (sessions.firstEntry().getValue().isBusy()) {
+                    return null;
+                }
+                sessions.pollFirstEntry().getValue().end(null);
+            }
+            boolean shares = context.settings.session() == SessionMode.NONE
+                    || context.settings.allowsSharedSockets() && sessions.size() >= OWN_SOCKETS_MAX;
+            session = new DatagramSession(context, key, !shares, directors);
+            session.markEstablished();
+            sessions.put(key, session);
+        }
+        session.reroute(directors);
+        if (session.exporter != null) {
+            session.exporter.onDatagram(session);
+        }
+        return session;
+    }
+
+    private SessionKey keyOf(SpoolBatch batch) {
+        var flow = context.settings.flows().protocol();
+        var payload = batch.payload();
+        long domain = flow == FlowProtocol.NONE
+                ? 0
+                : FlowHeader.domain(flow, Unpooled.wrappedBuffer(payload.slice(Short.BYTES, payload.getChar(0))));
+        var origin = batch.origin();
+        return new SessionKey(origin.source(), origin.sourcePort(), 0, origin.destination(), domain);
+    }
+
+    /// For the next datagram of `session`.
+    DatagramForwarder forwarder(DatagramSession session) {
+        if (session.forwarder != null) {
+            return session.forwarder;
+        }
+        var forwarders = shared.computeIfAbsent(session.directors(), each -> new SharedForwarders(context, each));
+        return context.settings.session() == SessionMode.NONE
+                ? forwarders.next()
+                : forwarders.of(session.key.source().hashCode());
+    }
+
+    /// Leaves Directors that may no longer be selected, and sends what waits.
+    void check() {
+        var selectable = new HashMap<DirectorSelector, List<EndpointHealth>>();
+        own().forEach(each -> each.check(selectable.computeIfAbsent(each.directors(), DirectorSelector::selectable)));
+        shared.forEach((directors, forwarders) -> forwarders.check(directors.selectable()));
+        context.checkRetiring();
+    }
+
+    void cut(DirectorRuntimeState director, boolean failed) {
+        Stream.concat(own(), shared.values().stream().flatMap(each -> each.all().stream()))
+                .forEach(forwarder -> forwarder.cut(director, failed));
+    }
+
+    private Stream<DatagramForwarder> own() {
+        return sessions.values().stream().map(session -> session.forwarder).filter(Objects::nonNull);
+    }
+
+    void close() {
+        sessions.values().forEach(session -> session.end(null));
+        sessions.clear();
+        shared.values().forEach(each -> each.close(RejectionCause.SHUTTING_DOWN));
+        shared.clear();
+        context.retiring.forEach(each -> each.close(false));
+        context.retiring.clear();
+    }
+}

@@ -1,0 +1,47 @@
+package dev.usher.gateway.data.relay.tcp;
+
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.relay.device.DirectorSelector;
+import dev.usher.gateway.data.relay.device.UnreadLedger;
+import dev.usher.gateway.data.relay.socket.ConnectFailure;
+import dev.usher.gateway.data.state.EndpointHealth;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// What is needed of the gateway to send the data of one Device to Directors. *Confined to one event loop.*
+public interface UpstreamCallbacks {
+    long nowNanos();
+
+    DirectorSelector directors();
+
+    /// Counts up within the event loop, so that relays can spread their periodic work.
+    long nextScheduleNumber();
+
+    /// That of the event loop, as it has to outlast the connections of Devices.
+    UnreadLedger unreadMessages();
+
+    /// Opens a connection to `endpoint`, with the PROXY header and TLS if they are configured.
+    ///
+    /// @param done gets null once `peer` can be used, or why it cannot; for syslog, silence is `DIRECTOR_TIMEOUT`
+    void connect(EndpointHealth endpoint, TcpPeer peer, Consumer<@Nullable ConnectFailure> done);
+
+    /// Records a failure of `endpoint` that nothing in the Device's data can have caused.
+    void onDirectorFailure(EndpointHealth endpoint, String reason);
+
+    /// Logs that `endpoint` has neither read nor confirmed its messages in time.
+    void onDirectorStalled(EndpointHealth endpoint);
+
+    /// Logs that `count` messages, if any, may have reached no Director.
+    void onMessagesLost(long count, String reason);
+
+    /// Adds to the bytes that the gateway holds in buffers.
+    void addBufferedBytes(long change);
+
+    /// Whether so much is held in buffers that each connection should hold little.
+    boolean isMemoryShort();
+
+    /// Logs an error of the gateway itself.
+    ///
+    /// @return the cause with which the connection ends
+    RejectionCause onInternalError(Throwable error);
+}
