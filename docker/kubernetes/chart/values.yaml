@@ -43,6 +43,8 @@ gateway:
         framing: auto
         director_framing: lf
         source_address: syslog_header
+        # Both spools must fit into the gateway's volume.
+        spool: {size: 256MiB}
         target: {cluster: main, service: syslog_tcp}
       - name: syslog-udp
         protocol: udp
@@ -50,6 +52,7 @@ gateway:
         token: not_required
         session: none
         source_address: syslog_header
+        spool: {size: 256MiB}
         target: {cluster: main, service: syslog_udp}
 
 services:

@@ -9,8 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Counts of messages that were dropped or possibly lost. A replaced process is no longer scraped, so it passes those
-/// since its last scrape to its successor. *Immutable.*
+/// Counts of messages that were dropped, possibly lost or possibly duplicated. A replaced process is no longer scraped,
+/// so it passes those since its last scrape to its successor. *Immutable.*
 public record LostMessages(Map<Counter, Long> counts) {
 
     public record Counter(ListenerName listener, Outcome outcome) {}
@@ -19,7 +19,7 @@ public record LostMessages(Map<Counter, Long> counts) {
     public static LostMessages read(GatewayMeters meters) {
         var counts = new HashMap<Counter, Long>();
         meters.messageCounters().forEach((listener, counters) -> {
-            for (var outcome : List.of(Outcome.DROPPED, Outcome.POSSIBLY_LOST)) {
+            for (var outcome : List.of(Outcome.DROPPED, Outcome.POSSIBLY_LOST, Outcome.POSSIBLY_DUPLICATED)) {
                 counts.put(new Counter(listener, outcome), counters.of(outcome).sum());
             }
         });

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// One append-only file of records, and how far it is read and confirmed. *Confined to one thread.*
 final class Segment {
     private static final int READ_BYTES = 256 << 10;
-    private static final int CURSOR_BYTES = 16;
+    private static final int CURSOR_BYTES = 20;
     private static final Position START = new Position(SegmentFormat.FILE_HEADER_BYTES, 0);
 
     final SegmentName name;
@@ -58,12 +58,14 @@ final class Segment {
         if (header != null && header.version() != SegmentFormat.VERSION) {
             throw new IOException(file + ": format " + header.version() + " (expected: 1; a newer release wrote it)");
         }
+        // Before the size, as a gateway may be appending.
+        var cursor = SpoolFiles.read(name.cursorFile(), 0, CURSOR_BYTES);
         var segment = new Segment(name, header == null ? name.marker() : header.marker(), true);
         segment.bytes = (int) Math.min(Files.size(file), Integer.MAX_VALUE - SegmentFormat.RECORD_BYTES_MAX);
         segment.newestMillis = Files.getLastModifiedTime(file).toMillis();
         segment.oldestMillis = segment.newestMillis;
         segment.countMessages();
-        segment.loadCursor();
+        segment.applyCursor(cursor);
         segment.findOldest();
         return segment;
     }
@@ -81,12 +83,17 @@ final class Segment {
     }
 
     /// Without an intact cursor everything is replayed, and counts as possibly duplicated.
-    private void loadCursor() throws IOException {
-        var cursor = SpoolFiles.read(name.cursorFile(), 0, CURSOR_BYTES);
+    private void applyCursor(ByteBuffer cursor) {
         sentOffset = bytes;
         if (SegmentFormat.endsWithChecksum(cursor, 0, CURSOR_BYTES)) {
-            confirmed = new Position(Math.min(cursor.getInt(), bytes), Math.min(cursor.getInt(), messages));
+            confirmed = new Position(cursor.getInt(), cursor.getInt());
             sentOffset = cursor.getInt();
+            int written = cursor.getInt();
+            if (written > messages) {
+                // The file was cut. One missing byte stands for the rest, so that the replay counts the loss.
+                messages = written;
+                bytes = Math.max(bytes, confirmed.offset) + 1;
+            }
             deliveredMessages = confirmed.messages;
         }
     }
@@ -96,7 +103,10 @@ final class Segment {
             return;
         }
         var cursor = ByteBuffer.allocate(CURSOR_BYTES);
-        cursor.putInt(confirmed.offset).putInt(confirmed.messages).putInt(sentOffset);
+        cursor.putInt(confirmed.offset)
+                .putInt(confirmed.messages)
+                .putInt(sentOffset)
+                .putInt(messages);
         cursor.putInt(SegmentFormat.checksum(cursor, 0, cursor.position()));
         try {
             SpoolFiles.write(name.cursorFile(), 0, cursor.flip());

@@ -95,11 +95,11 @@ final class SegmentWriter {
         }
         if (segments.put(segment.name.file(), segment) == null) {
             segment.oldestMillis = group.getFirst().arrivalMillis();
-            segment.saveCursor();
         }
         segment.newestMillis = group.getLast().arrivalMillis();
         segment.bytes += bytes.limit();
         segment.messages += messages;
+        segment.saveCursor();
         disk.usedBytes.addAndGet(bytes.limit());
         group.clear();
         groupBytes = 0;

@@ -140,7 +140,11 @@ class SpoolOutageIT {
                 clusters:
                   - name: main
                     health: {service: logs, check: tcp, interval: 100ms, timeout: 2s}
-                    directors: [{name: a, host: 127.0.0.1, ports: {logs: %d}}]
+                    plaintext: accepted
+                    directors:
+                      - {name: a, address: 127.0.0.1, services: {logs: %3$d}}
+                      - {name: b, address: 127.0.0.2, services: {logs: %3$d}}
+                      - {name: c, address: 127.0.0.3, services: {logs: %3$d}}
                 """.formatted(
                 port, udp ? "protocol: udp, receive_buffer: 128MiB" : "protocol: tcp, framing: lf", collector.port));
         processes.add(gateway);

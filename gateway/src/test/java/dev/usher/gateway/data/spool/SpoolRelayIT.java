@@ -118,6 +118,17 @@ class SpoolRelayIT {
     }
 
     @Test
+    void withoutResendADirectorThatNeverClosesGetsTheBacklogToo() throws IOException {
+        try (var gateway = start(TCP + ", resend: off, messages: {confirm_timeout: 1d}", director.port())) {
+            spool(gateway, "127.0.0.2", "a\n");
+            gateway.setHealth("a", DirectorHealth.UP);
+
+            assertThat(Sockets.readToEnd(director.accept())).isEqualTo("a\n");
+            awaitEmpty(gateway);
+        }
+    }
+
+    @Test
     void aFullSpoolStopsReadingAndLosesNothing() throws IOException {
         try (var counter = new SequenceCollector(false);
                 var gateway = start(TCP + ", messages: {queue_size: 64KiB, queue_timeout: 100ms}", counter.port);

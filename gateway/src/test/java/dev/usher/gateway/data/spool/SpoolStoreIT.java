@@ -86,7 +86,7 @@ class SpoolStoreIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"3, abcd, 0", "10, ab, 2", "100, ab, 1"})
+    @CsvSource({"3, abcd, 0", "10, ab, 2", "100, ab, 2", "150, '', 4", "236, '', 4"})
     void aCutTailCostsItsBatch(int cutBytes, String rest, int damaged) throws IOException {
         try (var file = FileChannel.open(store("a\nb\n", "c\nd\n").file(), StandardOpenOption.WRITE)) {
             file.truncate(file.size() - cutBytes);

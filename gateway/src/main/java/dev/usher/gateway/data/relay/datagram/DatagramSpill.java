@@ -78,7 +78,7 @@ final class DatagramSpill {
         }
         long ahead = messagesAhead(directors);
         if (ahead == 0) {
-            return directors.hasUnchecked() || !directors.selectable().isEmpty();
+            return directors.expectsDirector() || !directors.selectable().isEmpty();
         }
         return ahead <= NEARLY_REPLAYED
                 && datagrams.size() < WAITING_MAX

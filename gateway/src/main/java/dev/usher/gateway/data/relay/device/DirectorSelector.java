@@ -46,6 +46,11 @@ public interface DirectorSelector {
     /// Whether a Director still waits for the result of its first health check.
     boolean hasUnchecked();
 
+    /// Whether there may be a Director in a moment: after its first check, or after the switch to a fallback.
+    default boolean expectsDirector() {
+        return hasUnchecked() || routed().target().fallback() != null;
+    }
+
     HealthSettings healthSettings();
 
     /// Why nothing can be picked.

@@ -31,6 +31,8 @@ final class DirectorConnection implements TcpPeer.Listener {
     /// close has done so by then, so that is when the probe is sent.
     private static final long DELIVERY_CHECK_MILLIS_MAX = 128;
 
+    private static final long STAYS_OPEN_NANOS = Duration.ofSeconds(2).toNanos();
+
     private final InFlightSlot slot;
     private final UpstreamCallbacks callbacks;
     private final Owner owner;
@@ -40,6 +42,7 @@ final class DirectorConnection implements TcpPeer.Listener {
     private boolean hasWritten;
     private boolean endedFirst;
     private boolean askedToConfirm;
+    private boolean outputEnded;
     private @Nullable ConfirmationCheck check;
     private long toleratedBytes = 64 << 10;
     private long firstWriteNanos;
@@ -128,6 +131,11 @@ final class DirectorConnection implements TcpPeer.Listener {
         return check != null && check.wasRefused();
     }
 
+    /// Whether all was handed to the kernel a while ago, and the Director has not closed the connection.
+    boolean staysOpen(long nowNanos) {
+        return outputEnded && !endedFirst && idleNanos(nowNanos) >= STAYS_OPEN_NANOS;
+    }
+
     boolean wasAskedToConfirm() {
         return askedToConfirm;
     }
@@ -170,7 +178,7 @@ final class DirectorConnection implements TcpPeer.Listener {
     private void endOutput() {
         state = State.CONFIRMING;
         askedToConfirm = true;
-        peer.endOutput(() -> {});
+        peer.endOutput(() -> outputEnded = true);
     }
 
     private void after(Duration delay, Runnable task) {

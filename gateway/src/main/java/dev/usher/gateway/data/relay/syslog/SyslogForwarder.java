@@ -86,6 +86,11 @@ final class SyslogForwarder implements DirectorConnection.Owner {
     interface Observer {
         TimeoutClock clock();
 
+        /// Whether other messages wait for its confirmations, which a Director may never give with `resend: off`.
+        default boolean blocksOthers() {
+            return false;
+        }
+
         /// Null if nothing is to be spooled.
         default @Nullable SyslogSpill newSpill() {
             return null;
@@ -179,6 +184,9 @@ final class SyslogForwarder implements DirectorConnection.Owner {
             current.abort(false);
             queue.forgetConfirmed();
             failOver(current.endpoint(), "it was too slow, so its messages were spooled");
+        } else if (current != null && !settings.resend() && observer.blocksOthers() && current.staysOpen(nowNanos)) {
+            current.close();
+            onConfirmed();
         } else {
             advance();
         }

@@ -265,6 +265,11 @@ public final class SyslogReplay implements QueueReplay {
         }
 
         @Override
+        public boolean blocksOthers() {
+            return true;
+        }
+
+        @Override
         public void onConfirmed() {
             reader.eventLoop.execute(SyslogReplay.this::advance);
         }

@@ -90,7 +90,7 @@ final class SyslogSpill {
             endTurn();
             return false;
         }
-        boolean endsSoon = hasDirector ? ahead <= NEARLY_REPLAYED_MESSAGES : ahead == 0 && directors.hasUnchecked();
+        boolean endsSoon = hasDirector ? ahead <= NEARLY_REPLAYED_MESSAGES : ahead == 0 && directors.expectsDirector();
         if (endsSoon && young && !last && !closing) {
             return true;
         }
