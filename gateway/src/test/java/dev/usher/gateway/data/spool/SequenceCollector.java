@@ -129,6 +129,10 @@ final class SequenceCollector implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        stop();
+    }
+
+    void stop() throws IOException {
         for (var socket : sockets) {
             socket.close();
         }

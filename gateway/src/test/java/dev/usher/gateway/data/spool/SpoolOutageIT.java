@@ -76,7 +76,7 @@ class SpoolOutageIT {
             collector.listen();
             var first = start(udp, collector);
             send(udp, RATE / 20, () -> sent >= RATE / 10);
-            collector.close();
+            collector.stop();
             send(udp, RATE, () -> sent >= RATE * SECONDS / 3);
 
             first.process().terminate();
@@ -96,6 +96,7 @@ class SpoolOutageIT {
                     outage, sent - outage, collector.seen().cardinality(), collector.duplicates());
             assertThat(spooled()).as("left in the spool while the Device sends").isZero();
             Eventually.holds("all arrive", Duration.ofSeconds(20), () -> collector.next() == sent);
+            assertThat(second.process().exitCode(60)).isZero();
             assertThat(
                             second.adminApi()
                                     .metric(
@@ -121,7 +122,7 @@ class SpoolOutageIT {
                 int kill = sent + random.nextInt(RATE / 2);
                 send(false, RATE, () -> sent >= kill);
                 gateway.process().kill();
-                collector.close();
+                collector.stop();
             }
             start(false, collector);
             collector.listen();
