@@ -304,7 +304,7 @@ listeners:
     spool:
       # When it is full, Devices are no longer read. 1MiB..1024GiB. Default: 1GiB.
       size: 10GiB
-      # The listener gets a folder of its own in it. Default: spool below gateway.data_dir.
+      # The listener gets a folder of its own in it. Without it, that lies in `spool` below gateway.data_dir.
       dir: data/spool
     # Limits for the messages of one connection.
     messages:

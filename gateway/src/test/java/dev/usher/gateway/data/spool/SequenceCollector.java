@@ -3,15 +3,18 @@ package dev.usher.gateway.data.spool;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.FreePorts;
+import dev.usher.gateway.testkit.ConnectionFaults;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.LinuxSocket;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.IOException;
-import java.net.DatagramPacket;
-import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Set;
@@ -61,9 +64,12 @@ final class SequenceCollector implements AutoCloseable {
 
     void listen() throws IOException {
         if (udp) {
-            var socket = new DatagramSocket(port, InetAddress.getLoopbackAddress());
-            socket.setReceiveBufferSize(256 << 20);
-            run(socket, () -> readDatagrams(socket));
+            Epoll.ensureAvailability();
+            var socket = LinuxSocket.newSocketDgram();
+            // SO_RCVBUFFORCE, so that a pause of this JVM loses nothing.
+            socket.setIntOpt(1, 33, 512 << 20);
+            socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+            run(socket::close, () -> readDatagrams(socket));
         }
         var server = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
         run(server, () -> {
@@ -74,12 +80,13 @@ final class SequenceCollector implements AutoCloseable {
         });
     }
 
-    private void readDatagrams(DatagramSocket socket) throws IOException {
-        var packet = new DatagramPacket(new byte[MESSAGE_BYTES], MESSAGE_BYTES);
-        while (!socket.isClosed()) {
-            socket.receive(packet);
-            if (packet.getLength() == MESSAGE_BYTES) {
-                count(packet.getData());
+    private void readDatagrams(LinuxSocket socket) throws IOException {
+        var datagram = ByteBuffer.allocateDirect(MESSAGE_BYTES);
+        while (socket.isOpen()) {
+            if (socket.recv(datagram, 0, MESSAGE_BYTES) == MESSAGE_BYTES) {
+                count(datagram);
+            } else {
+                ConnectionFaults.pause(Duration.ofMillis(1));
             }
         }
     }
@@ -89,7 +96,7 @@ final class SequenceCollector implements AutoCloseable {
         var in = new BufferedInputStream(socket.getInputStream(), 1 << 16);
         var message = new byte[MESSAGE_BYTES];
         while (in.readNBytes(message, 0, MESSAGE_BYTES) == MESSAGE_BYTES) {
-            count(message);
+            count(ByteBuffer.wrap(message));
         }
         socket.setSoLinger(false, 0);
     }
@@ -106,8 +113,8 @@ final class SequenceCollector implements AutoCloseable {
         });
     }
 
-    private synchronized void count(byte[] message) {
-        int number = number(ByteBuffer.wrap(message), 0);
+    private synchronized void count(ByteBuffer message) {
+        int number = number(message, 0);
         duplicates += seen.get(number) ? 1 : 0;
         late += !seen.get(number) && number < seen.length() ? 1 : 0;
         seen.set(number);

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /// take is what Devices have sent. *Confined to one event loop.*
 final class ReplayPace {
     private static final double RATE_MIN = 5000;
-    private static final int BACKLOG_FACTOR = 4;
+    private static final double BACKLOG_FACTOR = 3.5;
     private static final int INFLOW_FACTOR = 2;
 
     /// A shorter burst is spread over this time, so that it is not replayed even faster than it came.
