@@ -82,6 +82,30 @@ admin:
       password_hash: "$argon2id$v=19$m=65536,t=3,p=1$YWFhYWFhYWFhYWFhYWFhYQ$iJ/eUZorhPBDwV4V46aJZ4BdVZuIZun8DGvYoVOtW+k"
       # As for api_tokens. Required.
       permissions: [CLUSTER_READ, CLUSTER_CREATE, CLUSTER_UPDATE, CLUSTER_DELETE, DIRECTOR_READ, DIRECTOR_CREATE]
+  # Single sign-on by OpenID Connect, beside the local users. Default: none.
+  oidc:
+    # The provider's URL. Required.
+    issuer: https://id.example.com/realms/company
+    # As registered at the provider. Required.
+    client_id: usher
+    # Default: none, for a public client.
+    # client_secret: ${file:oidc.secret}
+    # The console's page /login as browsers reach it. Required.
+    redirect_url: https://gateway.example.com:8480/login
+    # Asked for beside openid and email. Default: none.
+    scopes: [groups]
+    # Default: email.
+    email_claim: email
+    # Default: groups.
+    groups_claim: groups
+    # Who may log in. Required.
+    groups:
+        # As the provider names it. Required.
+      - name: support
+        # As for api_tokens. Required.
+        permissions: [CLUSTER_READ, DIRECTOR_READ, DEVICE_READ]
+    # PEM. The authorities to verify the provider with. Default: those that Java trusts.
+    # ca: ${file:provider-ca.crt}
   # When login sessions end.
   sessions:
     # After this time without a request. Default: 30m.
@@ -193,6 +217,8 @@ listeners:
     # Whether requests need an access token: as_cluster, required (even if the cluster requires none), not_required, or
     # client_certificate (that takes the token's place; needs tls.client_ca_file). Default: as_cluster.
     token: required
+    # A further header in which clients may send the access token. Default: none.
+    token_header: X-SF-Token
     # Whether the access token is forwarded to the Director. Default: false.
     forward_credentials: false
     # The first one that matches is used. `target: {…}` in place of `routes` matches everything. One of both is required.
@@ -403,7 +429,8 @@ listeners:
 clusters:
     # Unique. Required.
   - name: eu-west
-    # Who configures its sidecars: managed (the gateway) or self_managed (you). Default: self_managed.
+    # Who configures its sidecars: managed (the gateway) or self_managed (you). A pool has none, and therefore no
+    # port, revision, plaintext, tls or update. A Director written as host:port implies pool. Default: self_managed.
     type: self_managed
     # Coordination port of Directors that name none; without tls the next port is used too. 1..65534. Default: 8081.
     port: 8081
@@ -427,7 +454,7 @@ clusters:
       ca: "${file:certs/eu-west-ca.crt}"
       # PEM. During a change: the other ca or, without ca, the other shared certificate. Default: none.
       also_trusted: "${file:certs/eu-west-next-ca.crt}"
-    # An odd number, 3..15.
+    # An odd number, 3..15. A pool has 1..64, and with one service each can be written as host:port.
     directors:
         # Unique in the whole file. Required.
       - name: director-1
@@ -469,6 +496,10 @@ clusters:
             sources: [10.1.0.0/16]
             # The listeners that accept it; empty for all. Default: [].
             listeners: [agents]
+            # Up to 16 named texts, which a service's headers can send to Directors. Default: none.
+            attributes:
+              # Printable ASCII, at most 256 characters.
+              tenant: acme
     # How a Director is chosen; docs/traffic/balancing.md explains it.
     balancing:
       # least_requests (of two random Directors the one with fewer requests in flight for its weight), weighted (in turn,
@@ -505,6 +536,8 @@ clusters:
         delay: 10s
         # Younger gRPC streams and event streams are left to end by themselves. Default: 30s.
         grace: 30s
+        # Whether TCP connections without framing are closed, so that their senders connect again. Default: false.
+        close_tcp: false
     # The gateway's health checks. After a failed check the next one follows at once. If `services` below has tls for the
     # checked service, the checks use it too; a tcp check then includes the TLS handshake.
     health:
@@ -550,6 +583,16 @@ clusters:
           ca: "${file:certs/collectors-ca.crt}"
           # The name that each Director's certificate must have. If left out, the Director's address.
           server_name: collectors.internal
+        # Request headers for the Directors; docs/traffic/identity.md explains them.
+        headers:
+          # They replace the client's. Default: none.
+          set:
+            # A text, a secret such as "Bearer ${env:NAME}", or an attribute of the token.
+            X-Scope-OrgID: {token_attribute: tenant}
+          # Headers of the client that Directors do not get. Default: [].
+          remove: [Cookie]
+          # Whether health checks of this service send the texts and secrets of set. Default: false.
+          health_checks: false
     # Rolling updates, one Director at a time. They need `store` and `control`. Default: none.
     update:
       # auto. Required.

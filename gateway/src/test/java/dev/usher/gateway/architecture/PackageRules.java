@@ -104,14 +104,24 @@ record PackageRules(String root) {
                     "gateway.control.authentication",
                     List.of(
                             "gateway.core",
+                            "foundation.configreader",
                             "gateway.control.store",
                             "gateway.control.change",
                             "foundation.files",
                             "foundation.time")),
             Map.entry(
+                    "gateway.control.discovery",
+                    List.of(
+                            "gateway.core",
+                            "gateway.control.cluster",
+                            "gateway.control.change",
+                            "gateway.control.store",
+                            "foundation.time")),
+            Map.entry(
                     "gateway.control.reconcile",
                     List.of(
                             "gateway.core",
+                            "gateway.control.discovery",
                             "gateway.control.channel",
                             "gateway.control.cluster",
                             "gateway.control.publish",
@@ -262,6 +272,7 @@ record PackageRules(String root) {
 
     private static final Map<String, List<String>> LIBRARY_IMPORTERS = Map.ofEntries(
             Map.entry("com.cronutils", List.of("gateway.core.config")),
+            Map.entry("com.nimbusds", List.of("gateway.control.authentication")),
             Map.entry(
                     "com.hazelcast", List.of("gateway.control.roster", "membership.discovery", "membership.hazelcast")),
             Map.entry("java.sql", List.of("gateway.control.store.sql")),

@@ -95,6 +95,21 @@ public final class ConfigSection {
         return valueNode(key) != null;
     }
 
+    public boolean hasSection(String key) {
+        return valueNode(key) instanceof MappingNode;
+    }
+
+    /// Whether the value refers to a file or a variable, as only that of a file can.
+    public boolean hasReference(String key) {
+        return valueNode(key) instanceof ScalarNode scalar
+                && !secrets.referencesIn(scalar).isEmpty();
+    }
+
+    /// Whether a gateway has written the document to its store.
+    public boolean isStored() {
+        return secrets.origin() == SecretResolver.Origin.STORE;
+    }
+
     /// Whether the key exists, even without a value or with `null`.
     public boolean containsKey(String key) {
         knownKeys.add(key);
@@ -212,6 +227,25 @@ public final class ConfigSection {
     /// A list of sections; empty if absent. Items with mistakes are left out.
     public <T> List<T> list(String key, Function<ConfigSection, T> reader) {
         return items(key, "a list", (node, at) -> child(node, at, reader));
+    }
+
+    /// A list of sections that have a short form: `parser` gets the key path and the text of each scalar item.
+    public <T> List<T> list(
+            String key, Function<ConfigSection, T> reader, String expected, BiFunction<String, String, T> parser) {
+        return items(
+                key,
+                "a list",
+                (node, at) -> node instanceof ScalarNode
+                        ? parse(at, node, expected, secrets::cleanValue, text -> parser.apply(at.path(), text))
+                        : child(node, at, reader));
+    }
+
+    /// Whether the value is a list with a scalar among its items.
+    public boolean hasScalarItem(String key) {
+        var entry = entries.get(key);
+        return entry != null
+                && entry.getValueNode() instanceof SequenceNode list
+                && list.getValue().stream().anyMatch(ScalarNode.class::isInstance);
     }
 
     /// A list of scalars; empty if absent. Invalid items are left out.

@@ -65,6 +65,11 @@ public final class FileSchema {
                 + (key.defaultNote().isEmpty() ? "" : "\nDefault: " + key.defaultNote());
         var schema = object("description", description, "default", SettingsWriter.defaultOf(key));
         schema.putAll(of(key.shape(), !isRequired(key)));
+        if (key.is(Key.Trait.SHORT_ITEMS) && key.shape() instanceof Shape.ListOf(var item)) {
+            var items = of(item, false);
+            items.put("type", List.of("object", "string"));
+            schema.put("items", items);
+        }
         return schema;
     }
 
@@ -94,6 +99,7 @@ public final class FileSchema {
             case INTEGER, DURATION -> List.of("string", "integer");
             case SIZE, CHOICE -> scalar.allowed().contains("off") ? List.of("string", "boolean") : List.of("string");
             case TEXT -> List.of("string", "number", "boolean");
+            case TEXT_OR_KEY -> List.of("string", "number", "boolean", "object");
         };
     }
 
@@ -123,6 +129,8 @@ public final class FileSchema {
                 yield object("examples", allowed, "pattern", anySpelling(allowed) + truth + REFERENCE);
             }
             case TEXT -> object();
+            case TEXT_OR_KEY ->
+                object("propertyNames", object("enum", allowed), "minProperties", 1, "maxProperties", 1);
         };
     }
 

@@ -5,14 +5,18 @@ import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.control.channel.ServedClusters;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.DirectorHolds;
+import dev.usher.gateway.control.cluster.HeaderSecrets;
+import dev.usher.gateway.control.discovery.PoolDiscovery;
 import dev.usher.gateway.control.publish.SnapshotBuilder;
 import dev.usher.gateway.control.publish.SnapshotPublisher;
 import dev.usher.gateway.control.store.ClusterRow;
+import dev.usher.gateway.control.store.DirectorRow;
 import dev.usher.gateway.control.store.RowProblem;
 import dev.usher.gateway.control.store.StoreCopy;
 import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -48,13 +52,17 @@ public final class ConfigurationReconciler implements AutoCloseable {
 
     private volatile GatewayConfiguration configuration;
     private final @Nullable StoreComponents storeComponents;
-    private final ClusterMerger merger = new ClusterMerger();
+    private final ClusterMerger merger;
     private final DeviceAssignments devices = new DeviceAssignments();
     private final Targets targets;
     private final SnapshotBuilder configBuilder;
     private final ExecutorService thread = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("reconciler").factory());
     private final AtomicBoolean reconcileRequested = new AtomicBoolean();
+    /// Not this object's monitor, which is held while the store is read: discovery must not wait for that.
+    private final Object publishLock = new Object();
+
+    private Runnable lastPublication = () -> {};
     private volatile boolean storeLoaded;
 
     /// Whether the store must be read again although it did not change: the control channel rejected the
@@ -77,6 +85,7 @@ public final class ConfigurationReconciler implements AutoCloseable {
     public record Targets(
             ClusterStateTracker clusterStates,
             DirectorHolds holds,
+            PoolDiscovery discovery,
             SnapshotPublisher publisher,
             RosterWatcherRegistry rosterWatchers,
             Predicate<ServedClusters> updateControlChannel,
@@ -88,12 +97,17 @@ public final class ConfigurationReconciler implements AutoCloseable {
         this.configuration = configuration;
         this.storeComponents = storeComponents;
         this.targets = targets;
+        this.merger = new ClusterMerger(
+                storeComponents == null
+                        ? cluster -> cluster
+                        : new HeaderSecrets(storeComponents.secretEncryptor())::open);
         this.configBuilder = new SnapshotBuilder(configuration.gateway().zone());
     }
 
     /// Applies the configuration and the store's rows; if the store cannot be read now, those of the saved
     /// copy. Blocks while reading.
     public void start(Timers timers) {
+        targets.discovery().onChanged(this::publishAgain);
         if (storeComponents == null) {
             reconcile();
             storeLoaded = true;
@@ -274,14 +288,35 @@ public final class ConfigurationReconciler implements AutoCloseable {
 
     private void publish(List<ClusterSettings> clusters, @Nullable StoreCopy copy, boolean complete) {
         retryNeeded = true;
-        var config = configBuilder.build(configuration.listeners(), clusters, complete);
+        var listeners = configuration.listeners();
+        synchronized (publishLock) {
+            lastPublication = () -> publishWithDiscovered(clusters, listeners, copy, complete);
+            lastPublication.run();
+        }
+        targets.rosterWatchers().updateClusters(clusters);
+    }
+
+    private void publishAgain() {
+        synchronized (publishLock) {
+            lastPublication.run();
+        }
+    }
+
+    private void publishWithDiscovered(
+            List<ClusterSettings> configured,
+            List<ListenerSettings> listeners,
+            @Nullable StoreCopy copy,
+            boolean complete) {
+        var rows = copy == null ? List.<DirectorRow>of() : copy.directors();
+        var clusters = targets.discovery()
+                .withDirectors(configured, rows.stream().map(DirectorRow::name).toList());
+        var config = configBuilder.build(listeners, clusters, complete);
         targets.publisher().updateConfig(devices.addTo(config, copy), () -> {
             targets.clusterStates().updateClusters(clusters);
             if (copy != null) {
                 targets.holds().onStoreCopy(copy.drains());
             }
         });
-        targets.rosterWatchers().updateClusters(clusters);
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows.Enro
 import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows.EstateRow;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.config.cluster.Since;
+import dev.usher.gateway.core.config.cluster.TokenAttributes;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.EncryptedSecret;
@@ -101,7 +102,10 @@ public record RowFormat<T>(
             if (json == null) {
                 return base;
             }
-            var parsed = ConfigReader.parseStoredJson(json, section -> DIRECTOR_JSON.readOver(base, section));
+            var parsed = ConfigReader.parseStoredJson(json, section -> {
+                StoredType.POOL.read(section);
+                return DIRECTOR_JSON.readOver(base, section);
+            });
             parsed.mistakes().forEach(mistake -> report("settings." + mistake.path() + ": " + mistake.problem()));
             return Objects.requireNonNullElse(parsed.value(), base);
         }
@@ -128,6 +132,9 @@ public record RowFormat<T>(
 
         /// A type that this version does not know counts as self-managed, whose sidecars it leaves alone.
         default ManagementMode managementMode() {
+            if (StoredType.isPool(textOrNull("settings"))) {
+                return ManagementMode.POOL;
+            }
             var type = text("type");
             for (var mode : ManagementMode.values()) {
                 if (mode.name().equals(type)) {
@@ -184,7 +191,7 @@ public record RowFormat<T>(
             "name",
             row -> columns(
                     "name", row.name(),
-                    "type", row.type(),
+                    "type", StoredType.column(row.type()),
                     "address", row.address(),
                     "port", row.port(),
                     "services", row.services(),
@@ -193,7 +200,7 @@ public record RowFormat<T>(
                     "delivered", row.configurationDelivered(),
                     "revision", row.revision(),
                     "created", row.createdEpochMillis(),
-                    "settings", directorJson(row.settings())),
+                    "settings", StoredType.settings(row.type(), directorJson(row.settings()))),
             columns -> new DirectorRow(
                     columns.director("name").withEnabled(columns.flag("enabled")),
                     columns.managementMode(),
@@ -206,6 +213,7 @@ public record RowFormat<T>(
     public static final RowFormat<ClusterRow> CLUSTER =
             new RowFormat<>("cluster", "name", ClusterColumns::write, ClusterColumns::read);
 
+    /// The table demands a port also of a pool's member, which ignores it.
     public static final RowFormat<MemberRow> MEMBER = new RowFormat<>(
             "member",
             "cluster, position",
@@ -214,7 +222,7 @@ public record RowFormat<T>(
                     "position", row.position,
                     "director", row.director.name(),
                     "address", row.director.address(),
-                    "port", row.director.coordinationPort(),
+                    "port", Math.max(1, row.director.coordinationPort()),
                     "weight", row.director.weight(),
                     "services", row.director.services(),
                     "zone", row.director.zone(),
@@ -237,16 +245,28 @@ public record RowFormat<T>(
             "token",
             "id",
             row -> columns(
-                    "id", row.id(),
-                    "cluster", row.cluster(),
-                    "name", row.name(),
-                    "digest", row.digest(),
-                    "created", row.createdEpochMillis(),
-                    "expires", row.expiresEpochMillis(),
-                    "revoked", row.revokedEpochMillis(),
-                    "listeners", row.listeners().stream().sorted().toList(),
-                    "sources", row.sources(),
-                    "last_used", row.lastUsedEpochMillis()),
+                    "id",
+                    row.id(),
+                    "cluster",
+                    row.cluster(),
+                    "name",
+                    row.name(),
+                    "digest",
+                    row.digest(),
+                    "created",
+                    row.createdEpochMillis(),
+                    "expires",
+                    row.expiresEpochMillis(),
+                    "revoked",
+                    row.revokedEpochMillis(),
+                    "listeners",
+                    row.listeners().stream().sorted().toList(),
+                    "sources",
+                    row.sources(),
+                    "last_used",
+                    row.lastUsedEpochMillis(),
+                    "attributes",
+                    row.attributesJson()),
             RowFormat::token);
 
     public static final RowFormat<DeviceRow> DEVICE = new RowFormat<>(
@@ -365,7 +385,20 @@ public record RowFormat<T>(
                                 ? columns.list("listeners", ListenerName::new)
                                 : columns.understoodItems("listeners", ListenerName::new)),
                 sources,
-                columns.numberOrNull("last_used"));
+                columns.numberOrNull("last_used"),
+                columns.value("attributes") == null
+                        ? Map.of()
+                        : columns.understood("attributes", RowFormat::attributes)
+                                .orElse(Map.of()));
+    }
+
+    private static Map<String, String> attributes(String json) {
+        return new JsonObject(json)
+                .stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey,
+                                each -> TokenAttributes.parseValue(
+                                        each.getValue() instanceof String text ? text : "")));
     }
 
     /// Null if all keys have their defaults, as in a row that an older gateway wrote.

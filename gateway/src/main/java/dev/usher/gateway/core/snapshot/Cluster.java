@@ -10,6 +10,7 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.net.IpAllowList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -35,9 +36,14 @@ public record Cluster(
     ///
     /// @param tls null for plain connections
     public record Service(
-            ServiceSettings.Protocol protocol, @Nullable DirectorTls tls) {
+            ServiceSettings.Protocol protocol, @Nullable DirectorTls tls, ServiceHeaders headers) {
 
         static final Service DEFAULT = new Service(ServiceSettings.DEFAULT.protocol(), null);
+
+        /// Without headers.
+        public Service(ServiceSettings.Protocol protocol, @Nullable DirectorTls tls) {
+            this(protocol, tls, ServiceHeaders.NONE);
+        }
     }
 
     public Cluster {
@@ -47,6 +53,13 @@ public record Cluster(
 
     public BalancingSettings balancing() {
         return policies.balancing();
+    }
+
+    public Duration slowStart() {
+        var discover = policies.discover();
+        return discover != null && balancing().slowStart().isZero()
+                ? discover.slowStart()
+                : balancing().slowStart();
     }
 
     public RebalanceSettings rebalance() {
@@ -67,7 +80,10 @@ public record Cluster(
     }
 
     boolean hasDirectorWith(ServiceName service) {
-        return directors.stream().anyMatch(director -> director.services().containsKey(service));
+        var discover = policies.discover();
+        return discover != null
+                ? discover.serviceNames().contains(service)
+                : directors.stream().anyMatch(director -> director.services().containsKey(service));
     }
 
     public @Nullable Director director(DirectorName name) {

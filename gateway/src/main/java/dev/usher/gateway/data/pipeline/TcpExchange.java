@@ -24,12 +24,14 @@ import dev.usher.gateway.data.relay.tcp.ProxyHeader;
 import dev.usher.gateway.data.relay.tcp.TcpPeer;
 import dev.usher.gateway.data.relay.tcp.TcpRelay;
 import dev.usher.gateway.data.relay.tcp.TcpRelayCallbacks;
+import dev.usher.gateway.data.spool.ConnectionOrder;
 import dev.usher.gateway.data.spool.SpoolOrigin;
 import dev.usher.gateway.data.state.DeviceAccount;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.MessageCounters;
 import dev.usher.gateway.data.state.TrafficCounters.Count;
 import dev.usher.gateway.data.upstream.ServiceDirectorSelector;
+import io.netty.util.AttributeKey;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +39,9 @@ import org.jspecify.annotations.Nullable;
 /// configuration changes, and counts and logs it. *Confined to one event loop.*
 final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
     private static final System.Logger LOG = System.getLogger(TcpExchange.class.getName());
+
+    /// Only at a listener with a spool.
+    static final AttributeKey<ConnectionOrder.Place> PLACE = AttributeKey.valueOf("usher.place");
 
     final Client client;
     final TcpRelay relay;
@@ -209,7 +214,13 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
 
     @Override
     public @Nullable SpoolAccess spool() {
-        return listener.spool == null ? null : new SpoolAccess(new RouteQueue(listener.spool), origin, ticker);
+        return listener.spool == null
+                ? null
+                : new SpoolAccess(
+                        new RouteQueue(listener.spool),
+                        origin,
+                        client.connection().channel().attr(PLACE).get(),
+                        ticker);
     }
 
     @Override

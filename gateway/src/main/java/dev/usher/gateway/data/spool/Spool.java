@@ -23,6 +23,7 @@ public final class Spool {
     private static final int SOCKETS_POLLS_MAX = 5000;
 
     public final SpoolFolder folder;
+    public final ConnectionOrder connections = new ConnectionOrder();
     private final SpoolDisk disk;
 
     /// At most one for each target that the listener has had.

@@ -139,6 +139,75 @@ paths:
         "415": {$ref: "#/components/responses/MediaType"}
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/Patience"}
+  /sessions/oidc:
+    get:
+      operationId: getOidc
+      summary: Whether there is single sign-on
+      tags: [Gateway]
+      security: []
+      x-permissions: []
+      responses:
+        "200":
+          description: The provider is not asked
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/OidcOffer"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+  /sessions/oidc/start:
+    post:
+      operationId: startOidcLogin
+      summary: Start a login by OpenID Connect
+      tags: [Gateway]
+      security: []
+      x-permissions: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/OidcStart"}
+            example: {callback_port: 49152}
+      responses:
+        "200":
+          description: Where to send the browser
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/OidcStarted"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "409": {$ref: "#/components/responses/Conflict"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/MediaType"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+  /sessions/oidc/finish:
+    post:
+      operationId: finishOidcLogin
+      summary: Finish a login by OpenID Connect, at any gateway
+      tags: [Gateway]
+      security: []
+      x-permissions: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/OidcFinish"}
+            example: {response: "code=SplxlOBe&state=af0ifjsl", verifier: dBjftJeZ4CVP-mB92K27uhbUJU1p1r_wW1gFWFOEjXk}
+      responses:
+        "201":
+          description: The session, with its cookie
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Session"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "409": {$ref: "#/components/responses/Conflict"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/MediaType"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/Patience"}
+        "503": {$ref: "#/components/responses/Unavailable"}
   /sessions/current:
     get:
       operationId: getSession
@@ -164,6 +233,34 @@ paths:
         "400": {$ref: "#/components/responses/BadRequest"}
         "401": {$ref: "#/components/responses/Unauthorized"}
         "404": {$ref: "#/components/responses/NotFound"}
+  /activity/export:
+    get:
+      operationId: exportActivity
+      summary: The activity log as a file
+      tags: [Gateway]
+      x-permissions: [CLUSTER_READ, DEVICE_READ, DIRECTOR_READ]
+      parameters:
+        - {$ref: "#/components/parameters/ExportFormat"}
+        - {$ref: "#/components/parameters/User"}
+        - {$ref: "#/components/parameters/Action"}
+        - {$ref: "#/components/parameters/ObjectType"}
+        - {$ref: "#/components/parameters/Object"}
+        - {$ref: "#/components/parameters/Text"}
+        - {$ref: "#/components/parameters/From"}
+        - {$ref: "#/components/parameters/Until"}
+      responses:
+        "200":
+          description: All entries that the list has, newest first. In CSV, an apostrophe precedes a cell that begins like a formula
+          content:
+            application/jsonl:
+              schema: {type: string}
+            text/csv:
+              schema: {type: string}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "409": {$ref: "#/components/responses/Conflict"}
+        "503": {$ref: "#/components/responses/Unavailable"}
   /activity:
     get:
       operationId: listActivity
@@ -518,7 +615,7 @@ paths:
     post:
       operationId: createCluster
       summary: Create a cluster
-      description: Needs $CLUSTER_SIZE Directors of the type of the cluster, which are connected, in no other cluster and not configured yet. They cannot be changed while they are in the cluster.
+      description: Needs $CLUSTER_SIZE Directors of the type of the cluster, which are connected, in no other cluster and not configured yet. They cannot be changed while they are in the cluster. A pool takes 1 to 64 Directors, each a standalone one of any type, a new one with `address` and `services`, or `host:port`.
       tags: [Clusters]
       x-permissions: [CLUSTER_CREATE]
       parameters:
@@ -574,7 +671,7 @@ paths:
     patch:
       operationId: updateCluster
       summary: Change a cluster
-      description: Missing keys stay unchanged; the sections balancing, health, retry, services and update are replaced as a whole. `directors`, if present, must list all Directors of the cluster. These, the name and the type cannot be changed.
+      description: Missing keys stay unchanged; the sections balancing, health, retry, services and update are replaced as a whole. `directors`, if present, must list all Directors of the cluster. Only in a pool can that list add or remove Directors; those that leave are drained. The name and the type cannot be changed.
       tags: [Clusters]
       x-permissions: [CLUSTER_UPDATE]
       parameters:
@@ -939,6 +1036,35 @@ paths:
         "403": {$ref: "#/components/responses/Forbidden"}
         "404": {$ref: "#/components/responses/NotFound"}
         "409": {$ref: "#/components/responses/Conflict"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+    patch:
+      operationId: updateToken
+      summary: Change an access token
+      description: "`attributes`, if present, replaces all attributes. The value of the token stays."
+      tags: [Access]
+      x-permissions: [CLUSTER_UPDATE]
+      parameters:
+        - {$ref: "#/components/parameters/DryRun"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/TokenChange"}
+            example: {attributes: {tenant: acme}}
+      responses:
+        "200":
+          description: The token after the change
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Token"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Conflict"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/MediaType"}
+        "422": {$ref: "#/components/responses/Invalid"}
         "503": {$ref: "#/components/responses/Unavailable"}
     delete:
       operationId: revokeToken
@@ -1383,6 +1509,7 @@ components:
     DryRun: {name: dry_run, in: query, schema: {type: boolean, default: false}, description: Only show what would change}
     Cursor: {name: cursor, in: query, schema: {type: string}, description: next_cursor of the previous page}
     Limit: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+    ExportFormat: {name: format, in: query, description: JSON Lines or CSV, schema: {enum: [jsonl, csv], default: jsonl}}
     ActivityLimit: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 500, default: 100}}
     Search: {name: search, in: query, schema: {type: string, maxLength: 64}, description: "Part of the name, in any case"}
     Enabled: {name: status, in: query, schema: {enum: [enabled, disabled]}}
@@ -1434,7 +1561,7 @@ components:
       minLength: 3
       maxLength: 64
       pattern: "^[A-Za-z0-9][A-Za-z0-9._-]*$"
-    Type: {enum: [managed, self_managed], description: Whether the gateway (managed) or the operator (self_managed) configures the sidecars}
+    Type: {enum: [managed, self_managed, pool], description: "Whether the gateway (managed) or the operator (self_managed) configures the sidecars. A pool has none; a Director of that type exists only as a member of its pool"}
     Time: {type: string, format: date-time}
     OptionalTime: {type: [string, "null"], format: date-time}
     Port: {type: integer, minimum: 1, maximum: 65535}
@@ -1565,6 +1692,32 @@ components:
               reason: {$ref: "#/components/schemas/ExclusionReason"}
               detail: {type: string}
               until: {$ref: "#/components/schemas/OptionalTime"}
+    OidcOffer:
+      type: object
+      additionalProperties: false
+      required: [enabled]
+      properties:
+        enabled: {type: boolean}
+    OidcStart:
+      type: object
+      additionalProperties: false
+      properties:
+        callback_port: {type: integer, minimum: 1, maximum: 65535, description: The console passes the provider's response on to this port of 127.0.0.1}
+    OidcStarted:
+      type: object
+      additionalProperties: false
+      required: [url, state, verifier]
+      properties:
+        url: {type: string}
+        state: {type: string, description: The provider's response repeats it}
+        verifier: {type: string, description: The secret that finishes this login}
+    OidcFinish:
+      type: object
+      additionalProperties: false
+      required: [response, verifier]
+      properties:
+        response: {type: string, writeOnly: true, description: The query with which the provider sent the browser back}
+        verifier: {type: string, writeOnly: true}
     Login:
       type: object
       additionalProperties: false
@@ -1643,7 +1796,7 @@ components:
             installation_type: {enum: [standalone, cluster]}
             cluster: {type: [string, "null"]}
             configured: {type: boolean}
-            source: {enum: [api, yaml]}
+            source: {enum: [api, yaml, discovery]}
             revision: {type: [integer, "null"]}
             created_at: {$ref: "#/components/schemas/OptionalTime"}
     NewDirector:
@@ -1681,7 +1834,7 @@ components:
       additionalProperties: false
       properties:
         name: {$ref: "#/components/schemas/Name"}
-        type: {$ref: "#/components/schemas/Type"}
+        type: {enum: [managed, self_managed], description: Who configures its sidecar}
         port: {$ref: "#/components/schemas/Port"}
         services: {$ref: "#/components/schemas/Services"}
         # keys of director
@@ -1757,6 +1910,12 @@ components:
       additionalProperties: false
       properties:
         # keys and defaults of cluster.retry
+    Discover:
+      type: [object, "null"]
+      description: How a pool finds its Directors in DNS, in place of `directors`; a request replaces the whole section
+      additionalProperties: false
+      properties:
+        # keys and defaults of cluster.discover
     Update:
       type: [object, "null"]
       description: Rolling updates, which bring one Director at a time to `version`
@@ -1784,7 +1943,7 @@ components:
         condition: {$ref: "#/components/schemas/Condition"}
         name: {$ref: "#/components/schemas/Name"}
         type: {$ref: "#/components/schemas/Type"}
-        port: {$ref: "#/components/schemas/Port"}
+        port: {type: integer, minimum: 0, maximum: 65535, description: The coordination port; 0 for a pool}
         source: {enum: [api, yaml]}
         revision: {type: integer}
         config_revision: {type: [integer, "null"], description: Revision of the configuration that its sidecars should run}
@@ -1797,10 +1956,32 @@ components:
           required: [have, need, ok, forming]
           properties:
             have: {type: integer}
-            need: {type: integer}
+            need: {type: integer, description: 0 for a pool}
             ok: {type: boolean}
             forming: {type: boolean, description: Whether this gateway has not seen a majority yet}
         roster: {type: [object, "null"]}
+        discover: {$ref: "#/components/schemas/Discover"}
+        discovery:
+          type: [object, "null"]
+          description: What DNS last answered this gateway; null without `discover`
+          required: [state, problem, name, answered_at, addresses, ignored]
+          properties:
+            state: {enum: [pending, ok, failing]}
+            problem: {type: [string, "null"], description: Why the last look-up failed}
+            name: {type: [string, "null"], description: The full name that had the last good answer}
+            answered_at: {$ref: "#/components/schemas/OptionalTime"}
+            addresses: {type: array, items: {type: string}, description: Those of that answer that are in use}
+            ignored: {type: integer, description: How many further addresses it had}
+        leaving:
+          type: array
+          description: Directors that were removed from the pool, and that this gateway has not drained yet
+          items:
+            type: object
+            required: [name, address, in_flight]
+            properties:
+              name: {$ref: "#/components/schemas/Name"}
+              address: {type: string}
+              in_flight: {type: integer}
         tls:
           type: object
           required: [enabled, certificate, not_after, private_key_set]
@@ -1838,14 +2019,15 @@ components:
         directors:
           type: array
           items:
-            type: object
+            type: [object, string]
+            description: In a pool with one service also `host:port`
             additionalProperties: false
             required: [name]
             properties:
               name: {$ref: "#/components/schemas/Name"}
               port: {$ref: "#/components/schemas/Port"}
               services: {$ref: "#/components/schemas/Services"}
-              enabled: {type: boolean, description: "Only for an existing cluster: true enables a Director that was disabled when it joined"}
+              enabled: {type: boolean, description: "In a pool, whether it gets traffic. Otherwise only for an existing cluster: true enables a Director that was disabled when it joined"}
               # keys of cluster.directors
         access: {$ref: "#/components/schemas/Access"}
         services: {$ref: "#/components/schemas/ServiceSettings"}
@@ -1853,11 +2035,12 @@ components:
         balancing: {$ref: "#/components/schemas/Balancing"}
         health: {$ref: "#/components/schemas/Health"}
         retry: {$ref: "#/components/schemas/Retry"}
+        discover: {$ref: "#/components/schemas/Discover"}
         # keys of cluster
     ClusterCreate:
       allOf:
         - $ref: "#/components/schemas/ClusterUpdate"
-        - {type: object, required: [name, directors], properties: {name: {$ref: "#/components/schemas/NewName"}}}
+        - {type: object, required: [name], properties: {name: {$ref: "#/components/schemas/NewName"}}}
     TokenCreate:
       type: object
       additionalProperties: false
@@ -1865,6 +2048,11 @@ components:
       properties:
         name: {$ref: "#/components/schemas/Name"}
         # keys and defaults of token
+    TokenChange:
+      type: object
+      additionalProperties: false
+      properties:
+        # keys of token_change
     Token:
       type: object
       required: [id, name, created_at, expires_at]
@@ -1878,6 +2066,7 @@ components:
         connections: {type: [integer, "null"], description: Open connections that use the token; for other gateways as reported within the last 15 s; null if unknown}
         listeners: {type: array, items: {type: string}}
         sources: {type: array, items: {type: string}}
+        attributes: {type: object, additionalProperties: {type: string}}
         source: {enum: [api, yaml]}
     NewToken:
       allOf:

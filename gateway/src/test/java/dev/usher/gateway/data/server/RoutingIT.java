@@ -67,7 +67,7 @@ class RoutingIT {
         try (var a = StubDirector.answering("a");
                 var b = StubDirector.scripted("b", connection -> {
                     connection.request();
-                    connection.send(WebSocketFrames.ACCEPT);
+                    connection.send(WebSocketFrames.ACCEPT + "\r\n");
                     connection.answerCloseFrame();
                 });
                 var gateway = start(withToken(FALLBACK + ", timeouts: {idle: 1h}"), a.port(), b.port());

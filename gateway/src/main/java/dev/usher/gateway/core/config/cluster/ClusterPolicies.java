@@ -6,19 +6,23 @@ import dev.usher.foundation.setting.Key;
 import dev.usher.foundation.setting.Keys;
 import dev.usher.foundation.setting.Section;
 import dev.usher.gateway.core.model.ServiceName;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Balancing, health check, retry, service and update settings of a cluster. The store holds them as JSON with
 /// the keys of the configuration file. A request replaces each section that it has as a whole.
 ///
 /// @param update null for no rolling updates
+/// @param discover null if the Directors are listed
 public record ClusterPolicies(
         BalancingSettings balancing,
         HealthSettings health,
         RetrySettings retry,
         Map<ServiceName, ServiceSettings> services,
-        @Nullable RollingUpdateSettings update) {
+        @Nullable RollingUpdateSettings update,
+        @Nullable DiscoverSettings discover) {
 
     public static final Section<ClusterPolicies> KEYS = Section.of(
             ClusterPolicies.class,
@@ -37,7 +41,12 @@ public record ClusterPolicies(
                             + " the defaults apply."),
             Keys.optionalSection("update", RollingUpdateSettings.KEYS)
                     .removable()
-                    .doc("Rolling updates, one Director at a time. They need `store` and `control`."));
+                    .doc("Rolling updates, one Director at a time. They need `store` and `control`."),
+            Keys.optionalSection("discover", DiscoverSettings.KEYS)
+                    .removable()
+                    .tagged(Since.level(4))
+                    .doc("For a pool, in place of `directors`: finds them in DNS."
+                            + " [docs/traffic/discovery.md](../traffic/discovery.md) explains it."));
 
     public static final ClusterPolicies DEFAULTS = KEYS.defaults();
 
@@ -54,10 +63,30 @@ public record ClusterPolicies(
         return ConfigReader.parseStoredJson(json, KEYS::read);
     }
 
+    ClusterPolicies withHealth(HealthSettings value) {
+        return new ClusterPolicies(balancing, value, retry, services, update, discover);
+    }
+
+    /// The same with each secret of the services' headers replaced.
+    ///
+    /// @param change also gets the key path of the secret
+    public ClusterPolicies withSecrets(BiFunction<String, HeaderSource.Secret, HeaderSource> change) {
+        var next = new HashMap<>(services);
+        next.replaceAll((name, service) -> service.withHeaders(service.headers()
+                .withSecrets((header, secret) -> change.apply("services." + name + ".headers.set." + header, secret))));
+        return new ClusterPolicies(balancing, health, retry, next, update, discover);
+    }
+
+    /// Sidecars get no headers, so they only connect where the check needs some.
+    public HealthSettings.CheckKind sidecarCheck() {
+        var service = services.getOrDefault(health.service(), ServiceSettings.DEFAULT);
+        return service.headers().healthChecks() ? HealthSettings.CheckKind.TCP : health.check();
+    }
+
     /// Whether the sidecars' health checks use TLS, as requests to the checked service do. With `check: tcp`
     /// they only connect.
     public boolean healthCheckUsesTls() {
         var service = services.getOrDefault(health.service(), ServiceSettings.DEFAULT);
-        return health.check() != HealthSettings.CheckKind.TCP && service.tls() != null;
+        return sidecarCheck() != HealthSettings.CheckKind.TCP && service.tls() != null;
     }
 }

@@ -13,7 +13,7 @@ final class ReplayPace {
     private static final long SPAN_MILLIS_MIN = 5000;
 
     /// A pause is made up for only up to this time, as a burst overflows a Director's receive buffer.
-    private static final double BURST_SECONDS = 0.004;
+    private static final double BURST_SECONDS = 0.01;
 
     private double backlogRate;
     private double inflowRate;

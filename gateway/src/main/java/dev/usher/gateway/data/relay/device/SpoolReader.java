@@ -21,8 +21,12 @@ public final class SpoolReader {
     private final Function<SpoolOrigin, @Nullable DirectorSelector> routes;
     private final ArrayDeque<SpoolBatch> batches = new ArrayDeque<>();
 
-    /// Of the chunks that were read; `batches` is the rest of the last one.
     private final List<SpoolChunk.Receipt> receipts = new ArrayList<>();
+
+    /// For each chunk that has batches left, the value of `removed` at its end. These have the last receipts.
+    private final ArrayDeque<Long> chunkEnds = new ArrayDeque<>();
+
+    private long removed;
 
     private Runnable onRead = () -> {};
 
@@ -65,11 +69,21 @@ public final class SpoolReader {
 
     public void remove() {
         batches.removeFirst();
+        removed++;
+        forgetEmptyChunks();
+    }
+
+    private void forgetEmptyChunks() {
+        while (!chunkEnds.isEmpty() && chunkEnds.getFirst() <= removed) {
+            chunkEnds.removeFirst();
+        }
     }
 
     /// Begins a read if one is needed and can succeed, and returns whether one is under way.
-    public boolean read() {
-        if (reading || exhausted || stopped || !batches.isEmpty() || isBlocked()) {
+    ///
+    /// @param chunksMax how many may be in memory
+    public boolean read(int chunksMax) {
+        if (reading || exhausted || stopped || chunkEnds.size() >= chunksMax || isBlocked()) {
             return reading;
         }
         reading = true;
@@ -96,6 +110,8 @@ public final class SpoolReader {
         if (consumed || chunk.batches().isEmpty()) {
             batches.addAll(chunk.batches());
             receipts.add(chunk.receipt());
+            chunkEnds.add(removed + batches.size());
+            forgetEmptyChunks();
         }
     }
 
@@ -106,7 +122,7 @@ public final class SpoolReader {
 
     /// Those of the chunks whose batches have all been removed.
     public List<SpoolChunk.Receipt> takeReceipts() {
-        var done = receipts.subList(0, receipts.size() - (batches.isEmpty() ? 0 : 1));
+        var done = receipts.subList(0, receipts.size() - chunkEnds.size());
         var taken = List.copyOf(done);
         done.clear();
         return taken;
@@ -140,6 +156,7 @@ public final class SpoolReader {
         reading = false;
         head = null;
         batches.clear();
+        chunkEnds.clear();
         receipts.clear();
         queue.rewind();
     }

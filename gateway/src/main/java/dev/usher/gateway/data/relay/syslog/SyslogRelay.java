@@ -108,6 +108,9 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
 
     @Override
     public void start() {
+        if (spool != null) {
+            spool.place().hold(() -> device.channel().eventLoop().execute(this::advanceAll));
+        }
         if (settings.spread()) {
             callbacks.onRouted(null);
         }
@@ -323,6 +326,9 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
     @Override
     public void runPeriodicTasks(long nowNanos) {
         clock.tick(nowNanos);
+        if (spool != null && input != Input.CLOSED && !forwarders.isSpoolFull()) {
+            spool.place().onStillOpen(!device.isPaused());
+        }
         updateForwarders();
         long blockedNanos = 0;
         for (int i = 0; i < forwarders.all.size() && !ended; i++) {
@@ -364,7 +370,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
                 }
             }
             case CLOSED -> {
-                if (nowNanos - lastProgressNanos >= settings.queueTimeout().toNanos() && forwarders.mayAbort()) {
+                if (nowNanos - lastProgressNanos >= settings.queueTimeout().toNanos() && !forwarders.isSpoolFull()) {
                     abort(undeliverable ? callbacks.directors().noDirectorCause() : RejectionCause.DIRECTOR_TIMEOUT);
                 }
             }
@@ -459,6 +465,9 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
         if (!ended) {
             ended = true;
             forwarders.all.forEach(SyslogForwarder::abort);
+            if (spool != null) {
+                spool.place().leave();
+            }
             callbacks.onEnded(cause, detail, lastDirector, retries);
         }
     }

@@ -126,7 +126,7 @@ public final class SyslogReplay implements QueueReplay {
             reader.remove();
         }
         if (!reader.isReading()
-                && !(hasRoom() && reader.read())
+                && !(hasRoom() && reader.read(1))
                 && (roundBytes > 0 || reader.chunks() > 0 && reader.peek() == null)) {
             delivering = true;
             deliver();
