@@ -46,6 +46,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
     private final TcpRelayCallbacks callbacks;
     private final SyslogSettings settings;
     private final Duration idleTimeout;
+    private final TcpRelayCallbacks.@Nullable SpoolAccess spool;
     private final MessageAccounting accounting;
     private final SyslogFramer framer;
     private final SyslogFrameWriter writer;
@@ -93,6 +94,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
         this.settings = Objects.requireNonNull(listener.tcp().syslog());
         this.idleTimeout = listener.timeouts().idle();
         this.accounting = accounting;
+        this.spool = callbacks.spool();
         this.framer = new SyslogFramer(
                 settings.framing(), settings.messageBytesMax(), device.channel().alloc(), this);
         this.writer = new SyslogFrameWriter(origin, settings);
@@ -106,6 +108,9 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
 
     @Override
     public void start() {
+        if (spool != null) {
+            spool.place().hold(() -> device.channel().eventLoop().execute(this::advanceAll));
+        }
         if (settings.spread()) {
             callbacks.onRouted(null);
         }
@@ -291,6 +296,13 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
     }
 
     @Override
+    public @Nullable SyslogSpill newSpill() {
+        return spool == null
+                ? null
+                : new SyslogSpill(spool, callbacks.directors(), () -> isFull(forwarders.waitingBytes()));
+    }
+
+    @Override
     public void onConfirmed() {
         lastProgressNanos = clock.at(callbacks.nowNanos());
     }
@@ -314,6 +326,9 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
     @Override
     public void runPeriodicTasks(long nowNanos) {
         clock.tick(nowNanos);
+        if (spool != null && input != Input.CLOSED && !forwarders.isSpoolFull()) {
+            spool.place().onStillOpen(!device.isPaused());
+        }
         updateForwarders();
         long blockedNanos = 0;
         for (int i = 0; i < forwarders.all.size() && !ended; i++) {
@@ -339,7 +354,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
         }
         switch (input) {
             case OPEN -> {
-                if (undeliverable && device.isPaused()) {
+                if (undeliverable && device.isPaused() && spool == null) {
                     askDeviceToClose(
                             callbacks.directors().noDirectorCause(), "the queue was full for messages.queue_timeout");
                 } else if (silentNanos >= idleTimeout.toNanos()) {
@@ -355,7 +370,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
                 }
             }
             case CLOSED -> {
-                if (nowNanos - lastProgressNanos >= settings.queueTimeout().toNanos()) {
+                if (nowNanos - lastProgressNanos >= settings.queueTimeout().toNanos() && !forwarders.isSpoolFull()) {
                     abort(undeliverable ? callbacks.directors().noDirectorCause() : RejectionCause.DIRECTOR_TIMEOUT);
                 }
             }
@@ -404,6 +419,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
 
     @Override
     public void finish(RejectionCause reason) {
+        forwarders.onClosing();
         askDeviceToClose(reason, null);
     }
 
@@ -413,7 +429,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
             stopReading(false);
         }
         cause = reason;
-        detail = "messages that no Director had confirmed were given up";
+        detail = "messages that no Director had confirmed were " + (spool == null ? "given up" : "left to the spool");
         end();
     }
 
@@ -449,6 +465,9 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
         if (!ended) {
             ended = true;
             forwarders.all.forEach(SyslogForwarder::abort);
+            if (spool != null) {
+                spool.place().leave();
+            }
             callbacks.onEnded(cause, detail, lastDirector, retries);
         }
     }
