@@ -177,6 +177,8 @@ class ExplainIT {
                 .contains("A request for /v1/logs from 127.0.0.1 at agents: would be refused with 401 token_expired")
                 .containsPattern("allow_list +passed +127.0.0.1 is allowed by 127.0.0.1-127.0.0.3")
                 .containsPattern("token +refused: token_expired +token expired expired on 2020-01-01");
+        assertThat(usher("--source", "127.0.0.1", "--listener", "agents", "--method", "options"))
+                .containsPattern("token +passed +none is required");
 
         try (var client = RawClient.connect(port);
                 var syslog = RawClient.connect(devices);
@@ -260,7 +262,8 @@ class ExplainIT {
                 """.formatted(tokens),
                 "name: agents, address: '127.0.0.1:" + port
                         + "', limits: {body_size: 8B}, routes: [{match: {path_prefix: /v1}, " + EdgeGateway.TARGET
-                        + "}, {match: {path_prefix: /absent}, target: {cluster: absent, service: http}}]",
+                        + "}, {match: {path_prefix: /absent}, target: {cluster: absent, service: http}},"
+                        + " {match: {method: OPTIONS}, token: not_required, " + EdgeGateway.TARGET + "}]",
                 device.formatted("syslog", "tcp", devices) + ", framing: lf",
                 device.formatted("udp", "udp", devices));
         return devices;

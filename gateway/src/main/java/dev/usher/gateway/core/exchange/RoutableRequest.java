@@ -27,7 +27,8 @@ public interface RoutableRequest {
         return false;
     }
 
-    default boolean isWebSocketUpgrade() {
+    /// Whether data follows although its method needs none, as in a WebSocket or an OPTIONS with a body.
+    default boolean hasDataDespiteMethod() {
         return false;
     }
 

@@ -58,6 +58,10 @@ public record RoutedExchange(
 
     /// What the gateway sets and removes in a request for this service.
     public ServiceHeaders headers() {
-        return cluster.service(service).headers();
+        var own = cluster.service(service).headers();
+        return fallbackFrom == null
+                ? own
+                : own.asFallbackOf(
+                        fallbackFrom.service(target().first().service()).headers());
     }
 }

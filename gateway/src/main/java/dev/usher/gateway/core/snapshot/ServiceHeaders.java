@@ -3,6 +3,7 @@ package dev.usher.gateway.core.snapshot;
 import dev.usher.foundation.configreader.SecretText;
 import dev.usher.gateway.core.config.cluster.HeaderSettings;
 import dev.usher.gateway.core.config.cluster.HeaderSource;
+import dev.usher.gateway.core.config.shared.HeaderNames;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The header settings of a service, prepared for requests.
@@ -52,6 +54,22 @@ public record ServiceHeaders(
                 Set.copyOf(secret),
                 List.copyOf(fromAttributes),
                 settings.healthChecks(),
+                complete);
+    }
+
+    /// These headers as the fallback of `first`. A client cannot set what `first` replaces, and those from attributes
+    /// carry over unless these name them. The texts and secrets of `first` do not.
+    public ServiceHeaders asFallbackOf(ServiceHeaders first) {
+        if (replaced.containsAll(first.replaced)) {
+            return this;
+        }
+        var inherited = first.fromAttributes.stream().filter(each -> !replaced.contains(HeaderNames.fold(each.header)));
+        return new ServiceHeaders(
+                Stream.concat(replaced.stream(), first.replaced.stream()).toList(),
+                fixed,
+                secret,
+                Stream.concat(fromAttributes.stream(), inherited).toList(),
+                healthChecks,
                 complete);
     }
 

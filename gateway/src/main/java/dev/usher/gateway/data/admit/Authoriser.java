@@ -94,18 +94,20 @@ public final class Authoriser implements RequestAuthoriser {
                     yield new Rejected<>(denied, first);
                 }
                 var result = authenticate(state.fallbacks.apply(first, bound), token, nowMillis);
-                yield result instanceof Rejected(var cause, var _) ? new Rejected<>(cause, first) : result;
+                if (result instanceof Rejected(var cause, var _)) {
+                    yield new Rejected<>(cause, first);
+                }
+                yield isHttp ? TokenAuthenticationStage.checkHeaders(result) : result;
             }
         };
     }
 
     private StageResult<AuthenticatedExchange> authenticate(RoutedExchange routed, PresentedToken token, long now) {
-        var result = switch (token) {
+        return switch (token) {
             case PresentedToken.Value sent ->
                 state.tokenStage.authenticate(routed, sent.bytes(), sent.start(), sent.length(), now);
             case PresentedToken.Known(var known) -> TokenAuthenticationStage.authenticateAgain(routed, known, now);
         };
-        return isHttp ? TokenAuthenticationStage.checkHeaders(result) : result;
     }
 
     /// The last stage of a request. Only authorised ones count, so that nobody uses up the allowance of an address or
@@ -161,6 +163,17 @@ public final class Authoriser implements RequestAuthoriser {
             }
             case Rejected<AuthenticatedExchange> rejected -> rejected;
         };
+    }
+
+    @Override
+    public @Nullable AuthenticatedExchange authoriseAtFallback(AuthenticatedExchange exchange) {
+        var routed = state.fallbacks.forRetry(exchange.routed());
+        if (routed == null) {
+            return null;
+        }
+        var result = TokenAuthenticationStage.checkHeaders(
+                new Passed<>(new AuthenticatedExchange(routed, exchange.token())));
+        return result instanceof Passed(var passed) ? passed : null;
     }
 
     /// Why an exchange in flight must end although the snapshot is the same; null if it may go on.

@@ -45,8 +45,8 @@ public final class RouteStage {
         if (!cluster.enabled()) {
             return new StageResult.Rejected<>(RejectionCause.CLUSTER_DISABLED);
         }
-        // A WebSocket begins with GET, like a health check, but then carries any data.
-        boolean tokenWaived = route.token() != null && !request.isWebSocketUpgrade();
+        // Some Directors store a body whatever its method, so a waiver for preflights would let anybody write.
+        boolean tokenWaived = route.token() != null && !request.hasDataDespiteMethod();
         return new StageResult.Passed<>(
                 new RoutedExchange(peer, listener, source, cluster, route.service(), index, tokenWaived, null));
     }

@@ -9,6 +9,7 @@ import dev.usher.gateway.data.state.FallbackSwitch.Availability;
 import dev.usher.gateway.data.state.FallbackSwitch.Services;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Feeds each [FallbackSwitch] with the state of its services, and leads exchanges to the fallback while it is active.
@@ -42,6 +43,16 @@ public final class FallbackRouter {
                 ? isActive(new Services(routed.target().first(), fallback))
                 : bound.fallbackFrom() != null;
         return used ? routed.toFallback(cluster.cluster(), fallback.service()) : routed;
+    }
+
+    /// `routed` at its fallback, whatever the switch says; null if it is there already, or if none is up.
+    public @Nullable RoutedExchange forRetry(RoutedExchange routed) {
+        var fallback = routed.fallbackFrom() == null ? routed.target().fallback() : null;
+        if (fallback == null || availability(fallback) != Availability.UP) {
+            return null;
+        }
+        var cluster = Objects.requireNonNull(clusters.enabledCluster(fallback.cluster()));
+        return routed.toFallback(cluster.cluster(), fallback.service());
     }
 
     /// Whether `routed` is at a fallback that gets no new traffic.

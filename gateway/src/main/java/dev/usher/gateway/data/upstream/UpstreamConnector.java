@@ -48,7 +48,7 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
         boolean unusual = http2 && exchange.isUnusual();
         int index = service == null ? -1 : choose(service, unusual);
         if (service == null || index < 0) {
-            exchange.reject(orEarlierFailure(cluster.noDirectorCause(
+            fallBackOrReject(orEarlierFailure(cluster.noDirectorCause(
                     service == null ? null : exchange.summary().choice())));
             return;
         }
@@ -76,6 +76,25 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
         var choice = service.picker().choose(query);
         exchange.summary().setChoice(choice);
         return choice.picked();
+    }
+
+    /// The requests that discover an outage go to the fallback before its switch is active.
+    private void fallBackOrReject(RejectionCause cause) {
+        if (cause.directorFailed() && hasTriedAll() && exchange.tryFallBack()) {
+            tryNextDirector();
+        } else {
+            exchange.reject(cause);
+        }
+    }
+
+    private boolean hasTriedAll() {
+        var service = clusters.service(exchange.authenticated().routed());
+        if (service == null) {
+            return true;
+        }
+        var tried = exchange.triedDirectors();
+        tried.reindex(service.rotation().cluster());
+        return (service.rotation().inRotation() & ~tried.all()) == 0;
     }
 
     private RejectionCause orEarlierFailure(RejectionCause cause) {
@@ -127,7 +146,7 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
                 clusters.logWithoutHttp2(failedSlot.endpoint(), reason);
             }
             if (!clusters.tryWithdrawRetry(exchange)) {
-                exchange.reject(failure);
+                fallBackOrReject(failure);
                 return;
             }
         }

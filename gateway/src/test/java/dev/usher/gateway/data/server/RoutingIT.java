@@ -2,16 +2,27 @@ package dev.usher.gateway.data.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.configreader.SecretText;
+import dev.usher.gateway.core.config.cluster.HeaderSettings;
+import dev.usher.gateway.core.config.cluster.HeaderSource;
+import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.explain.HypotheticalExchange;
 import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.model.ServiceName;
+import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.Director;
+import dev.usher.gateway.core.snapshot.ServiceHeaders;
+import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.RawClient;
+import dev.usher.gateway.testkit.RawHttp2Connection;
 import dev.usher.gateway.testkit.SampleClusters;
 import dev.usher.gateway.testkit.SampleExchanges;
 import dev.usher.gateway.testkit.ScaledTicker;
@@ -26,6 +37,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,6 +70,81 @@ class RoutingIT {
             assertThat(status(gateway, "GET /", TOKEN)).isEqualTo(200);
             assertThat(a.received()).hasSize(1);
             assertThat(b.received()).hasSize(1);
+        }
+    }
+
+    @Test
+    void theRequestThatDiscoversAnOutageFallsBack() throws IOException {
+        try (var b = StubDirector.answering("b");
+                var gateway = start(withToken(FALLBACK), ConnectionFaults.closedPort(), b.port())) {
+            assertThat(status(gateway, "POST / HTTP/1.1\r\nHost: h\r\nContent-Length: 4\r\n" + TOKEN + "\r\ndata"))
+                    .isEqualTo(200);
+
+            assertThat(b.connections()).anyMatch(each -> each.recordedBytes().endsWith("data"));
+            assertThat(gateway.logEntry(0).cluster()).isEqualTo(STANDBY);
+            gateway.awaitIdle();
+        }
+    }
+
+    @Test
+    void theFallbackGetsTheTokensTenantAndNoSecretOfTheFirstCluster() throws IOException {
+        var service = setting(Map.of(
+                "X-Tenant",
+                new HeaderSource.Attribute("tenant"),
+                "X-Key",
+                new HeaderSource.PlainSecret(new SecretText("own"))));
+        try (var b = StubDirector.answering("b");
+                var gateway = start(withToken(FALLBACK).service(service), ConnectionFaults.closedPort(), b.port())) {
+            fail(gateway);
+            assertThat(status(gateway, "GET /", TOKEN + "X-Tenant: forged\r\n")).isEqualTo(403);
+
+            var token = new Token(
+                    new TokenName("agent"),
+                    TestGatewayOptions.digest("secret"),
+                    Long.MAX_VALUE,
+                    Set.of(),
+                    null,
+                    Map.of("tenant", "acme"));
+            gateway.changeAccess(null, TokenDigestIndex.of(List.of(token)));
+
+            assertThat(status(gateway, "GET /", TOKEN + "X-Tenant: forged\r\nX-Key: forged\r\n"))
+                    .isEqualTo(200);
+            assertThat(b.received().getFirst().fields())
+                    .contains("X-Tenant: acme")
+                    .noneMatch(field -> field.contains("forged") || field.startsWith("X-Key"));
+        }
+    }
+
+    @Test
+    void aTokenNeedsTheAttributesOfTheFallback() throws IOException {
+        var services = Map.of(new ServiceName("http"), setting(Map.of("X-Team", new HeaderSource.Attribute("team"))));
+        try (var b = StubDirector.answering("b");
+                var gateway = start(withToken(FALLBACK), ConnectionFaults.closedPort(), b.port(), services)) {
+            assertThat(status(gateway, "GET /", TOKEN)).isEqualTo(502);
+            fail(gateway);
+
+            var asked = new HypotheticalExchange(
+                    new ListenerName("agents"),
+                    IpAddress.v4(0x7f000001),
+                    "h",
+                    "/",
+                    List.of(),
+                    new HypotheticalExchange.SentToken(new TokenName("agent"), null));
+            assertThat(gateway.dataPlane().explainer().explain(asked).join().toString())
+                    .contains("has no attribute team");
+        }
+    }
+
+    @Test
+    void theListenersTokenHeaderIsWithheldFromTheTrailerToo() throws IOException {
+        try (var a = StubDirector.answering("a");
+                var gateway = withToken("token_header: X-Own, target: {cluster: eu-west, service: http}")
+                        .director("a", a.port())
+                        .start()) {
+            var rest = "X-Own: secret\r\nTransfer-Encoding: chunked\r\n\r\n0\r\nX-Own: secret\r\nSum: 1\r\n";
+
+            assertThat(status(gateway, "POST /", rest)).isEqualTo(200);
+            assertThat(a.received().getFirst().trailers()).containsExactly("Sum: 1");
         }
     }
 
@@ -204,6 +291,17 @@ class RoutingIT {
             assertThat(status(gateway, "GET /health", "")).isEqualTo(200);
             assertThat(status(gateway, "GET /health", TOKEN)).isEqualTo(200);
             assertThat(a.connections()).noneMatch(each -> each.recordedBytes().contains("secret"));
+            assertThat(status(gateway, "OPTIONS /", "Content-Length: 0\r\n")).isEqualTo(200);
+            assertThat(status(gateway, "OPTIONS /", "Content-Length: 2\r\n\r\n"))
+                    .isEqualTo(401);
+            assertThat(status(gateway, "GET /health", "Transfer-Encoding: chunked\r\n\r\n0\r\n"))
+                    .isEqualTo(401);
+            try (var client = RawHttp2Connection.connect(gateway.port())) {
+                client.request(1, "OPTIONS", "/", true);
+                assertThat(client.response(1).status()).isEqualTo("200");
+                client.request(3, "OPTIONS", "/", false).data(3, "x", true);
+                assertThat(client.response(3).status()).isEqualTo("401");
+            }
             assertThat(status(gateway, "POST /health", "")).isEqualTo(401);
             assertThat(status(gateway, "GET /v1/logs", "")).isEqualTo(401);
             assertThat(status(gateway, WebSocketFrames.request("/health", ""))).isEqualTo(401);
@@ -229,14 +327,31 @@ class RoutingIT {
         return options("protocol: udp, timeouts: {idle: 1h}, session: " + session + ", " + routes);
     }
 
+    private static Cluster.Service setting(Map<String, HeaderSource> headers) {
+        return new Cluster.Service(
+                ServiceSettings.Protocol.AUTO, null, ServiceHeaders.of(new HeaderSettings(headers, List.of(), false)));
+    }
+
     private static TestGateway start(TestGatewayOptions options, int portOfA, int portOfB) {
+        return start(options, portOfA, portOfB, Map.of());
+    }
+
+    private static TestGateway start(
+            TestGatewayOptions options, int portOfA, int portOfB, Map<ServiceName, Cluster.Service> servicesOfB) {
         var gateway = options.director("a", portOfA).start();
         var b = new Director(
                 STANDBY, SampleClusters.director("b", portOfB).settings(), Director.Eligibility.ELIGIBLE, 0, false);
         gateway.publish(before -> {
             var first = Objects.requireNonNull(before.cluster(SampleClusters.EU_WEST));
             var standby = new Cluster(
-                    STANDBY, true, List.of(b), null, false, TokenDigestIndex.of(List.of()), first.policies(), Map.of());
+                    STANDBY,
+                    true,
+                    List.of(b),
+                    null,
+                    false,
+                    TokenDigestIndex.of(List.of()),
+                    first.policies(),
+                    servicesOfB);
             return new ConfigurationSnapshot(0, before.listeners(), Map.of(first.name(), first, STANDBY, standby));
         });
         gateway.setHealth("b", DirectorHealth.UP);

@@ -34,7 +34,8 @@ public record RoutingRule(
                             .doc("The cluster and the service that get the traffic of this route."),
                     choice("token", TokenWaiver.class)
                             .defaultNote("as the listener")
-                            .doc("With `not_required`, the requests of this route need no token, except WebSockets. The"
+                            .doc("With `not_required`, the requests of this route need no token, except WebSockets and"
+                                    + " a GET, HEAD or OPTIONS with a body. The"
                                     + " allow-list still applies. Needs `match.method`."))
             .check(RoutingRule::checkWaiver);
 

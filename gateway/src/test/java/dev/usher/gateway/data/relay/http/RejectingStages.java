@@ -81,6 +81,11 @@ public class RejectingStages implements AcceptedConnection, RequestAuthoriser, R
     }
 
     @Override
+    public @Nullable AuthenticatedExchange authoriseAtFallback(AuthenticatedExchange exchange) {
+        return null;
+    }
+
+    @Override
     public void connectUpstream(HttpExchange exchange) {
         exchange.reject(RejectionCause.NO_HEALTHY_DIRECTOR);
     }

@@ -123,6 +123,16 @@ public final class HttpExchange extends RelayedExchange {
         client.onDirectorConnected(stream.isWritable());
     }
 
+    /// Leads a request that waits for a connection to the fallback of its route, if one can take it.
+    public boolean tryFallBack() {
+        var moved = routeChanged ? null : stages().authoriser().authoriseAtFallback(authenticated());
+        if (moved != null) {
+            summary.authenticated = moved;
+            triedDirectors.clearIndexes();
+        }
+        return moved != null;
+    }
+
     public boolean waitsForConnection() {
         return state == State.CONNECTING;
     }

@@ -30,7 +30,7 @@ public abstract class RelayedExchange {
     protected @Nullable InFlightSlot slot;
     protected @Nullable DirectorStream director;
     private boolean fromTrustedProxy;
-    private boolean routeChanged;
+    boolean routeChanged;
 
     /// Why the exchange is cut at [#cutNanos]; null if it may take as long as it needs.
     private @Nullable RejectionCause cutCause;
@@ -40,7 +40,8 @@ public abstract class RelayedExchange {
     RelayedExchange(ClientStream client, ClientConnectionContext context, long startedNanos, long headCompleteNanos) {
         this.client = client;
         this.context = context;
-        this.request = new RelayedRequest(context.loop(), client.allocator());
+        this.request = new RelayedRequest(
+                context.loop(), client.allocator(), context.settings().http().tokenHeader());
         this.summary = new ExchangeSummary(
                 request.head(), context.peer(), context.settings().tls() != null, startedNanos, headCompleteNanos);
     }

@@ -26,6 +26,7 @@ final class RelayedRequest implements BodySink {
 
     private final HttpEventLoopState loop;
     private final ByteBufAllocator allocator;
+    private final @Nullable String tokenHeader;
     private final boolean idempotent;
     private HttpHead head;
     private @Nullable BodySink director;
@@ -43,9 +44,10 @@ final class RelayedRequest implements BodySink {
     private boolean held = true;
 
     /// Takes over the head that was parsed last.
-    RelayedRequest(HttpEventLoopState loop, ByteBufAllocator allocator) {
+    RelayedRequest(HttpEventLoopState loop, ByteBufAllocator allocator, @Nullable String tokenHeader) {
         this.loop = loop;
         this.allocator = allocator;
+        this.tokenHeader = tokenHeader;
         this.head = loop.takeRequestHead();
         this.idempotent = head.isIdempotent();
         if (head.methodEnd > 0) {
@@ -91,7 +93,7 @@ final class RelayedRequest implements BodySink {
             stream.write(lastPiece.duplicate(), lastPiece.readableBytes());
         }
         if (complete) {
-            stream.end(head.identity.withoutReplaced(trailer));
+            stream.end(head.identity.withoutReplaced(trailer, tokenHeader));
         }
         if (!tryKeep(heldBytes)) {
             releaseCopy();
@@ -159,7 +161,7 @@ final class RelayedRequest implements BodySink {
         completeNanos = loop.lastNanos();
         trailer = newTrailer;
         if (director != null) {
-            director.end(head.identity.withoutReplaced(newTrailer));
+            director.end(head.identity.withoutReplaced(newTrailer, tokenHeader));
         }
     }
 

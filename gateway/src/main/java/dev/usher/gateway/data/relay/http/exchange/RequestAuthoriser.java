@@ -28,6 +28,10 @@ public interface RequestAuthoriser {
     StageResult<AuthenticatedExchange> authoriseAgain(
             AuthenticatedExchange previous, IpAddress source, RoutableRequest request, PresentedToken credential);
 
+    /// The same request at the fallback of its route; null if none can take it.
+    @Nullable
+    AuthenticatedExchange authoriseAtFallback(AuthenticatedExchange exchange);
+
     /// Why an exchange in flight is no longer allowed, for example as its token has expired; null while it is.
     @Nullable
     RejectionCause expiry(AuthenticatedExchange exchange, long nowMillis);

@@ -29,6 +29,12 @@ public final class TriedDirectors {
         indexed = cluster.directors();
     }
 
+    /// Called when the request goes on to another cluster or service.
+    void clearIndexes() {
+        all = 0;
+        selectableAgain = 0;
+    }
+
     /// Whether one was tried, even if it has left since.
     public boolean any() {
         return any;

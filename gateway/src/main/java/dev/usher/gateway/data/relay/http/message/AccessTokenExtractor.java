@@ -33,7 +33,6 @@ public final class AccessTokenExtractor implements PresentedToken.Value {
     private byte[] bytes = NONE;
     private int start;
     private int length;
-    private @Nullable Place place;
     private @Nullable String listenersHeader;
 
     /// Token in the field that is being examined.
@@ -63,7 +62,7 @@ public final class AccessTokenExtractor implements PresentedToken.Value {
     public void find(HttpHead head, @Nullable String tokenHeader) {
         listenersHeader = tokenHeader;
         length = 0;
-        place = null;
+        Place place = null;
         boolean foundUsherToken = false;
         for (int i = 0; i < head.fieldCount; i++) {
             var found = examine(head, i);
@@ -82,15 +81,14 @@ public final class AccessTokenExtractor implements PresentedToken.Value {
         }
     }
 
-    /// Withholds the fields with a token from the Director: the one that authorised the request, the listener's, and
-    /// all
-    /// with a token that starts with `usher_`. Of WebSocket subprotocols, those beside the token remain.
+    /// Withholds the fields with a token from the Director: all with the one that authorised the request or with one
+    /// that starts with `usher_`, and the listener's. Of WebSocket subprotocols, those beside the token remain.
     ///
     /// @param authorised whether the token that was found authorised the request
     public void hideFromDirector(HttpHead head, boolean authorised) {
         for (int i = 0; i < head.fieldCount; i++) {
             var found = examine(head, i);
-            if (found != null && (authorised && found == place || found == Place.LISTENERS_HEADER || isUsherToken())) {
+            if (found != null && (authorised && isFoundToken() || found == Place.LISTENERS_HEADER || isUsherToken())) {
                 head.withheld[i] = true;
                 if (head.field[i] == KnownHeader.SEC_WEBSOCKET_PROTOCOL) {
                     keepOtherSubprotocols(head, i);
@@ -107,6 +105,10 @@ public final class AccessTokenExtractor implements PresentedToken.Value {
         }
         head.otherSubprotocolsEnd = head.valueEnd[i];
         head.otherSubprotocolsStart = Math.min(position, head.valueEnd[i]);
+    }
+
+    private boolean isFoundToken() {
+        return Arrays.equals(bytes, start, start + length, candidate, candidateStart, candidateStart + candidateLength);
     }
 
     private boolean isUsherToken() {

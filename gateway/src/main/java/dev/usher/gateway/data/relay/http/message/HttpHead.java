@@ -269,8 +269,13 @@ public final class HttpHead extends HeaderFields implements RoutableRequest {
         return isGrpc;
     }
 
-    /// Whether the message asks for, or agrees to, a change of the connection to WebSocket (RFC 6455, 4).
     @Override
+    public boolean hasDataDespiteMethod() {
+        return isWebSocketUpgrade()
+                || (chunked || contentLength > 0) && (methodIs("GET") || methodIs("HEAD") || methodIs("OPTIONS"));
+    }
+
+    /// Whether the message asks for, or agrees to, a change of the connection to WebSocket (RFC 6455, 4).
     public boolean isWebSocketUpgrade() {
         return hasWebSocketUpgrade
                 && hasConnectionUpgrade

@@ -91,14 +91,17 @@ public final class IdentityFields {
     }
 
     /// @param trailer valid fields, each with its line break
-    public byte[] withoutReplaced(byte[] trailer) {
-        if (trailer.length == 0 || headers.replaced().isEmpty()) {
+    /// @param tokenHeader the folded name of a further field to leave out; null for none
+    public byte[] withoutReplaced(byte[] trailer, @Nullable String tokenHeader) {
+        if (trailer.length == 0 || headers.replaced().isEmpty() && tokenHeader == null) {
             return trailer;
         }
         var kept = new ByteArrayOutputStream(trailer.length);
         for (int start = 0; start < trailer.length; ) {
             int end = HttpCharacters.skip(trailer, start, HttpCharacters.VALUE) + 2;
-            if (!replaces(trailer, start, HttpCharacters.skip(trailer, start, HttpCharacters.TOKEN))) {
+            int nameEnd = HttpCharacters.skip(trailer, start, HttpCharacters.TOKEN);
+            boolean isToken = tokenHeader != null && HttpCharacters.isFoldedName(trailer, start, nameEnd, tokenHeader);
+            if (!isToken && !replaces(trailer, start, nameEnd)) {
                 kept.write(trailer, start, end - start);
             }
             start = end;

@@ -73,7 +73,7 @@ class RelayedRequestTest {
     }
 
     private RelayedRequest send(int bytes) {
-        var request = new RelayedRequest(loop, UnpooledByteBufAllocator.DEFAULT);
+        var request = new RelayedRequest(loop, UnpooledByteBufAllocator.DEFAULT, null);
         requests.add(request);
         request.sendTo(BodySink.DISCARDING, true);
         request.write(Unpooled.wrappedBuffer(new byte[bytes]), bytes);

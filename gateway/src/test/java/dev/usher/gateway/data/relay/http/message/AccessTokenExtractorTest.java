@@ -60,6 +60,15 @@ class AccessTokenExtractorTest {
     }
 
     @Test
+    void theUsedTokenIsWithheldInEveryPlace() {
+        parse("Authorization: Basic dTprZXk=", "DD-API-KEY: key", "X-API-Key: theirs");
+
+        credential.hideFromDirector(head, true);
+
+        assertThat(withheldFields()).containsExactly("Authorization", "DD-API-KEY");
+    }
+
+    @Test
     void authorizationComesBeforeOtherFields() {
         parse("X-API-Key: key", "Authorization: Bearer bearer");
 

@@ -49,7 +49,8 @@ class IdentityFieldsTest {
 
     private String lines(RoutedExchange routed) {
         var fields = cache.of(new AuthenticatedExchange(routed, null));
-        var out = Unpooled.buffer().writeBytes(fields.withoutReplaced(HttpCharacters.bytes("key: x\r\ntenant: x\r\n")));
+        var out = Unpooled.buffer()
+                .writeBytes(fields.withoutReplaced(HttpCharacters.bytes("key: x\r\ntenant: x\r\n"), null));
         fields.writeTo(out);
         return out.toString(StandardCharsets.US_ASCII);
     }
