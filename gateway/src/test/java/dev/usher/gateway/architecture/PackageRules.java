@@ -42,6 +42,7 @@ record PackageRules(String root) {
                             "membership.mesh",
                             "foundation.configreader")),
             Map.entry("gateway.data.state", List.of("gateway.core", "foundation.time")),
+            Map.entry("gateway.data.spool", List.of("gateway.core", "foundation.time")),
             Map.entry("gateway.data.ingress", List.of("gateway.core")),
             Map.entry("gateway.data.stage", List.of("gateway.core")),
             Map.entry("gateway.data.balance", List.of("gateway.core", "gateway.data.state")),
@@ -53,6 +54,7 @@ record PackageRules(String root) {
                     List.of(
                             "gateway.core",
                             "gateway.data.decision",
+                            "gateway.data.spool",
                             "gateway.data.state",
                             "foundation.probe",
                             "foundation.time")),
@@ -63,12 +65,12 @@ record PackageRules(String root) {
             Map.entry("gateway.data.observability", List.of("gateway.core", "gateway.data.state", "foundation.time")),
             dataPlane(
                     "pipeline",
-                    "admit decision environment limit listener loop observability relay state tls tracing upstream"),
+                    "admit decision environment limit listener loop observability relay spool stage state tls tracing upstream"),
             dataPlane("explain", "admit balance decision limit listener loop relay.http state upstream"),
             dataPlane("rebalance", "environment loop observability relay state upstream"),
             dataPlane("admit", "environment ingress limit listener loop observability relay.http stage tls upstream"),
             dataPlane("loop", "decision environment limit listener relay stage state upstream"),
-            dataPlane("listener", "decision environment limit observability relay.http state tls"),
+            dataPlane("listener", "decision environment limit observability relay.http spool state tls"),
             dataPlane("upstream", "balance environment ingress relay state tls traffic"),
             dataPlane("traffic", "state"),
             dataPlane("decision", "state"),
@@ -214,6 +216,9 @@ record PackageRules(String root) {
                             "gateway.control.authentication",
                             "gateway.control.change",
                             "gateway.control.store")),
+            Map.entry(
+                    "gateway.control.report",
+                    List.of("gateway.core", "gateway.control.api.json", "gateway.control.store", "foundation.time")),
             Map.entry("gateway.control.console", List.of("membership.protocol")),
             Map.entry("gateway.app", List.of("gateway", "membership", "foundation")),
             Map.entry(
