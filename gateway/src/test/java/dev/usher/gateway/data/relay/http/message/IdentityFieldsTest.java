@@ -8,6 +8,8 @@ import dev.usher.gateway.core.config.cluster.HeaderSettings;
 import dev.usher.gateway.core.config.cluster.HeaderSource;
 import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.RouteMatch;
+import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.model.ClusterName;
@@ -58,7 +60,7 @@ class IdentityFieldsTest {
     private static RoutedExchange routed(Cluster cluster, boolean waived) {
         var listener = new ListenerPolicy(
                 new ListenerName("agents"),
-                List.of(),
+                List.of(new RoutingRule(RouteMatch.ALL, cluster.name(), HTTP)),
                 null,
                 IpAllowList.of(List.of()),
                 ListenerSettings.TokenRequirement.AS_CLUSTER);
