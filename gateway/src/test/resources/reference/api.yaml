@@ -94,6 +94,7 @@ errors:
   too_many_attempts: Too many logins have failed. Try again after `Retry-After`.
   too_many_scrapes: One connection has too many requests for `/metrics` at once.
   too_many_streams: Too many event streams are open, in all or for this user.
+  traffic_not_steered: No route matches `device_cluster` with the new cluster, so the Device's traffic stays where it is.
   type_fixed: The body changes the type of the Director or cluster, which cannot be changed.
   unknown_key: The body has a key that this operation does not know.
   unsupported_media_type: The `Content-Type` of the request is not `application/json`.

@@ -116,6 +116,7 @@ labels:
   certificate: The file of a certificate, or its place in the store, such as `cluster/NAME/authority`.
   cluster: The name of a cluster. It is empty for requests that were refused before they had a route.
   code_class: The class of an HTTP status, such as `2xx`.
+  fallback: The cluster and service that get the traffic while the first target has no Director.
   condition: One of the [states of a condition](api.md#conditionstate).
   device: The name of a registered Device.
   direction: Whether data came from clients (`in`) or went to them (`out`).
