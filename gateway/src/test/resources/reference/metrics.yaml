@@ -68,6 +68,7 @@ metrics:
   usher_flow_templates: The number of flow templates and options templates in the cache.
   usher_flow_templates_refused_total: The number of templates and options data that were relayed, but did not fit into the cache.
   usher_flow_templates_replayed_total: The number of templates that were sent to a Director from the cache.
+  usher_copies_total: The number of messages, datagrams and requests for a `copy_to`. Each `offered` one is later `copied` or `dropped`. `refused`, `possibly_lost` and `possibly_duplicated` ones are among the copied.
   usher_fallback_active: This gauge is 1 while the traffic for a service goes to its fallback, and otherwise 0.
   usher_fallback_switches_total: The number of times that the traffic for a service was switched to its fallback.
   usher_frames_discarded_bytes_total: The number of bytes of syslog over TCP that were read and are in no message, such as the ends of truncated messages and what follows a malformed length.

@@ -1,5 +1,6 @@
 package dev.usher.gateway.core.exchange;
 
+import dev.usher.gateway.core.config.listener.CopyTarget;
 import dev.usher.gateway.core.config.listener.RouteTarget;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.net.IpAddress;
@@ -60,4 +61,15 @@ public record RoutedExchange(
     public ServiceHeaders headers() {
         return cluster.service(service).headers();
     }
+
+/// Null unless this source is copied. A fallback that has the traffic gets no copy besides.
+public @Nullable CopyTarget copyTarget() {
+var copy = target().copyTo();
+// The key is mixed again, so that this choice is independent of that of a Director.
+return copy != null && !copy.to().cluster().equals(cluster.name()) && Math.floorMod(HashKeys.mix(HashKeys.of(source)), 100) < copy.percent() ? copy : null;
+}
+
+public RoutedExchange toCopy(Cluster copy, ServiceName copyService) {
+return new RoutedExchange(peer, listener, source, copy, copyService, route, tokenWaived, null);
+}
 }

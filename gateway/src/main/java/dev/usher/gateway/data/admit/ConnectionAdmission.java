@@ -117,4 +117,6 @@ public record ConnectionAdmission(ProcessCondition condition, OpenFileBudget bud
         var limit = counts ? rates.countConnection(source, nowNanos) : rates.peekConnection(source, nowNanos);
         return limit == null ? null : new Refusal(RejectionCause.RATE_LIMITED, limit);
     }
+
+public OpenFileBudget openFiles() { return budget; }
 }

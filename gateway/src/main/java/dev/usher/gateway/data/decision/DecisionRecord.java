@@ -14,13 +14,14 @@ import org.jspecify.annotations.Nullable;
 /// @param restricted whether its cluster had an allow-list
 /// @param choice the last choice of a Director; null if there was none
 /// @param fallbackFrom the route's first cluster if the exchange went to its fallback; else null
+/// @param copyTo null unless its source is copied
 public record DecisionRecord(
         AccessLogEntry entry,
         boolean authorised,
         int route,
         boolean restricted,
         @Nullable DirectorChoice choice,
-        @Nullable ClusterName fallbackFrom) {
+        @Nullable ClusterName fallbackFrom, @Nullable CopyTarget copyTo) {
 
     /// The stage that gave the cause; null if there is none.
     public @Nullable Stage refusingStage() {

@@ -1,7 +1,9 @@
 package dev.usher.gateway.data.observability;
 
+import dev.usher.gateway.core.config.listener.ServiceTarget;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.data.state.CopyCounters;
 import dev.usher.gateway.data.state.DatagramCounters;
 import dev.usher.gateway.data.state.MessageCounters;
 import java.util.Map;
@@ -33,7 +35,12 @@ public final class ListenerMeters {
     /// Null except for a UDP listener.
     volatile @Nullable DatagramCounters datagrams;
 
-    ListenerMeters() {}
+    final Map<ServiceTarget, CopyCounters> copies = new ConcurrentHashMap<>();
+
+ListenerMeters() {}
+
+/// The same instance each time.
+public CopyCounters copiesTo(ServiceTarget target) { return copies.computeIfAbsent(target, _ -> new CopyCounters()); }
 
     /// The counters that only a UDP listener has; the same instance each time.
     public synchronized DatagramCounters datagrams() {

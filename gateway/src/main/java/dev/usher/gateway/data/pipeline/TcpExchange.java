@@ -31,6 +31,7 @@ import dev.usher.gateway.data.state.MessageCounters;
 import dev.usher.gateway.data.state.TrafficCounters.Count;
 import dev.usher.gateway.data.upstream.ServiceDirectorSelector;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
 import org.jspecify.annotations.Nullable;
 
 /// One authorised TCP connection: gives its [TcpRelay] what it needs of the gateway, authorises it again when the
@@ -48,7 +49,7 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
     private final DeviceAccount account;
     private final long startedNanos;
     private AuthenticatedExchange authenticated;
-    private boolean established;
+    private SyslogCopyQueue.@Nullable Connection copy; private boolean established;
     private boolean refused;
     private boolean ended;
     private boolean outlivesConnection;
@@ -120,7 +121,7 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
 
     void start() {
         directors.count(Count.STREAMS_IN, 1);
-        registry.add(this);
+        registry.add(this); updateCopy();
         client.connection().handOverTo(relay);
         client.connection().channel().closeFuture().addListener(_ -> onConnectionClosed());
         relay.start();
@@ -163,8 +164,17 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
             return;
         }
         authenticated = next;
-        directors.reroute(next);
-    }
+        directors.reroute(next); updateCopy(); }
+
+/// Begins, changes or ends the copy of its messages.
+private void updateCopy() {
+if (relay instanceof SyslogRelay syslog) {
+var queue = ended ? null : registry.copies.of(listener, state, authenticated.routed());
+if (copy != null && !copy.belongsTo(queue)) { copy.finish(); copy = null; }
+if (copy == null && queue != null) { copy = queue.new Connection(this, authenticated, client.connection().channel().alloc()); }
+syslog.copyTo(copy);
+}
+}
 
     void runPeriodicTasks(long nowNanos, long nowMillis) {
         var expiry = refused ? null : authoriser.expiry(authenticated, nowMillis);
@@ -271,7 +281,7 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
             @Nullable String detail,
             @Nullable DirectorRuntimeState director,
             int retries) {
-        ended = true;
+        ended = true; updateCopy();
         closeConnection(cause);
         registry.remove(this);
         account.release();

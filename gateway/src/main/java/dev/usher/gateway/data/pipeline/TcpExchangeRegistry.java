@@ -3,6 +3,7 @@ package dev.usher.gateway.data.pipeline;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.admit.OpenFileBudget;
 import dev.usher.gateway.data.decision.DecisionRecord;
 import dev.usher.gateway.data.loop.RelayGroup;
 import dev.usher.gateway.data.relay.device.UnreadLedger;
@@ -28,13 +29,15 @@ final class TcpExchangeRegistry implements RelayGroup {
 
     final UnreadLedger unreadMessages = new UnreadLedger(UnreadLedger::isDead, TcpExchangeRegistry::logUnread);
 
-    private final Ticker ticker;
+    final CopyQueues<SyslogCopyQueue> copies;
+
+private final Ticker ticker;
     private final Map<TcpPeer, TcpExchange> byConnection = new LinkedHashMap<>();
     private boolean finishing;
     private long schedules;
     private volatile @Nullable SocketSplicer splicer;
 
-    TcpExchangeRegistry(Ticker ticker) {
+    TcpExchangeRegistry(Ticker ticker, OpenFileBudget openFiles) { this.copies = new CopyQueues<>(key -> new SyslogCopyQueue(key, openFiles));
         this.ticker = ticker;
     }
 

@@ -33,7 +33,7 @@ public final class TcpPipeline {
     public TcpPipeline(ConnectionAdmission admission, EventLoops loops, Ticker ticker) {
         this.admission = admission;
         this.loops = loops;
-        loops.states().forEach(state -> registries.put(state, new TcpExchangeRegistry(ticker)));
+        loops.states().forEach(state -> registries.put(state, new TcpExchangeRegistry(ticker, admission.openFiles())));
         registries.forEach((state, registry) -> state.eventLoop.execute(() -> state.register(registry)));
     }
 

@@ -76,7 +76,7 @@ abstract class TcpUpstream implements UpstreamCallbacks {
             done.accept(new ConnectFailure(RejectionCause.ROUTE_CHANGED, "the Director was removed"));
             return;
         }
-        var foreignSource = settings.sourceAddress() == SourceAddressMode.TRANSPARENT
+        var foreignSource = sourceAddress() == SourceAddressMode.TRANSPARENT
                 ? origin.source().toInetAddress()
                 : null;
         var timeout = listenerSettings.timeouts().connect();
@@ -146,10 +146,12 @@ abstract class TcpUpstream implements UpstreamCallbacks {
         return state.condition.reportInternalError(error);
     }
 
-    private byte[] proxyHeader() {
+    SourceAddressMode sourceAddress() { return settings.sourceAddress(); }
+
+private byte[] proxyHeader() {
         var from = new InetSocketAddress(origin.source().toInetAddress(), origin.sourcePort());
         var to = new InetSocketAddress(origin.destination().toInetAddress(), origin.destinationPort());
-        return switch (settings.sourceAddress()) {
+        return switch (sourceAddress()) {
             case PROXY_V1 -> ProxyHeaderWriter.version1(from, to);
             case PROXY_V2 ->
                 ProxyHeaderWriter.forStream(from, to, origin.proxyTlvs().getBytes(StandardCharsets.ISO_8859_1));

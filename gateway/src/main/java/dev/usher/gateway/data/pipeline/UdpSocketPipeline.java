@@ -19,6 +19,7 @@ import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.loop.RelayGroup;
 import dev.usher.gateway.data.relay.datagram.DatagramCallbacks;
 import dev.usher.gateway.data.relay.datagram.DatagramCallbacks.SessionSummary;
+import dev.usher.gateway.data.relay.datagram.DatagramCopy;
 import dev.usher.gateway.data.relay.datagram.DatagramRelay;
 import dev.usher.gateway.data.relay.datagram.DatagramRelayContext;
 import dev.usher.gateway.data.relay.datagram.UdpSocket;
@@ -61,7 +62,7 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     private final int filesPerSession;
     private final UdpSocket socket;
     private final DatagramRelay relay;
-    private final RouteSelectors selectors;
+    private final RouteSelectors selectors; private final CopyQueues<UdpCopyQueue> copies;
     /// The route of the source that was checked last.
     private @Nullable RoutedExchange route;
     private @Nullable ServiceDirectorSelector selector;
@@ -77,14 +78,14 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
         this.socket = socket;
         this.selectors = new RouteSelectors(state.clusters, listener.settings().protocol());
         var meters = listener.meters;
-        this.relay = new DatagramRelay(new DatagramRelayContext(
+        var context = new DatagramRelayContext(
                 listener.settings(),
                 socket,
                 state.eventLoop,
                 listener.ticker,
                 this,
                 meters.messages(),
-                meters.datagrams()));
+                meters.datagrams()); this.relay = new DatagramRelay(context); this.copies = new CopyQueues<>(key -> new UdpCopyQueue(key, openFiles, context, directors().routed()));
     }
 
     /// Waits until the socket is read. Not for an event loop.
@@ -141,7 +142,9 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
         return Objects.requireNonNull(selector);
     }
 
-    @Override
+    @Override public @Nullable DatagramCopy copy() { return copies.of(listener, state, directors().routed()); }
+
+@Override
     public @Nullable Spool spool() {
         return listener.spool;
     }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class DeviceAccount {
 
     /// Shared by all Devices for which there is no room. It records nothing.
-    static final DeviceAccount NOT_TRACKED = new DeviceAccount(null, IpAddress.v4(0));
+    public static final DeviceAccount NOT_TRACKED = new DeviceAccount(null, IpAddress.v4(0));
 
     private static final long RESOLUTION_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 

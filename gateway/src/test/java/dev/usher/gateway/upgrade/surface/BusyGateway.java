@@ -50,7 +50,7 @@ final class BusyGateway implements AutoCloseable {
                 address: 127.0.0.1:%8$d
                 routes:
                   - {match: {path_prefix: /typo}, target: {cluster: wets, service: http, fallback: {cluster: west, service: http}}}
-                  - {target: {cluster: west, service: http}}
+                  - {target: {cluster: west, service: http, copy_to: {cluster: wets, service: http}}}
               - name: syslog
                 protocol: udp
                 address: 127.0.0.1:%9$d

@@ -126,7 +126,7 @@ public record ListenerSettings(
                 RoutingRule.TARGET,
                 limitsKey(ListenerLimits.HTTP),
                 timeoutsKey(ListenerTimeouts.HTTP),
-                flat("protocol", HttpListenerSettings.KEYS));
+                flat("protocol", HttpListenerSettings.KEYS).check(CopyChecks::check));
     }
 
     private static Section<ListenerSettings> tcpKeys() {
@@ -139,7 +139,7 @@ public record ListenerSettings(
                                 + " first one that matches is used."),
                 RoutingRule.TARGET,
                 TcpListenerSettings.PROXY_PROTOCOL,
-                flat("protocol", TcpListenerSettings.KEYS),
+                flat("protocol", TcpListenerSettings.KEYS).check(CopyChecks::check),
                 tokenKey(EnumSet.allOf(TokenRequirement.class))
                         .check((token, values) -> checkToken(token, values.find(tls), values))
                         .doc("How a client proves that it may connect. With `required`, it sends an HTTP `CONNECT`"
@@ -156,7 +156,7 @@ public record ListenerSettings(
     }
 
     private static Section<ListenerSettings> udpKeys() {
-        var udp = flat("protocol", UdpListenerSettings.KEYS).check(UdpListenerSettings::check);
+        var udp = flat("protocol", UdpListenerSettings.KEYS).check(CopyChecks::check).check(UdpListenerSettings::check);
         var keys = COMMON.with(
                 SettingSyntax.LISTEN_ADDRESS
                         .required()

@@ -3,6 +3,7 @@ package dev.usher.gateway.core.config.listener;
 import dev.usher.foundation.setting.Keys;
 import dev.usher.foundation.setting.Section;
 import dev.usher.foundation.setting.Values;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -10,22 +11,24 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param first its cluster also decides who may send
 /// @param fallback gets the traffic while `first` has no Director; null for none
-public record RouteTarget(ServiceTarget first, @Nullable ServiceTarget fallback) {
+/// @param copyTo null for no copy
+public record RouteTarget(ServiceTarget first, @Nullable ServiceTarget fallback, @Nullable CopyTarget copyTo) {
     static final Section<RouteTarget> KEYS = Section.of(
                     RouteTarget.class,
                     Keys.flat("first", ServiceTarget.KEYS),
                     Keys.optionalSection("fallback", ServiceTarget.KEYS)
                             .doc(
                                     "Another cluster or pool, which gets the traffic while the first has no Director, and"
-                                            + " until that has had one for 30 s. The allow-list and tokens of the first apply."))
+                                            + " until that has had one for 30 s. The allow-list and tokens of the first apply."), Keys.optionalSection("copy_to", CopyTarget.KEYS).doc("Another cluster or pool, which gets a copy of framed syslog, of datagrams, and of requests up to 1 MiB without their credentials. Its answers are discarded."))
             .check(RouteTarget::check);
 
     /// All services that may get the traffic.
     public Stream<ServiceTarget> services() {
-        return Stream.concat(Stream.of(first), Stream.ofNullable(fallback));
+        return Stream.of(first, fallback, copyTo == null ? null : copyTo.to()).filter(Objects::nonNull);
     }
 
-    private void check(Values values) {
+    private void check(Values values) { if (copyTo != null && copyTo.to().cluster().equals(first.cluster())) {
+values.mistake("copy_to", copyTo.to() + " (expected: another cluster than that of the target, whose limits a copy would use up)"); }
         if (first.equals(fallback)) {
             values.mistake("fallback", fallback + " (expected: another cluster or service than that of the target)");
         }

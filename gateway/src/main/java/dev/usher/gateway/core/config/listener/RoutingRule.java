@@ -47,7 +47,7 @@ public record RoutingRule(
 
     /// A route without a fallback or a waiver.
     public RoutingRule(RouteMatch match, ClusterName cluster, ServiceName service) {
-        this(match, new RouteTarget(new ServiceTarget(cluster, service), null), null);
+        this(match, new RouteTarget(new ServiceTarget(cluster, service), null, null), null);
     }
 
     public ClusterName cluster() {

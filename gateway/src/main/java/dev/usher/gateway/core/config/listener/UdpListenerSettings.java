@@ -15,6 +15,7 @@ import dev.usher.foundation.setting.Values;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The settings that only a listener with `protocol: udp` has. Its sessions count as the connections of
@@ -150,7 +151,14 @@ public record UdpListenerSettings(
                 && sourceAddress != SourceAddressMode.TRANSPARENT;
     }
 
-    ListenerLimits listenerLimits() {
+    /// The settings by which datagrams are sent to `copy`: without replies or a spool.
+public UdpListenerSettings forCopy(CopyTarget copy) {
+return new UdpListenerSettings(session == SessionMode.NONE ? session : SessionMode.SOURCE, flow,
+new Limits(limits.sessions, limits.sessionsPerSource, copy.queueBytes()), timeouts, flows,
+Objects.requireNonNullElse(copy.sourceAddress(), sourceAddress), receiveBufferBytes, batchDelay, null);
+}
+
+ListenerLimits listenerLimits() {
         return new ListenerLimits(limits.sessions, limits.sessionsPerSource, 0, Long.MAX_VALUE);
     }
 

@@ -8,6 +8,7 @@ import dev.usher.gateway.data.relay.device.DirectorSelector;
 import dev.usher.gateway.data.relay.device.QueueReplay;
 import dev.usher.gateway.data.relay.device.SpoolReader;
 import dev.usher.gateway.data.relay.flow.FlowHeader;
+import dev.usher.gateway.data.spool.SpoolBatch;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
 import io.netty.buffer.ByteBuf;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +30,7 @@ public final class DatagramRelay {
     private static final long REBALANCE_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final DatagramRelayContext context;
-    private final ListeningSocket listener;
+    
     private final SessionTable sessions;
     private final Map<DirectorSelector, SharedForwarders> shared = new HashMap<>();
     private final FlowProtocol flow;
@@ -37,10 +39,13 @@ public final class DatagramRelay {
     /// The sessions that got datagrams in the current round.
     private final List<DatagramSession> uncounted = new ArrayList<>();
 
-    private boolean finishing;
+    /// Null until the start, and for a copy.
+private @Nullable ListeningSocket listener;
+
+private boolean finishing;
     private long lastRebalanceNanos;
 
-    public DatagramRelay(DatagramRelayContext context) throws IOException {
+    public DatagramRelay(DatagramRelayContext context) {
         this.context = context;
         this.sessions = new SessionTable(context);
 
@@ -48,11 +53,11 @@ public final class DatagramRelay {
         this.hasSessions = context.settings.session() != SessionMode.NONE;
         this.portMatters = hasSessions || context.settings.sourceAddress() == SourceAddressMode.PROXY_V2;
         this.lastRebalanceNanos = context.ticker.nanos();
-        this.listener = new ListeningSocket(context, this::readRound);
+        
     }
 
     public void start() throws IOException {
-        listener.start();
+        listener = new ListeningSocket(context, this::readRound); listener.start();
     }
 
     public QueueReplay newReplay(SpoolReader reader) {
@@ -65,30 +70,39 @@ public final class DatagramRelay {
         do {
             count = Math.max(0, context.reader.read(context.socket));
             for (int i = 0; i < count; i++) {
-                onDatagram(i);
+                onDatagram(i, null);
             }
             total += count;
         } while (count == DatagramReader.BATCH && total < ListeningSocket.ROUND_DATAGRAMS);
-        uncounted.forEach(DatagramSession::count);
-        uncounted.clear();
-        context.unflushed.forEach(DatagramForwarder::onEndOfRound);
-        context.unflushed.clear();
-        return total;
-    }
+        endRound(); return total; }
 
-    private void onDatagram(int index) {
+/// Relays a datagram that another relay of this event loop has just read. [#endRound] must follow.
+///
+/// @param templates those with which a new session begins
+public void relayCopy(int index, @Nullable Supplier<SpoolBatch> templates) {
+if (uncounted.isEmpty()) { context.nowNanos = context.ticker.nanos(); }
+onDatagram(index, templates);
+}
+
+/// Counts and sends the datagrams since the last call.
+public void endRound() {
+uncounted.forEach(DatagramSession::count); uncounted.clear();
+context.unflushed.forEach(DatagramForwarder::onEndOfRound); context.unflushed.clear();
+}
+
+    private void onDatagram(int index, @Nullable Supplier<SpoolBatch> templates) {
         var datagram = context.reader.payload(index);
         long domain = flow == FlowProtocol.NONE ? 0 : FlowHeader.domain(flow, datagram);
         var key = context.reader.key(index, portMatters, domain);
         var session = sessions.find(key);
         if (session == null) {
-            onFirstDatagram(key, datagram);
+            onFirstDatagram(key, datagram, index, templates);
         } else {
-            relay(session, datagram);
+            relay(session, datagram); session.offerCopy(index);
         }
     }
 
-    private void onFirstDatagram(SessionKey key, ByteBuf datagram) {
+    private void onFirstDatagram(SessionKey key, ByteBuf datagram, int index, @Nullable Supplier<SpoolBatch> templates) {
         var denied = context.callbacks.authorise(key.source());
         if (denied != null) {
             refuse(key, denied, null);
@@ -108,9 +122,10 @@ public final class DatagramRelay {
         if (limit == null) {
             var session = new DatagramSession(context, key, hasSessions);
             sessions.add(session);
-            relay(session, datagram);
+if (templates != null && session.templates != null && session.templates.restore(templates.get())) { session.repeatTemplates(); }
+relay(session, datagram); session.offerCopy(index);
         } else if (context.settings.allowsSharedSockets()) {
-            relayWithoutSession(key, datagram);
+            relayWithoutSession(key, datagram, index);
         } else {
             refuse(key, limit, null);
         }
@@ -138,14 +153,14 @@ public final class DatagramRelay {
         return shared.values().stream().flatMap(forwarders -> forwarders.all().stream());
     }
 
-    private void relayWithoutSession(SessionKey key, ByteBuf datagram) {
+    private void relayWithoutSession(SessionKey key, ByteBuf datagram, int index) {
         var once = new DatagramSession(context, key, false);
         once.relay(
                 datagram,
                 hasSessions
                         ? sharedOf(once).of(key.source().hashCode())
                         : sharedOf(once).next());
-        once.end(null);
+        once.offerCopy(index); once.end(null);
         context.counters.sessionless.add(hasSessions ? 1 : 0);
     }
 
@@ -209,7 +224,7 @@ public final class DatagramRelay {
                 if (denied != null) {
                     sessions.end(session, denied);
                 } else {
-                    session.reroute(context.callbacks.directors());
+                    session.reroute(context.callbacks.directors()); session.copy = context.callbacks.copy();
                 }
             }
         });
@@ -240,7 +255,7 @@ public final class DatagramRelay {
     public void finish() {
         finishing = true;
         context.closing = true;
-        context.handle(listener::stopReading);
+        if (listener != null) { context.handle(listener::stopReading); }
         if (!context.relaysReplies()) {
             context.socket.close();
         }
@@ -251,15 +266,14 @@ public final class DatagramRelay {
     ///
     /// @return how many sessions had not finished
     public int cutAll(RejectionCause cause) {
-        context.nowNanos = context.ticker.nanos();
-        int unfinished = inFlight();
-        finishing = true;
+        int unfinished = inFlight(); finishing = true; endSessions(cause); context.socket.close(); return unfinished; }
+
+/// Ends all sessions and drops what waits, but leaves the listening socket open.
+public void endSessions(RejectionCause cause) { context.nowNanos = context.ticker.nanos();
         sessions.all().forEach(session -> sessions.end(session, cause));
         shared.values().forEach(each -> each.close(cause));
         context.retiring.forEach(each -> each.close(false));
         context.retiring.clear();
-        context.socket.close();
-        return unfinished;
     }
 
     /// What the open sessions have relayed so far.

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.relay.datagram;
 
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.cluster.HealthSettings;
+import dev.usher.gateway.core.config.listener.CopyTarget;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings.SessionMode;
@@ -10,6 +11,7 @@ import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.relay.device.DirectorSelector;
 import dev.usher.gateway.data.relay.device.MessageAccounting;
 import dev.usher.gateway.data.relay.device.UnreadLedger;
+import dev.usher.gateway.data.state.CopyCounters;
 import dev.usher.gateway.data.state.DatagramCounters;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.MessageCounters;
@@ -79,8 +81,12 @@ public final class DatagramRelayContext {
             DatagramCallbacks callbacks,
             MessageCounters messages,
             DatagramCounters counters) {
+this(listener, (UdpListenerSettings) listener.protocol(), socket, eventLoop, ticker, callbacks, messages, counters);
+}
+
+private DatagramRelayContext(ListenerSettings listener, UdpListenerSettings settings, UdpSocket socket, EventLoop eventLoop, Ticker ticker, DatagramCallbacks callbacks, MessageCounters messages, DatagramCounters counters) {
         this.listener = listener;
-        this.settings = (UdpListenerSettings) listener.protocol();
+        this.settings = settings;
         this.sent = new SentDatagrams(settings.queueBytes() / 2, DirectorSocket::hasFailed);
         this.socket = socket;
         this.port = socket.localAddress().getPort();
@@ -102,7 +108,12 @@ public final class DatagramRelayContext {
         return replay;
     }
 
-    /// Closes the retiring sockets whose Directors have had their time.
+    /// The same for a copy, which has its own counters too.
+public DatagramRelayContext forCopy(CopyTarget target, DatagramCallbacks ofCopy, CopyCounters copies) {
+return new DatagramRelayContext(listener, settings.forCopy(target), socket, eventLoop, ticker, ofCopy, copies.messages, copies.datagrams);
+}
+
+/// Closes the retiring sockets whose Directors have had their time.
     void checkRetiring() {
         retiring.stream().filter(DirectorSocket::isSettled).forEach(each -> each.close(false));
         retiring.removeIf(each -> !each.isOpen());

@@ -32,7 +32,10 @@ final class DatagramSession {
     /// Null unless its data needs templates.
     final @Nullable TemplateReplay templates;
 
-    private final DatagramRelayContext context;
+    /// Null unless its datagrams are copied.
+@Nullable DatagramCopy copy;
+
+private final DatagramRelayContext context;
     private final DeviceAccount account;
     private final byte[] prefix;
     private final @Nullable SyslogOriginInserter origin;
@@ -51,7 +54,7 @@ final class DatagramSession {
 
     /// @param key its source must be the one that was authorised last
     DatagramSession(DatagramRelayContext context, SessionKey key, boolean ownSocket) {
-        this(context, key, ownSocket, context.callbacks.directors());
+        this(context, key, ownSocket, context.callbacks.directors()); this.copy = context.callbacks.copy();
     }
 
     DatagramSession(DatagramRelayContext context, SessionKey key, boolean ownSocket, DirectorSelector directors) {
@@ -122,7 +125,15 @@ final class DatagramSession {
         }
     }
 
-    /// Queues a spooled datagram, which has its origin already, and returns false if there is no room.
+    /// Offers the datagram at `index` of the reader to its copy, if it has one.
+void offerCopy(int index) {
+if (copy != null) {
+var known = templates;
+copy.offer(index, known == null || known.cache.isEmpty() ? null : () -> known.snapshot(key));
+}
+}
+
+/// Queues a spooled datagram, which has its origin already, and returns false if there is no room.
     boolean replay(ByteBuf in, int start, int length, DatagramForwarder target) {
         var out = target.append(prefix.length + length, this);
         if (out != null) {

@@ -35,7 +35,20 @@ class RoutingRuleTest {
                 .hasMessageContaining("store: missing");
     }
 
-    @Test
+    @ParameterizedTest
+@CsvSource(delimiter = '|', textBlock = """
+            http | a | copy_to: a/s (expected: another cluster
+            http | c, percent: 101 | copy_to.percent: 101
+            http | c, source_address: none | copy_to.source_address: none
+            udp | c, source_address: proxy_v1 | copy_to.source_address: proxy_v1
+            udp | c, source_address: transparent | copy_to.source_address: transparent
+            tcp | c | together with framing
+            """)
+void refusesACopyThatCannotWork(String protocol, String copy, String message) {
+assertThatThrownBy(() -> routes("store:", protocol, "match: {}", "b, service: s}, copy_to: {cluster: " + copy)).hasMessageContaining(message);
+}
+
+@Test
     void aSingleValueIsAListOfOne() {
         assertThat(routes("store:", "http", "match: {method: get, source: 10.0.0.0/8}", "b"))
                 .isEqualTo(routes("store:", "http", "match: {method: [GET], source: [10.0.0.0/8]}", "b"));

@@ -29,7 +29,7 @@ public abstract class RelayedExchange {
     final RelayedRequest request;
     protected @Nullable InFlightSlot slot;
     protected @Nullable DirectorStream director;
-    private boolean fromTrustedProxy;
+    boolean fromTrustedProxy;
     private boolean routeChanged;
 
     /// Why the exchange is cut at [#cutNanos]; null if it may take as long as it needs.

@@ -27,7 +27,9 @@ final class RelayedRequest implements BodySink {
     private final HttpEventLoopState loop;
     private final ByteBufAllocator allocator;
     private final boolean idempotent;
-    private HttpHead head;
+    @Nullable BodyObserver observer;
+
+private HttpHead head;
     private @Nullable BodySink director;
     private boolean directorReportsUnprocessed;
     private @Nullable ArrayList<ByteBuf> fullPieces;
@@ -116,7 +118,7 @@ final class RelayedRequest implements BodySink {
     }
 
     @Override
-    public void write(ByteBuf in, int count) {
+    public void write(ByteBuf in, int count) { if (observer != null) { observer.onBytes(in, count); }
         if (held && count > 0) {
             hold(in, count);
         }
@@ -155,7 +157,7 @@ final class RelayedRequest implements BodySink {
 
     @Override
     public void end(byte[] newTrailer) {
-        complete = true;
+        if (observer != null) { observer.onComplete(); } complete = true;
         completeNanos = loop.lastNanos();
         trailer = newTrailer;
         if (director != null) {
@@ -163,7 +165,9 @@ final class RelayedRequest implements BodySink {
         }
     }
 
-    int heldBytes() {
+    boolean usesBudget() { return budgetBytes > 0; }
+
+int heldBytes() {
         return heldBytes;
     }
 
@@ -212,7 +216,7 @@ final class RelayedRequest implements BodySink {
         head = compact;
     }
 
-    void release() {
+    void release() { if (observer != null) { observer.onExchangeEnded(); observer = null; }
         releaseBody();
         loop.recycle(head);
     }
