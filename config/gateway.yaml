@@ -429,7 +429,8 @@ listeners:
 clusters:
     # Unique. Required.
   - name: eu-west
-    # Who configures its sidecars: managed (the gateway) or self_managed (you). Default: self_managed.
+    # Who configures its sidecars: managed (the gateway) or self_managed (you). A pool has none, and therefore no
+    # port, revision, plaintext, tls or update. A Director written as host:port implies pool. Default: self_managed.
     type: self_managed
     # Coordination port of Directors that name none; without tls the next port is used too. 1..65534. Default: 8081.
     port: 8081
@@ -453,7 +454,7 @@ clusters:
       ca: "${file:certs/eu-west-ca.crt}"
       # PEM. During a change: the other ca or, without ca, the other shared certificate. Default: none.
       also_trusted: "${file:certs/eu-west-next-ca.crt}"
-    # An odd number, 3..15.
+    # An odd number, 3..15. A pool has 1..64, and with one service each can be written as host:port.
     directors:
         # Unique in the whole file. Required.
       - name: director-1
@@ -535,6 +536,8 @@ clusters:
         delay: 10s
         # Younger gRPC streams and event streams are left to end by themselves. Default: 30s.
         grace: 30s
+        # Whether TCP connections without framing are closed, so that their senders connect again. Default: false.
+        close_tcp: false
     # The gateway's health checks. After a failed check the next one follows at once. If `services` below has tls for the
     # checked service, the checks use it too; a tcp check then includes the TLS handshake.
     health:

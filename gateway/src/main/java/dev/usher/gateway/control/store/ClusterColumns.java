@@ -51,7 +51,7 @@ final class ClusterColumns implements RowFormat.Columns {
                 .forEach(policies::put);
         return RowFormat.columns(
                 "name", row.name(),
-                "type", settings.type(),
+                "type", StoredType.column(settings.type()),
                 "port", settings.coordinationPort(),
                 "enabled", settings.enabled(),
                 "plaintext_accepted", settings.plaintextAccepted(),
@@ -63,7 +63,7 @@ final class ClusterColumns implements RowFormat.Columns {
                 "restricted", restriction.enabled(),
                 "sources", restriction.sources().stream().map(IpRange::text).toList(),
                 "tokens_demanded", settings.access().tokens().enabled(),
-                "settings", policies.encode(),
+                "settings", StoredType.settings(settings.type(), policies.encode()),
                 "revision", row.revision(),
                 "created", row.createdEpochMillis());
     }
@@ -118,6 +118,7 @@ final class ClusterColumns implements RowFormat.Columns {
     }
 
     private ClusterPolicies policies(JsonObject json) {
+        json.remove(StoredType.POOL.name());
         var parsed = ClusterPolicies.parseWithMistakes(json.encode());
         parsed.mistakes().forEach(mistake -> report("settings." + mistake.path() + ": " + mistake.problem()));
         var policies = parsed.value();

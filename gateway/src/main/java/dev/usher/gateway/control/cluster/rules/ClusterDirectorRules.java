@@ -98,7 +98,8 @@ final class ClusterDirectorRules {
         }
 
         settings.directors().stream()
-                .filter(director -> !director.address().isEmpty()
+                .filter(director -> !settings.isPool()
+                        && !director.address().isEmpty()
                         && !settings.coordination().allows(director.address()))
                 .findFirst()
                 .ifPresent(director -> violations.addAt(
@@ -107,6 +108,10 @@ final class ClusterDirectorRules {
                         "missing, and " + director.name() + " has " + director.address()
                                 + " (expected: tls, loopback addresses, or plaintext: accepted)"));
         var service = settings.policies().health().service();
+        var undiscovered = settings.undiscoveredService(service);
+        if (undiscovered != null) {
+            violations.addAt("health.service", Code.SERVICE_MISSING, undiscovered);
+        }
         var lacking = settings.directorsWithout(service);
         if (!lacking.isEmpty()) {
             violations.addAt(
@@ -152,7 +157,7 @@ final class ClusterDirectorRules {
     private static @Nullable AddressUser register(
             ClusterSettings cluster, DirectorSettings director, Map<String, AddressUser> users) {
         AddressUser user = null;
-        if (!director.address().isEmpty()) {
+        if (!cluster.isPool() && !director.address().isEmpty()) {
             for (var each : cluster.coordination().addressesTaken(director.address(), director.coordinationPort())) {
                 var before = users.putIfAbsent(each, new AddressUser(director.name(), cluster.name()));
                 user = user == null ? before : user;

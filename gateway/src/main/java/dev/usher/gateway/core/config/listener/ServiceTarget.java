@@ -15,8 +15,8 @@ public record ServiceTarget(ClusterName cluster, ServiceName service) {
             .doc("A cluster of this file or, with a store, one that is created by the console, the"
                     + " command line or the API. That one need not exist yet.");
     static final Key<ServiceName> SERVICE = Keys.value("service", NameSyntax.EXPECTED, ServiceName::new)
-            .required()
-            .doc("A service that all Directors of the cluster have.");
+            .orElse(ServiceName.DEFAULT)
+            .doc("A service that all Directors of the cluster have. A pool of `host:port` entries needs none.");
     static final Section<ServiceTarget> KEYS = Section.of(ServiceTarget.class, CLUSTER, SERVICE)
             .checkKeys(values -> values.source().rejectUnsupported("director"))
             .check((target, values) ->
