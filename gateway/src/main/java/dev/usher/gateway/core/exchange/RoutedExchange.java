@@ -62,14 +62,18 @@ public record RoutedExchange(
         return cluster.service(service).headers();
     }
 
-/// Null unless this source is copied. A fallback that has the traffic gets no copy besides.
-public @Nullable CopyTarget copyTarget() {
-var copy = target().copyTo();
-// The key is mixed again, so that this choice is independent of that of a Director.
-return copy != null && !copy.to().cluster().equals(cluster.name()) && Math.floorMod(HashKeys.mix(HashKeys.of(source)), 100) < copy.percent() ? copy : null;
-}
+    /// Null unless this source is copied. A fallback that has the traffic gets no copy besides.
+    public @Nullable CopyTarget copyTarget() {
+        var copy = target().copyTo();
+        // The key is mixed again, so that this choice is independent of that of a Director.
+        return copy != null
+                        && !copy.to().cluster().equals(cluster.name())
+                        && Math.floorMod(HashKeys.mix(HashKeys.of(source)), 100) < copy.percent()
+                ? copy
+                : null;
+    }
 
-public RoutedExchange toCopy(Cluster copy, ServiceName copyService) {
-return new RoutedExchange(peer, listener, source, copy, copyService, route, tokenWaived, null);
-}
+    public RoutedExchange toCopy(Cluster copy, ServiceName copyService) {
+        return new RoutedExchange(peer, listener, source, copy, copyService, route, tokenWaived, null);
+    }
 }

@@ -118,5 +118,7 @@ public record ConnectionAdmission(ProcessCondition condition, OpenFileBudget bud
         return limit == null ? null : new Refusal(RejectionCause.RATE_LIMITED, limit);
     }
 
-public OpenFileBudget openFiles() { return budget; }
+    public OpenFileBudget openFiles() {
+        return budget;
+    }
 }

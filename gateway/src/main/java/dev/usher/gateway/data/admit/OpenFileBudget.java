@@ -74,13 +74,13 @@ public final class OpenFileBudget {
     }
 
     /// Takes files for a copy, but only from the first half of them.
-public boolean tryTakeSpare(int files) {
-boolean spare = files == 0 || taken.get() + files <= capacity() / 2;
-take(spare ? files : 0);
-return spare;
-}
+    public boolean tryTakeSpare(int files) {
+        boolean spare = files == 0 || taken.get() + files <= capacity() / 2;
+        take(spare ? files : 0);
+        return spare;
+    }
 
-public void take(int files) {
+    public void take(int files) {
         taken.addAndGet(files);
     }
 

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.decision;
 
+import dev.usher.gateway.core.config.listener.CopyTarget;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.explain.Explanation.Stage;
@@ -21,7 +22,8 @@ public record DecisionRecord(
         int route,
         boolean restricted,
         @Nullable DirectorChoice choice,
-        @Nullable ClusterName fallbackFrom, @Nullable CopyTarget copyTo) {
+        @Nullable ClusterName fallbackFrom,
+        @Nullable CopyTarget copyTo) {
 
     /// The stage that gave the cause; null if there is none.
     public @Nullable Stage refusingStage() {

@@ -115,6 +115,7 @@ public final class DecisionRecordBuilder {
                 routed == null ? -1 : routed.route(),
                 restricted,
                 choice,
-                first == null ? null : first.name(), routed == null || !authorised ? null : routed.copyTarget());
+                first == null ? null : first.name(),
+                routed == null || !authorised ? null : routed.copyTarget());
     }
 }

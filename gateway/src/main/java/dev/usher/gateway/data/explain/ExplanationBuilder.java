@@ -74,7 +74,10 @@ public record ExplanationBuilder(Kind kind, DecisionRecord record, Configuration
                 record.route() < 0
                         ? ""
                         : "routes[" + record.route() + "]: cluster " + entry.cluster() + ", service " + entry.service()
-                                + (record.fallbackFrom() == null ? "" : ", the fallback of " + record.fallbackFrom()) + (record.copyTo() == null ? "" : ", with a copy to " + record.copyTo().to());
+                                + (record.fallbackFrom() == null ? "" : ", the fallback of " + record.fallbackFrom())
+                                + (record.copyTo() == null
+                                        ? ""
+                                        : ", with a copy to " + record.copyTo().to());
             case ALLOW_LIST -> record.restricted() ? allowListEntry() : "the cluster allows all sources";
             case TOKEN -> entry.token() == null ? "none is required" : "token " + entry.token();
             case DIRECTOR -> director();

@@ -27,7 +27,8 @@ public final class BufferMemoryMonitor {
     private final long limitBytes;
     private final int heldBytesNormally;
     private final Ticker ticker;
-    private final AtomicLong pendingBytes = new AtomicLong(); private final AtomicLong copyBytes = new AtomicLong();
+    private final AtomicLong pendingBytes = new AtomicLong();
+    private final AtomicLong copyBytes = new AtomicLong();
     private volatile boolean scarce;
     private volatile long lastFailureNanos;
     private volatile boolean allocationFailed;
@@ -62,11 +63,15 @@ public final class BufferMemoryMonitor {
     }
 
     /// The queues of `copy_to` share an eighth of the memory. It never counts as pending, which would slow others.
-public boolean hasRoomForCopies(long bytes) { return plentiful && copyBytes.get() + bytes <= limitBytes / 4; }
+    public boolean hasRoomForCopies(long bytes) {
+        return plentiful && copyBytes.get() + bytes <= limitBytes / 4;
+    }
 
-public void addCopyBytes(long change) { copyBytes.addAndGet(change); }
+    public void addCopyBytes(long change) {
+        copyBytes.addAndGet(change);
+    }
 
-void onAllocationFailure() {
+    void onAllocationFailure() {
         lastFailureNanos = ticker.nanos();
         allocationFailed = true;
         scarce = true;

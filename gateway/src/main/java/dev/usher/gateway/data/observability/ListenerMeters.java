@@ -37,10 +37,12 @@ public final class ListenerMeters {
 
     final Map<ServiceTarget, CopyCounters> copies = new ConcurrentHashMap<>();
 
-ListenerMeters() {}
+    ListenerMeters() {}
 
-/// The same instance each time.
-public CopyCounters copiesTo(ServiceTarget target) { return copies.computeIfAbsent(target, _ -> new CopyCounters()); }
+    /// The same instance each time.
+    public CopyCounters copiesTo(ServiceTarget target) {
+        return copies.computeIfAbsent(target, _ -> new CopyCounters());
+    }
 
     /// The counters that only a UDP listener has; the same instance each time.
     public synchronized DatagramCounters datagrams() {

@@ -60,7 +60,8 @@ final class PrometheusMetricsCollector {
         addDeviceMetrics();
         addDirectorMetrics();
         addClusterMetrics();
-        addFallbackMetrics(); addCopyMetrics();
+        addFallbackMetrics();
+        addCopyMetrics();
         addStreamImbalances();
         var build =
                 Labels.of("version", meters.version, "java", Runtime.version().toString());
@@ -253,14 +254,16 @@ final class PrometheusMetricsCollector {
     }
 
     private void addCopyMetrics() {
-var copies = counter("usher_copies", "Messages, datagrams and requests for a copy_to, by outcome.");
-meters.listeners.forEach((name, listener) -> listener.copies.forEach((target, counters) -> {
-var labels = labels(target.cluster()).add("service", target.service().value()).add("listener", name.value());
-counters.byOutcome().forEach((outcome, count) -> copies.add(count.sum(), labels.add("outcome", outcome)));
-}));
-}
+        var copies = counter("usher_copies", "Messages, datagrams and requests for a copy_to, by outcome.");
+        meters.listeners.forEach((name, listener) -> listener.copies.forEach((target, counters) -> {
+            var labels = labels(target.cluster())
+                    .add("service", target.service().value())
+                    .add("listener", name.value());
+            counters.byOutcome().forEach((outcome, count) -> copies.add(count.sum(), labels.add("outcome", outcome)));
+        }));
+    }
 
-private void addFallbackMetrics() {
+    private void addFallbackMetrics() {
         var active = gauge("usher_fallback_active", "1 while the traffic for a service goes to its fallback, else 0.");
         var switches = counter("usher_fallback_switches", "Switches from a service to its fallback.");
         meters.fallbacks.forEach((services, state) -> {

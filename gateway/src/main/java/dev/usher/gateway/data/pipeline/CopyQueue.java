@@ -18,98 +18,141 @@ import org.jspecify.annotations.Nullable;
 /// a shutdown for a second. *Confined to one event loop.*
 abstract class CopyQueue implements RelayGroup {
 
-private static final long LAST_COPIES_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long LAST_COPIES_NANOS = Duration.ofSeconds(1).toNanos();
 
-final ListenerContext listener;
-final EventLoopState state;
-final CopyTarget target;
-final CopyCounters counters;
-final OpenFileBudget openFiles;
+    final ListenerContext listener;
+    final EventLoopState state;
+    final CopyTarget target;
+    final CopyCounters counters;
+    final OpenFileBudget openFiles;
 
-private long queuedBytes;
-private long lastOfferNanos;
-private boolean offered;
-private boolean flushScheduled;
-private boolean finishing;
-private boolean removed;
-private volatile boolean ended;
+    private long queuedBytes;
+    private long lastOfferNanos;
+    private boolean offered;
+    private boolean flushScheduled;
+    private boolean finishing;
+    private boolean removed;
+    private volatile boolean ended;
 
-record Key(ListenerContext listener, EventLoopState state, CopyTarget target) {}
+    record Key(ListenerContext listener, EventLoopState state, CopyTarget target) {}
 
-CopyQueue(Key key, OpenFileBudget openFiles) {
-this.listener = key.listener; this.state = key.state; this.target = key.target;
-this.counters = listener.meters.copiesTo(target.to());
-this.openFiles = openFiles;
-this.lastOfferNanos = listener.ticker.nanos();
-}
+    CopyQueue(Key key, OpenFileBudget openFiles) {
+        this.listener = key.listener;
+        this.state = key.state;
+        this.target = key.target;
+        this.counters = listener.meters.copiesTo(target.to());
+        this.openFiles = openFiles;
+        this.lastOfferNanos = listener.ticker.nanos();
+    }
 
-/// Sends what was offered.
-abstract void flush();
+    /// Sends what was offered.
+    abstract void flush();
 
-/// Checks timeouts and Directors.
-abstract void check(long nowNanos);
+    /// Checks timeouts and Directors.
+    abstract void check(long nowNanos);
 
-/// Drops and counts all that it has, and stays usable.
-abstract void discard();
+    /// Drops and counts all that it has, and stays usable.
+    abstract void discard();
 
-boolean isEmpty() { return queuedBytes == 0; }
+    boolean isEmpty() {
+        return queuedBytes == 0;
+    }
 
-/// The same exchange at the copy's service; null while its cluster is missing or disabled.
-final @Nullable AuthenticatedExchange route(AuthenticatedExchange original) {
-var cluster = cluster();
-return cluster == null ? null : new AuthenticatedExchange(original.routed().toCopy(cluster, target.to().service()), original.token());
-}
+    /// The same exchange at the copy's service; null while its cluster is missing or disabled.
+    final @Nullable AuthenticatedExchange route(AuthenticatedExchange original) {
+        var cluster = cluster();
+        return cluster == null
+                ? null
+                : new AuthenticatedExchange(
+                        original.routed().toCopy(cluster, target.to().service()), original.token());
+    }
 
-private @Nullable Cluster cluster() {
-var cluster = state.clusters.appliedSnapshot().cluster(target.to().cluster());
-return ended || cluster == null || !cluster.enabled() ? null : cluster;
-}
+    private @Nullable Cluster cluster() {
+        var cluster = state.clusters.appliedSnapshot().cluster(target.to().cluster());
+        return ended || cluster == null || !cluster.enabled() ? null : cluster;
+    }
 
-final boolean hasRoom(long bytes) {
-return queuedBytes + bytes <= target.queueBytes() && state.condition.memory.hasRoomForCopies(bytes);
-}
+    final boolean hasRoom(long bytes) {
+        return queuedBytes + bytes <= target.queueBytes() && state.condition.memory.hasRoomForCopies(bytes);
+    }
 
-final boolean isHalfFull() { return !hasRoom(queuedBytes); }
+    final boolean isHalfFull() {
+        return !hasRoom(queuedBytes);
+    }
 
-final void addBytes(long change) { queuedBytes += change; state.condition.memory.addCopyBytes(change); }
+    final void addBytes(long change) {
+        queuedBytes += change;
+        state.condition.memory.addCopyBytes(change);
+    }
 
-final void noteOffer() { offered = true; }
+    final void noteOffer() {
+        offered = true;
+    }
 
-/// Flushes after the current event, so that the original is sent first.
-final void flushLater() {
-if (!flushScheduled) {
-flushScheduled = true;
-state.eventLoop.execute(() -> { flushScheduled = false; guard(this::flush); });
-}
-}
+    /// Flushes after the current event, so that the original is sent first.
+    final void flushLater() {
+        if (!flushScheduled) {
+            flushScheduled = true;
+            state.eventLoop.execute(() -> {
+                flushScheduled = false;
+                guard(this::flush);
+            });
+        }
+    }
 
-/// An error of a copy must not end its original.
-final void guard(Runnable task) {
-try { task.run(); } catch (RuntimeException | OutOfMemoryError error) { state.condition.reportInternalError(error); }
-}
+    /// An error of a copy must not end its original.
+    final void guard(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException | OutOfMemoryError error) {
+            state.condition.reportInternalError(error);
+        }
+    }
 
-@Override public final void runPeriodicTasks(long nowNanos) {
-lastOfferNanos = offered ? nowNanos : lastOfferNanos;
-offered = false;
-boolean quiet = nowNanos - lastOfferNanos >= LAST_COPIES_NANOS;
-ended = quiet && (removed && !isConfigured() || listener.isPastDeadline(nowNanos));
-guard(cluster() == null || finishing && quiet ? this::discard : () -> check(nowNanos));
-}
+    @Override
+    public final void runPeriodicTasks(long nowNanos) {
+        lastOfferNanos = offered ? nowNanos : lastOfferNanos;
+        offered = false;
+        boolean quiet = nowNanos - lastOfferNanos >= LAST_COPIES_NANOS;
+        ended = quiet && (removed && !isConfigured() || listener.isPastDeadline(nowNanos));
+        guard(cluster() == null || finishing && quiet ? this::discard : () -> check(nowNanos));
+    }
 
-private boolean isConfigured() {
-var policy = listener.policy(state.clusters.appliedSnapshot());
-return policy != null && policy.routes().stream().anyMatch(route -> target.equals(route.target().copyTo()));
-}
+    private boolean isConfigured() {
+        var policy = listener.policy(state.clusters.appliedSnapshot());
+        return policy != null
+                && policy.routes().stream()
+                        .anyMatch(route -> target.equals(route.target().copyTo()));
+    }
 
-@Override public void reauthorise() { removed = !isConfigured(); }
+    @Override
+    public void reauthorise() {
+        removed = !isConfigured();
+    }
 
-@Override public final void finish() { finishing = true; }
+    @Override
+    public final void finish() {
+        finishing = true;
+    }
 
-@Override public final int cutAll(RejectionCause cause) { discard(); return 0; }
+    @Override
+    public final int cutAll(RejectionCause cause) {
+        discard();
+        return 0;
+    }
 
-@Override public final int inFlight() { return finishing && !isEmpty() ? 1 : 0; }
+    @Override
+    public final int inFlight() {
+        return finishing && !isEmpty() ? 1 : 0;
+    }
 
-@Override public final Stream<DecisionRecord> liveRecords() { return Stream.empty(); }
+    @Override
+    public final Stream<DecisionRecord> liveRecords() {
+        return Stream.empty();
+    }
 
-@Override public final boolean hasEnded() { return ended; }
+    @Override
+    public final boolean hasEnded() {
+        return ended;
+    }
 }

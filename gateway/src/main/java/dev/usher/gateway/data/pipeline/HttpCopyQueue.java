@@ -28,135 +28,208 @@ import org.jspecify.annotations.Nullable;
 /// not compete with a quick original. *Confined to one event loop.*
 final class HttpCopyQueue extends CopyQueue implements RequestDispatcher {
 
-private static final int BODY_BYTES_MAX = 1 << 20;
-private static final int IN_FLIGHT_MAX = 256;
+    private static final int BODY_BYTES_MAX = 1 << 20;
+    private static final int IN_FLIGHT_MAX = 256;
 
-/// About what the objects of a copy take.
-private static final int OVERHEAD_BYTES = 2048;
+    /// About what the objects of a copy take.
+    private static final int OVERHEAD_BYTES = 2048;
 
-/// How many copies are sent before the event loop turns to other work.
-private static final int FLUSH_COPIES = 4;
+    /// How many copies are sent before the event loop turns to other work.
+    private static final int FLUSH_COPIES = 4;
 
-/// The one that times out next comes first.
-private final SequencedSet<Copy> all = new LinkedHashSet<>();
+    /// The one that times out next comes first.
+    private final SequencedSet<Copy> all = new LinkedHashSet<>();
 
-private final Set<Copy> awaitingOriginal = new LinkedHashSet<>();
-private final SequencedSet<Copy> ready = new LinkedHashSet<>();
-private final Set<Copy> sent = new LinkedHashSet<>();
+    private final Set<Copy> awaitingOriginal = new LinkedHashSet<>();
+    private final SequencedSet<Copy> ready = new LinkedHashSet<>();
+    private final Set<Copy> sent = new LinkedHashSet<>();
 
-HttpCopyQueue(CopyQueue.Key key, OpenFileBudget openFiles) { super(key, openFiles); }
+    HttpCopyQueue(CopyQueue.Key key, OpenFileBudget openFiles) {
+        super(key, openFiles);
+    }
 
-void offer(HttpExchange original) {
-var head = original.requestHead();
-if (head.isWebSocketUpgrade()) { return; }
-noteOffer();
-if (head.contentLength > BODY_BYTES_MAX || !hasRoom(OVERHEAD_BYTES + head.length + head.contentLength)) { counters.dropOffered(); return; }
-var copy = new Copy(original);
-copy.take(OVERHEAD_BYTES + head.length);
-all.add(copy);
-counters.messages.of(Outcome.RECEIVED).increment();
-original.observeBody(copy);
-}
+    void offer(HttpExchange original) {
+        var head = original.requestHead();
+        if (head.isWebSocketUpgrade()) {
+            return;
+        }
+        noteOffer();
+        if (head.contentLength > BODY_BYTES_MAX || !hasRoom(OVERHEAD_BYTES + head.length + head.contentLength)) {
+            counters.dropOffered();
+            return;
+        }
+        var copy = new Copy(original);
+        copy.take(OVERHEAD_BYTES + head.length);
+        all.add(copy);
+        counters.messages.of(Outcome.RECEIVED).increment();
+        original.observeBody(copy);
+    }
 
-@Override void flush() {
-for (int count = 0; !ready.isEmpty() && sent.size() < IN_FLIGHT_MAX; count++) {
-if (count == FLUSH_COPIES) {
-// Unlike a plain task, a scheduled one lets the event loop read its sockets first.
-var _ = state.eventLoop.schedule(this::flushLater, 0, TimeUnit.NANOSECONDS);
-return;
-}
-ready.removeFirst().send();
-}
-}
+    @Override
+    void flush() {
+        for (int count = 0; !ready.isEmpty() && sent.size() < IN_FLIGHT_MAX; count++) {
+            if (count == FLUSH_COPIES) {
+                // Unlike a plain task, a scheduled one lets the event loop read its sockets first.
+                var _ = state.eventLoop.schedule(this::flushLater, 0, TimeUnit.NANOSECONDS);
+                return;
+            }
+            ready.removeFirst().send();
+        }
+    }
 
-@Override void check(long nowNanos) {
-long timeoutNanos = listener.settings().timeouts().response().toNanos();
-while (!all.isEmpty() && nowNanos - all.getFirst().sinceNanos >= timeoutNanos) { all.getFirst().drop(RejectionCause.DIRECTOR_TIMEOUT); }
-ready.addAll(awaitingOriginal);
-awaitingOriginal.clear();
-flush();
-}
+    @Override
+    void check(long nowNanos) {
+        long timeoutNanos = listener.settings().timeouts().response().toNanos();
+        while (!all.isEmpty() && nowNanos - all.getFirst().sinceNanos >= timeoutNanos) {
+            all.getFirst().drop(RejectionCause.DIRECTOR_TIMEOUT);
+        }
+        ready.addAll(awaitingOriginal);
+        awaitingOriginal.clear();
+        flush();
+    }
 
-@Override void discard() { List.copyOf(all).forEach(copy -> copy.drop(RejectionCause.ROUTE_CHANGED)); }
+    @Override
+    void discard() {
+        List.copyOf(all).forEach(copy -> copy.drop(RejectionCause.ROUTE_CHANGED));
+    }
 
-@Override public int cut(DirectorRuntimeState director, RejectionCause cause) {
-var affected = sent.stream().map(copy -> copy.exchange).filter(Objects::nonNull).filter(exchange -> director.equals(exchange.director())).toList();
-affected.forEach(exchange -> exchange.cut(cause));
-return affected.size();
-}
+    @Override
+    public int cut(DirectorRuntimeState director, RejectionCause cause) {
+        var affected = sent.stream()
+                .map(copy -> copy.exchange)
+                .filter(Objects::nonNull)
+                .filter(exchange -> director.equals(exchange.director()))
+                .toList();
+        affected.forEach(exchange -> exchange.cut(cause));
+        return affected.size();
+    }
 
-@Override public void connectUpstream(HttpExchange exchange) { new UpstreamConnector(state.clusters, listener.settings().timeouts(), exchange).tryNextDirector(); }
+    @Override
+    public void connectUpstream(HttpExchange exchange) {
+        new UpstreamConnector(state.clusters, listener.settings().timeouts(), exchange).tryNextDirector();
+    }
 
-@Override public boolean tryWithdrawRetry(HttpExchange exchange) { return state.clusters.tryWithdrawRetry(exchange); }
+    @Override
+    public boolean tryWithdrawRetry(HttpExchange exchange) {
+        return state.clusters.tryWithdrawRetry(exchange);
+    }
 
-@Override public void onDirectorFailure(InFlightSlot slot, String reason) { state.clusters.recordRequestFailure(slot.endpoint(), reason); }
+    @Override
+    public void onDirectorFailure(InFlightSlot slot, String reason) {
+        state.clusters.recordRequestFailure(slot.endpoint(), reason);
+    }
 
-/// One request, from its head until it is counted as copied or dropped.
-private final class Copy implements BodyObserver {
+    /// One request, from its head until it is counted as copied or dropped.
+    private final class Copy implements BodyObserver {
 
-private final RequestCopy request;
-private final AuthenticatedExchange original;
+        private final RequestCopy request;
+        private final AuthenticatedExchange original;
 
+        /// When it was offered, and then when it was sent.
+        private long sinceNanos = state.http.loop.lastNanos();
 
-/// When it was offered, and then when it was sent.
-private long sinceNanos = state.http.loop.lastNanos();
+        private ByteBuf body = Unpooled.EMPTY_BUFFER;
+        private @Nullable HttpExchange exchange;
+        private long takenBytes;
+        private boolean collecting = true;
 
+        Copy(HttpExchange of) {
+            this.request = new RequestCopy(of);
+            this.original = of.authenticated();
+        }
 
-private ByteBuf body = Unpooled.EMPTY_BUFFER;
-private @Nullable HttpExchange exchange;
-private long takenBytes;
-private boolean collecting = true;
+        void take(int bytes) {
+            takenBytes += bytes;
+            addBytes(bytes);
+        }
 
-Copy(HttpExchange of) { this.request = new RequestCopy(of); this.original = of.authenticated(); }
+        @Override
+        public void onBytes(ByteBuf in, int count) {
+            if (!collecting || count == 0) {
+                return;
+            }
+            if (body.readableBytes() + count > BODY_BYTES_MAX || !hasRoom(count)) {
+                end(Outcome.DROPPED);
+                return;
+            }
+            try {
+                int before = body.capacity();
+                body = before == 0 ? request.allocator().directBuffer(count, BODY_BYTES_MAX) : body;
+                body.writeBytes(in, in.readerIndex(), count);
+                take(body.capacity() - before);
+            } catch (OutOfMemoryError error) {
+                end(Outcome.DROPPED);
+            }
+        }
 
-void take(int bytes) { takenBytes += bytes; addBytes(bytes); }
+        @Override
+        public void onComplete() {
+            if (collecting) {
+                collecting = false;
+                awaitingOriginal.add(this);
+            }
+        }
 
-@Override public void onBytes(ByteBuf in, int count) {
-if (!collecting || count == 0) { return; }
-if (body.readableBytes() + count > BODY_BYTES_MAX || !hasRoom(count)) { end(Outcome.DROPPED); return; }
-try {
-int before = body.capacity();
-body = before == 0 ? request.allocator().directBuffer(count, BODY_BYTES_MAX) : body;
-body.writeBytes(in, in.readerIndex(), count);
-take(body.capacity() - before);
-} catch (OutOfMemoryError error) { end(Outcome.DROPPED); }
-}
+        @Override
+        public void onExchangeEnded() {
+            if (collecting) {
+                end(Outcome.DROPPED);
+            } else if (awaitingOriginal.remove(this)) {
+                ready.add(this);
+                flushLater();
+            }
+        }
 
-@Override public void onComplete() { if (collecting) { collecting = false; awaitingOriginal.add(this); } }
+        void send() {
+            var to = route(original);
+            if (to != null
+                    && TokenAuthenticationStage.checkHeaders(new StageResult.Passed<>(to)) instanceof StageResult.Passed
+                    && openFiles.tryTakeSpare(1)) {
+                sent.add(this);
+                sinceNanos = state.http.loop.readClock();
+                all.addLast(this);
+                exchange = request.send(to, body, HttpCopyQueue.this, this::onEnded);
+                releaseBody();
+            }
+            if (exchange == null) {
+                end(Outcome.DROPPED);
+            }
+        }
 
-@Override public void onExchangeEnded() {
-if (collecting) { end(Outcome.DROPPED); } else if (awaitingOriginal.remove(this)) { ready.add(this); flushLater(); }
-}
+        private void onEnded(ExchangeSummary summary) {
+            boolean answered = summary.cause() == null;
+            if (answered && (summary.status() >= 300 || Objects.requireNonNullElse(summary.grpcStatus(), 0) != 0)) {
+                counters.refused.increment();
+            }
+            end(answered ? Outcome.RELAYED : Outcome.DROPPED);
+        }
 
-void send() {
-var to = route(original);
-if (to != null && TokenAuthenticationStage.checkHeaders(new StageResult.Passed<>(to)) instanceof StageResult.Passed && openFiles.tryTakeSpare(1)) {
-sent.add(this); sinceNanos = state.http.loop.readClock(); all.addLast(this);
-exchange = request.send(to, body, HttpCopyQueue.this, this::onEnded);
-releaseBody();
-}
-if (exchange == null) { end(Outcome.DROPPED); }
-}
+        void drop(RejectionCause cause) {
+            if (exchange != null) {
+                exchange.reject(cause);
+            }
+            end(Outcome.DROPPED);
+        }
 
-private void onEnded(ExchangeSummary summary) {
-boolean answered = summary.cause() == null;
-if (answered && (summary.status() >= 300 || Objects.requireNonNullElse(summary.grpcStatus(), 0) != 0)) { counters.refused.increment(); }
-end(answered ? Outcome.RELAYED : Outcome.DROPPED);
-}
+        private void end(Outcome outcome) {
+            if (!all.remove(this)) {
+                return;
+            }
+            collecting = false;
+            awaitingOriginal.remove(this);
+            ready.remove(this);
+            releaseBody();
+            addBytes(-takenBytes);
+            counters.messages.of(outcome).increment();
+            if (sent.remove(this)) {
+                openFiles.release(1);
+                flushLater();
+            }
+        }
 
-void drop(RejectionCause cause) { if (exchange != null) { exchange.reject(cause); } end(Outcome.DROPPED); }
-
-private void end(Outcome outcome) {
-if (!all.remove(this)) { return; }
-collecting = false;
-awaitingOriginal.remove(this);
-ready.remove(this);
-releaseBody();
-addBytes(-takenBytes);
-counters.messages.of(outcome).increment();
-if (sent.remove(this)) { openFiles.release(1); flushLater(); }
-}
-
-private void releaseBody() { body.release(); body = Unpooled.EMPTY_BUFFER; }
-}
+        private void releaseBody() {
+            body.release();
+            body = Unpooled.EMPTY_BUFFER;
+        }
+    }
 }

@@ -29,12 +29,17 @@ import org.jspecify.annotations.Nullable;
 /// The way of a request at an HTTP listener. Begin to read at [#serve]. *Thread-safe.*
 public final class HttpPipeline {
 
-private final ConnectionAdmission admission; private final EventLoops loops; private final DataPlaneDependencies shared; private final CopyQueues<HttpCopyQueue> copies;
+    private final ConnectionAdmission admission;
+    private final EventLoops loops;
+    private final DataPlaneDependencies shared;
+    private final CopyQueues<HttpCopyQueue> copies;
 
-public HttpPipeline(ConnectionAdmission admission, EventLoops loops, DataPlaneDependencies shared) {
-this.admission = admission; this.loops = loops; this.shared = shared;
-this.copies = new CopyQueues<>(key -> new HttpCopyQueue(key, admission.openFiles()));
-}
+    public HttpPipeline(ConnectionAdmission admission, EventLoops loops, DataPlaneDependencies shared) {
+        this.admission = admission;
+        this.loops = loops;
+        this.shared = shared;
+        this.copies = new CopyQueues<>(key -> new HttpCopyQueue(key, admission.openFiles()));
+    }
 
     /// Takes a connection from its accept, and each of its requests to the access log.
     ///
@@ -54,7 +59,11 @@ this.copies = new CopyQueues<>(key -> new HttpCopyQueue(key, admission.openFiles
             var authoriser = new Authoriser(listener, state, connection);
             // 5. Within its rate limits it goes to a Director, and to another one if that fails.
             var dispatcher = new Dispatcher(
-                    authoriser, state, settings.timeouts(), shared.options().tracer(), exchange -> copy(listener, state, exchange));
+                    authoriser,
+                    state,
+                    settings.timeouts(),
+                    shared.options().tracer(),
+                    exchange -> copy(listener, state, exchange));
             // 6. However it ends, it is counted and written to the access log.
             var recorder = new HttpExchangeRecorder(connection, authoriser, state, shared.accessLogEnabled());
             // The relay parses HTTP/1 or HTTP/2, takes each request through steps 4 to 6, and moves the bodies.
@@ -65,11 +74,13 @@ this.copies = new CopyQueues<>(key -> new HttpCopyQueue(key, admission.openFiles
     }
 
     private void copy(ListenerContext listener, EventLoopState state, HttpExchange exchange) {
-var queue = copies.of(listener, state, exchange.authenticated().routed());
-if (queue != null) { queue.offer(exchange); }
-}
+        var queue = copies.of(listener, state, exchange.authenticated().routed());
+        if (queue != null) {
+            queue.offer(exchange);
+        }
+    }
 
-private void readProxyHeader(ListenerContext listener, Channel channel, Consumer<AdmittedConnection> next) {
+    private void readProxyHeader(ListenerContext listener, Channel channel, Consumer<AdmittedConnection> next) {
         var peer = ConnectionAdmission.peer(channel);
         if (listener.sendsProxyHeaders(peer)) {
             awaitProxyHeader(listener, channel, client -> next.accept(AdmittedConnection.of(listener, peer, client)));
@@ -121,7 +132,9 @@ private void readProxyHeader(ListenerContext listener, Channel channel, Consumer
             Authoriser authoriser,
             EventLoopState state,
             ListenerTimeouts timeouts,
-            @Nullable RequestTracer tracer, Consumer<HttpExchange> copier) implements RequestDispatcher {
+            @Nullable RequestTracer tracer,
+            Consumer<HttpExchange> copier)
+            implements RequestDispatcher {
 
         @Override
         public void connectUpstream(HttpExchange exchange) {
@@ -132,7 +145,8 @@ private void readProxyHeader(ListenerContext listener, Channel channel, Consumer
                     exchange.reject(RejectionCause.RATE_LIMITED);
                     return;
                 }
-                copier.accept(exchange); startSpan(exchange);
+                copier.accept(exchange);
+                startSpan(exchange);
             }
             new UpstreamConnector(state.clusters, timeouts, exchange).tryNextDirector();
         }

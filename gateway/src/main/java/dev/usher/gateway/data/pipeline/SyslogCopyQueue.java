@@ -20,86 +20,145 @@ import org.jspecify.annotations.Nullable;
 /// Keeps a [SyslogCopy] for each copied connection, which it may outlast. *Confined to one event loop.*
 final class SyslogCopyQueue extends CopyQueue {
 
-private final Set<Connection> open = new LinkedHashSet<>();
-private final Set<SyslogCopy> unflushed = new LinkedHashSet<>();
-private final UnreadLedger unread = new UnreadLedger(UnreadLedger::isDead, (_, _) -> {});
-private long schedules;
+    private final Set<Connection> open = new LinkedHashSet<>();
+    private final Set<SyslogCopy> unflushed = new LinkedHashSet<>();
+    private final UnreadLedger unread = new UnreadLedger(UnreadLedger::isDead, (_, _) -> {});
+    private long schedules;
 
-SyslogCopyQueue(CopyQueue.Key key, OpenFileBudget openFiles) { super(key, openFiles); }
+    SyslogCopyQueue(CopyQueue.Key key, OpenFileBudget openFiles) {
+        super(key, openFiles);
+    }
 
-@Override void flush() { unflushed.forEach(SyslogCopy::flush); unflushed.clear(); }
+    @Override
+    void flush() {
+        unflushed.forEach(SyslogCopy::flush);
+        unflushed.clear();
+    }
 
-@Override void check(long nowNanos) {
-for (var connection : List.copyOf(open)) {
-if (!connection.opened().check(nowNanos)) { connection.close(); }
-}
-unread.runPeriodicTasks(nowNanos);
-}
+    @Override
+    void check(long nowNanos) {
+        for (var connection : List.copyOf(open)) {
+            if (!connection.opened().check(nowNanos)) {
+                connection.close();
+            }
+        }
+        unread.runPeriodicTasks(nowNanos);
+    }
 
-@Override void discard() { List.copyOf(open).forEach(Connection::close); }
+    @Override
+    void discard() {
+        List.copyOf(open).forEach(Connection::close);
+    }
 
-@Override public int cut(DirectorRuntimeState director, RejectionCause cause) {
-open.forEach(connection -> connection.opened().cut(director, cause));
-return 0;
-}
+    @Override
+    public int cut(DirectorRuntimeState director, RejectionCause cause) {
+        open.forEach(connection -> connection.opened().cut(director, cause));
+        return 0;
+    }
 
-/// The copy of one Device's connection. It opens with a message, also after it was closed.
-final class Connection extends TcpUpstream implements SyslogCopy.Sink {
+    /// The copy of one Device's connection. It opens with a message, also after it was closed.
+    final class Connection extends TcpUpstream implements SyslogCopy.Sink {
 
-private final AuthenticatedExchange original;
-private final ByteBufAllocator allocator;
-private final int files;
-private @Nullable SyslogCopy copy;
+        private final AuthenticatedExchange original;
+        private final ByteBufAllocator allocator;
+        private final int files;
+        private @Nullable SyslogCopy copy;
 
-Connection(TcpUpstream main, AuthenticatedExchange original, ByteBufAllocator allocator) {
-super(main.listener, main.listenerSettings, main.state, new ServiceDirectorSelector(main.state.clusters, original, main.settings), main.origin);
-this.original = original;
-this.allocator = allocator;
-this.files = openFiles.filesOf(listener) - 1;
-}
+        Connection(TcpUpstream main, AuthenticatedExchange original, ByteBufAllocator allocator) {
+            super(
+                    main.listener,
+                    main.listenerSettings,
+                    main.state,
+                    new ServiceDirectorSelector(main.state.clusters, original, main.settings),
+                    main.origin);
+            this.original = original;
+            this.allocator = allocator;
+            this.files = openFiles.filesOf(listener) - 1;
+        }
 
-boolean belongsTo(@Nullable SyslogCopyQueue queue) { return SyslogCopyQueue.this.equals(queue); }
+        boolean belongsTo(@Nullable SyslogCopyQueue queue) {
+            return SyslogCopyQueue.this.equals(queue);
+        }
 
-@Override public void offer(ByteBuf in, int start, int length, boolean cameCounted) {
-noteOffer();
-try {
-if (hasRoom(length) && (copy != null || tryOpen())) {
-unflushed.add(opened());
-flushLater();
-opened().add(in, start, length, cameCounted);
-return;
-}
-} catch (RuntimeException | OutOfMemoryError error) { onInternalError(error); }
-counters.dropOffered();
-}
+        @Override
+        public void offer(ByteBuf in, int start, int length, boolean cameCounted) {
+            noteOffer();
+            try {
+                if (hasRoom(length) && (copy != null || tryOpen())) {
+                    unflushed.add(opened());
+                    flushLater();
+                    opened().add(in, start, length, cameCounted);
+                    return;
+                }
+            } catch (RuntimeException | OutOfMemoryError error) {
+                onInternalError(error);
+            }
+            counters.dropOffered();
+        }
 
-private boolean tryOpen() {
-var routed = route(original);
-if (routed == null || open.size() >= listenerSettings.limits().connections() || !openFiles.tryTakeSpare(files)) { return false; }
-directors.reroute(routed);
-var inserter = sourceAddress() == SourceAddressMode.SYSLOG_HEADER ? new SyslogOriginInserter(origin.source(), ticker::epochMillis) : null;
-copy = new SyslogCopy(Objects.requireNonNull(settings.syslog()), this, counters.messages, inserter, allocator);
-return open.add(this);
-}
+        private boolean tryOpen() {
+            var routed = route(original);
+            if (routed == null
+                    || open.size() >= listenerSettings.limits().connections()
+                    || !openFiles.tryTakeSpare(files)) {
+                return false;
+            }
+            directors.reroute(routed);
+            var inserter = sourceAddress() == SourceAddressMode.SYSLOG_HEADER
+                    ? new SyslogOriginInserter(origin.source(), ticker::epochMillis)
+                    : null;
+            copy = new SyslogCopy(
+                    Objects.requireNonNull(settings.syslog()), this, counters.messages, inserter, allocator);
+            return open.add(this);
+        }
 
-private SyslogCopy opened() { return Objects.requireNonNull(copy); }
+        private SyslogCopy opened() {
+            return Objects.requireNonNull(copy);
+        }
 
-/// No more messages will be offered.
-void finish() { if (copy != null) { copy.finish(nowNanos()); unflushed.add(copy); flushLater(); } }
+        /// No more messages will be offered.
+        void finish() {
+            if (copy != null) {
+                copy.finish(nowNanos());
+                unflushed.add(copy);
+                flushLater();
+            }
+        }
 
-private void close() { opened().close(); copy = null; open.remove(this); openFiles.release(files); }
+        private void close() {
+            opened().close();
+            copy = null;
+            open.remove(this);
+            openFiles.release(files);
+        }
 
-@Override SourceAddressMode sourceAddress() { return Objects.requireNonNullElse(target.sourceAddress(), super.sourceAddress()); }
+        @Override
+        SourceAddressMode sourceAddress() {
+            return Objects.requireNonNullElse(target.sourceAddress(), super.sourceAddress());
+        }
 
-@Override public long nextScheduleNumber() { return schedules++; }
+        @Override
+        public long nextScheduleNumber() {
+            return schedules++;
+        }
 
-@Override public UnreadLedger unreadMessages() { return unread; }
+        @Override
+        public UnreadLedger unreadMessages() {
+            return unread;
+        }
 
-@Override public void addBufferedBytes(long change) { addBytes(change); }
+        @Override
+        public void addBufferedBytes(long change) {
+            addBytes(change);
+        }
 
-@Override public boolean isMemoryShort() { return isHalfFull(); }
+        @Override
+        public boolean isMemoryShort() {
+            return isHalfFull();
+        }
 
-/// Lost copies are only counted: the warning would say that the Device's messages were lost.
-@Override public void onMessagesLost(long count, String reason) {}
-}
+        /// Lost copies are only counted: the warning would say that the Device's messages were lost.
+        @Override
+        public void onMessagesLost(long count, String reason) {}
+    }
 }

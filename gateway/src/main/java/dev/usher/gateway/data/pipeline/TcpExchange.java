@@ -49,7 +49,8 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
     private final DeviceAccount account;
     private final long startedNanos;
     private AuthenticatedExchange authenticated;
-    private SyslogCopyQueue.@Nullable Connection copy; private boolean established;
+    private SyslogCopyQueue.@Nullable Connection copy;
+    private boolean established;
     private boolean refused;
     private boolean ended;
     private boolean outlivesConnection;
@@ -121,7 +122,8 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
 
     void start() {
         directors.count(Count.STREAMS_IN, 1);
-        registry.add(this); updateCopy();
+        registry.add(this);
+        updateCopy();
         client.connection().handOverTo(relay);
         client.connection().channel().closeFuture().addListener(_ -> onConnectionClosed());
         relay.start();
@@ -164,17 +166,26 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
             return;
         }
         authenticated = next;
-        directors.reroute(next); updateCopy(); }
+        directors.reroute(next);
+        updateCopy();
+    }
 
-/// Begins, changes or ends the copy of its messages.
-private void updateCopy() {
-if (relay instanceof SyslogRelay syslog) {
-var queue = ended ? null : registry.copies.of(listener, state, authenticated.routed());
-if (copy != null && !copy.belongsTo(queue)) { copy.finish(); copy = null; }
-if (copy == null && queue != null) { copy = queue.new Connection(this, authenticated, client.connection().channel().alloc()); }
-syslog.copyTo(copy);
-}
-}
+    /// Begins, changes or ends the copy of its messages.
+    private void updateCopy() {
+        if (relay instanceof SyslogRelay syslog) {
+            var queue = ended ? null : registry.copies.of(listener, state, authenticated.routed());
+            if (copy != null && !copy.belongsTo(queue)) {
+                copy.finish();
+                copy = null;
+            }
+            if (copy == null && queue != null) {
+                copy = queue
+                .new Connection(
+                        this, authenticated, client.connection().channel().alloc());
+            }
+            syslog.copyTo(copy);
+        }
+    }
 
     void runPeriodicTasks(long nowNanos, long nowMillis) {
         var expiry = refused ? null : authoriser.expiry(authenticated, nowMillis);
@@ -281,7 +292,8 @@ syslog.copyTo(copy);
             @Nullable String detail,
             @Nullable DirectorRuntimeState director,
             int retries) {
-        ended = true; updateCopy();
+        ended = true;
+        updateCopy();
         closeConnection(cause);
         registry.remove(this);
         account.release();

@@ -31,13 +31,14 @@ final class TcpExchangeRegistry implements RelayGroup {
 
     final CopyQueues<SyslogCopyQueue> copies;
 
-private final Ticker ticker;
+    private final Ticker ticker;
     private final Map<TcpPeer, TcpExchange> byConnection = new LinkedHashMap<>();
     private boolean finishing;
     private long schedules;
     private volatile @Nullable SocketSplicer splicer;
 
-    TcpExchangeRegistry(Ticker ticker, OpenFileBudget openFiles) { this.copies = new CopyQueues<>(key -> new SyslogCopyQueue(key, openFiles));
+    TcpExchangeRegistry(Ticker ticker, OpenFileBudget openFiles) {
+        this.copies = new CopyQueues<>(key -> new SyslogCopyQueue(key, openFiles));
         this.ticker = ticker;
     }
 

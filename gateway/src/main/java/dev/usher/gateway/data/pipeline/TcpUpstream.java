@@ -146,9 +146,11 @@ abstract class TcpUpstream implements UpstreamCallbacks {
         return state.condition.reportInternalError(error);
     }
 
-    SourceAddressMode sourceAddress() { return settings.sourceAddress(); }
+    SourceAddressMode sourceAddress() {
+        return settings.sourceAddress();
+    }
 
-private byte[] proxyHeader() {
+    private byte[] proxyHeader() {
         var from = new InetSocketAddress(origin.source().toInetAddress(), origin.sourcePort());
         var to = new InetSocketAddress(origin.destination().toInetAddress(), origin.destinationPort());
         return switch (sourceAddress()) {

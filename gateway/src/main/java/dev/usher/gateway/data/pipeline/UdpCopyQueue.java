@@ -25,74 +25,136 @@ import org.jspecify.annotations.Nullable;
 /// flow templates. *Confined to one event loop.*
 final class UdpCopyQueue extends CopyQueue implements DatagramCopy, DatagramCallbacks {
 
-private final DatagramRelay relay;
-private final AuthenticatedExchange original;
-private final ServiceDirectorSelector selector;
-private final int filesPerSession;
-private int sessions;
+    private final DatagramRelay relay;
+    private final AuthenticatedExchange original;
+    private final ServiceDirectorSelector selector;
+    private final int filesPerSession;
+    private int sessions;
 
-/// @param routed any source that is copied to this target
-UdpCopyQueue(CopyQueue.Key key, OpenFileBudget openFiles, DatagramRelayContext context, RoutedExchange routed) {
-super(key, openFiles);
-this.original = new AuthenticatedExchange(routed, null);
-this.selector = new ServiceDirectorSelector(state.clusters, original, listener.settings().protocol());
-this.filesPerSession = openFiles.filesOf(listener);
-this.relay = new DatagramRelay(context.forCopy(target, this, counters));
-}
+    /// @param routed any source that is copied to this target
+    UdpCopyQueue(CopyQueue.Key key, OpenFileBudget openFiles, DatagramRelayContext context, RoutedExchange routed) {
+        super(key, openFiles);
+        this.original = new AuthenticatedExchange(routed, null);
+        this.selector = new ServiceDirectorSelector(
+                state.clusters, original, listener.settings().protocol());
+        this.filesPerSession = openFiles.filesOf(listener);
+        this.relay = new DatagramRelay(context.forCopy(target, this, counters));
+    }
 
-@Override public void offer(int index, @Nullable Supplier<SpoolBatch> templates) {
-noteOffer();
-flushLater();
-guard(() -> relay.relayCopy(index, templates));
-}
+    @Override
+    public void offer(int index, @Nullable Supplier<SpoolBatch> templates) {
+        noteOffer();
+        flushLater();
+        guard(() -> relay.relayCopy(index, templates));
+    }
 
-@Override void flush() { relay.endRound(); }
+    @Override
+    void flush() {
+        relay.endRound();
+    }
 
-@Override void check(long nowNanos) { relay.check(); }
+    @Override
+    void check(long nowNanos) {
+        relay.check();
+    }
 
-@Override void discard() { relay.endSessions(RejectionCause.ROUTE_CHANGED); }
+    @Override
+    void discard() {
+        relay.endSessions(RejectionCause.ROUTE_CHANGED);
+    }
 
-@Override public void reauthorise() { super.reauthorise(); relay.reauthorise(); }
+    @Override
+    public void reauthorise() {
+        super.reauthorise();
+        relay.reauthorise();
+    }
 
-@Override public int cut(DirectorRuntimeState director, RejectionCause cause) { return relay.cut(director, cause); }
+    @Override
+    public int cut(DirectorRuntimeState director, RejectionCause cause) {
+        return relay.cut(director, cause);
+    }
 
-@Override public @Nullable RejectionCause authorise(IpAddress source) {
-var copy = route(original);
-if (copy == null) { return RejectionCause.CLUSTER_DISABLED; }
-selector.reroute(copy);
-return null;
-}
+    @Override
+    public @Nullable RejectionCause authorise(IpAddress source) {
+        var copy = route(original);
+        if (copy == null) {
+            return RejectionCause.CLUSTER_DISABLED;
+        }
+        selector.reroute(copy);
+        return null;
+    }
 
-@Override public DirectorSelector directors() { return selector; }
+    @Override
+    public DirectorSelector directors() {
+        return selector;
+    }
 
-@Override public @Nullable DatagramCopy copy() { return null; }
+    @Override
+    public @Nullable DatagramCopy copy() {
+        return null;
+    }
 
-@Override public @Nullable Spool spool() { return null; }
+    @Override
+    public @Nullable Spool spool() {
+        return null;
+    }
 
-@Override public @Nullable Integer replayRate() { return null; }
+    @Override
+    public @Nullable Integer replayRate() {
+        return null;
+    }
 
-@Override public @Nullable RejectionCause tryAddSession(IpAddress source) {
-if (isNearlyFull(source) || !openFiles.tryTakeSpare(filesPerSession)) { return RejectionCause.CONNECTION_LIMIT; }
-sessions++;
-return null;
-}
+    @Override
+    public @Nullable RejectionCause tryAddSession(IpAddress source) {
+        if (isNearlyFull(source) || !openFiles.tryTakeSpare(filesPerSession)) {
+            return RejectionCause.CONNECTION_LIMIT;
+        }
+        sessions++;
+        return null;
+    }
 
-@Override public boolean isNearlyFull(IpAddress source) { return sessions >= listener.settings().limits().connections(); }
+    @Override
+    public boolean isNearlyFull(IpAddress source) {
+        return sessions >= listener.settings().limits().connections();
+    }
 
-@Override public void removeSession(IpAddress source) { sessions--; openFiles.release(filesPerSession); }
+    @Override
+    public void removeSession(IpAddress source) {
+        sessions--;
+        openFiles.release(filesPerSession);
+    }
 
-@Override public DeviceAccount acquireAccount(IpAddress source) { return DeviceAccount.NOT_TRACKED; }
+    @Override
+    public DeviceAccount acquireAccount(IpAddress source) {
+        return DeviceAccount.NOT_TRACKED;
+    }
 
-@Override public void onUnreachable(EndpointHealth endpoint, String reason) { state.clusters.recordClosedUdpPort(endpoint, reason); }
+    @Override
+    public void onUnreachable(EndpointHealth endpoint, String reason) {
+        state.clusters.recordClosedUdpPort(endpoint, reason);
+    }
 
-/// The relay counts all but the single datagrams that it refuses.
-@Override public void onDropped(@Nullable RoutedExchange routed, @Nullable IpAddress source, RejectionCause cause, int datagrams, @Nullable String detail) {
-if (routed == null) { counters.dropOffered(); }
-}
+    /// The relay counts all but the single datagrams that it refuses.
+    @Override
+    public void onDropped(
+            @Nullable RoutedExchange routed,
+            @Nullable IpAddress source,
+            RejectionCause cause,
+            int datagrams,
+            @Nullable String detail) {
+        if (routed == null) {
+            counters.dropOffered();
+        }
+    }
 
-@Override public void onReplayAbandoned(IpAddress source, DirectorName director) {}
+    @Override
+    public void onReplayAbandoned(IpAddress source, DirectorName director) {}
 
-@Override public void onSessionEnded(SessionSummary summary) {}
+    @Override
+    public void onSessionEnded(SessionSummary summary) {}
 
-@Override public void onInternalError(Throwable error) { state.condition.reportInternalError(error); }
+    @Override
+    public void onInternalError(Throwable error) {
+        state.condition.reportInternalError(error);
+    }
 }

@@ -62,7 +62,8 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     private final int filesPerSession;
     private final UdpSocket socket;
     private final DatagramRelay relay;
-    private final RouteSelectors selectors; private final CopyQueues<UdpCopyQueue> copies;
+    private final RouteSelectors selectors;
+    private final CopyQueues<UdpCopyQueue> copies;
     /// The route of the source that was checked last.
     private @Nullable RoutedExchange route;
     private @Nullable ServiceDirectorSelector selector;
@@ -85,7 +86,10 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
                 listener.ticker,
                 this,
                 meters.messages(),
-                meters.datagrams()); this.relay = new DatagramRelay(context); this.copies = new CopyQueues<>(key -> new UdpCopyQueue(key, openFiles, context, directors().routed()));
+                meters.datagrams());
+        this.relay = new DatagramRelay(context);
+        this.copies = new CopyQueues<>(
+                key -> new UdpCopyQueue(key, openFiles, context, directors().routed()));
     }
 
     /// Waits until the socket is read. Not for an event loop.
@@ -142,9 +146,12 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
         return Objects.requireNonNull(selector);
     }
 
-    @Override public @Nullable DatagramCopy copy() { return copies.of(listener, state, directors().routed()); }
+    @Override
+    public @Nullable DatagramCopy copy() {
+        return copies.of(listener, state, directors().routed());
+    }
 
-@Override
+    @Override
     public @Nullable Spool spool() {
         return listener.spool;
     }
@@ -273,6 +280,7 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     public void finish() {
         finishing = true;
         relay.finish();
+        copies.finish();
     }
 
     @Override

@@ -156,7 +156,9 @@ public record ListenerSettings(
     }
 
     private static Section<ListenerSettings> udpKeys() {
-        var udp = flat("protocol", UdpListenerSettings.KEYS).check(CopyChecks::check).check(UdpListenerSettings::check);
+        var udp = flat("protocol", UdpListenerSettings.KEYS)
+                .check(CopyChecks::check)
+                .check(UdpListenerSettings::check);
         var keys = COMMON.with(
                 SettingSyntax.LISTEN_ADDRESS
                         .required()

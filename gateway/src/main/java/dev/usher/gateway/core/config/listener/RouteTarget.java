@@ -12,14 +12,20 @@ import org.jspecify.annotations.Nullable;
 /// @param first its cluster also decides who may send
 /// @param fallback gets the traffic while `first` has no Director; null for none
 /// @param copyTo null for no copy
-public record RouteTarget(ServiceTarget first, @Nullable ServiceTarget fallback, @Nullable CopyTarget copyTo) {
+public record RouteTarget(
+        ServiceTarget first,
+        @Nullable ServiceTarget fallback,
+        @Nullable CopyTarget copyTo) {
     static final Section<RouteTarget> KEYS = Section.of(
                     RouteTarget.class,
                     Keys.flat("first", ServiceTarget.KEYS),
                     Keys.optionalSection("fallback", ServiceTarget.KEYS)
                             .doc(
                                     "Another cluster or pool, which gets the traffic while the first has no Director, and"
-                                            + " until that has had one for 30 s. The allow-list and tokens of the first apply."), Keys.optionalSection("copy_to", CopyTarget.KEYS).doc("Another cluster or pool, which gets a copy of framed syslog, of datagrams, and of requests up to 1 MiB without their credentials. Its answers are discarded."))
+                                            + " until that has had one for 30 s. The allow-list and tokens of the first apply."),
+                    Keys.optionalSection("copy_to", CopyTarget.KEYS)
+                            .doc(
+                                    "Another cluster or pool, which gets a copy of framed syslog, of datagrams, and of requests up to 1 MiB without their credentials. Its answers are discarded."))
             .check(RouteTarget::check);
 
     /// All services that may get the traffic.
@@ -27,8 +33,13 @@ public record RouteTarget(ServiceTarget first, @Nullable ServiceTarget fallback,
         return Stream.of(first, fallback, copyTo == null ? null : copyTo.to()).filter(Objects::nonNull);
     }
 
-    private void check(Values values) { if (copyTo != null && copyTo.to().cluster().equals(first.cluster())) {
-values.mistake("copy_to", copyTo.to() + " (expected: another cluster than that of the target, whose limits a copy would use up)"); }
+    private void check(Values values) {
+        if (copyTo != null && copyTo.to().cluster().equals(first.cluster())) {
+            values.mistake(
+                    "copy_to",
+                    copyTo.to()
+                            + " (expected: another cluster than that of the target, whose limits a copy would use up)");
+        }
         if (first.equals(fallback)) {
             values.mistake("fallback", fallback + " (expected: another cluster or service than that of the target)");
         }

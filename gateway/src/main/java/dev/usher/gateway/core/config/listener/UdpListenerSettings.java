@@ -152,13 +152,20 @@ public record UdpListenerSettings(
     }
 
     /// The settings by which datagrams are sent to `copy`: without replies or a spool.
-public UdpListenerSettings forCopy(CopyTarget copy) {
-return new UdpListenerSettings(session == SessionMode.NONE ? session : SessionMode.SOURCE, flow,
-new Limits(limits.sessions, limits.sessionsPerSource, copy.queueBytes()), timeouts, flows,
-Objects.requireNonNullElse(copy.sourceAddress(), sourceAddress), receiveBufferBytes, batchDelay, null);
-}
+    public UdpListenerSettings forCopy(CopyTarget copy) {
+        return new UdpListenerSettings(
+                session == SessionMode.NONE ? session : SessionMode.SOURCE,
+                flow,
+                new Limits(limits.sessions, limits.sessionsPerSource, copy.queueBytes()),
+                timeouts,
+                flows,
+                Objects.requireNonNullElse(copy.sourceAddress(), sourceAddress),
+                receiveBufferBytes,
+                batchDelay,
+                null);
+    }
 
-ListenerLimits listenerLimits() {
+    ListenerLimits listenerLimits() {
         return new ListenerLimits(limits.sessions, limits.sessionsPerSource, 0, Long.MAX_VALUE);
     }
 

@@ -36,8 +36,9 @@ public interface DatagramCallbacks {
     /// The Directors of the source that was authorised last; the same instance for all sources of one route.
     DirectorSelector directors();
 
-/// Null unless the source that was authorised last is copied.
-@Nullable DatagramCopy copy();
+    /// Null unless the source that was authorised last is copied.
+    @Nullable
+    DatagramCopy copy();
 
     /// Null if the listener has none.
     @Nullable

@@ -30,7 +30,7 @@ public final class DatagramRelay {
     private static final long REBALANCE_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final DatagramRelayContext context;
-    
+
     private final SessionTable sessions;
     private final Map<DirectorSelector, SharedForwarders> shared = new HashMap<>();
     private final FlowProtocol flow;
@@ -40,9 +40,9 @@ public final class DatagramRelay {
     private final List<DatagramSession> uncounted = new ArrayList<>();
 
     /// Null until the start, and for a copy.
-private @Nullable ListeningSocket listener;
+    private @Nullable ListeningSocket listener;
 
-private boolean finishing;
+    private boolean finishing;
     private long lastRebalanceNanos;
 
     public DatagramRelay(DatagramRelayContext context) {
@@ -53,11 +53,11 @@ private boolean finishing;
         this.hasSessions = context.settings.session() != SessionMode.NONE;
         this.portMatters = hasSessions || context.settings.sourceAddress() == SourceAddressMode.PROXY_V2;
         this.lastRebalanceNanos = context.ticker.nanos();
-        
     }
 
     public void start() throws IOException {
-        listener = new ListeningSocket(context, this::readRound); listener.start();
+        listener = new ListeningSocket(context, this::readRound);
+        listener.start();
     }
 
     public QueueReplay newReplay(SpoolReader reader) {
@@ -74,21 +74,27 @@ private boolean finishing;
             }
             total += count;
         } while (count == DatagramReader.BATCH && total < ListeningSocket.ROUND_DATAGRAMS);
-        endRound(); return total; }
+        endRound();
+        return total;
+    }
 
-/// Relays a datagram that another relay of this event loop has just read. [#endRound] must follow.
-///
-/// @param templates those with which a new session begins
-public void relayCopy(int index, @Nullable Supplier<SpoolBatch> templates) {
-if (uncounted.isEmpty()) { context.nowNanos = context.ticker.nanos(); }
-onDatagram(index, templates);
-}
+    /// Relays a datagram that another relay of this event loop has just read. [#endRound] must follow.
+    ///
+    /// @param templates those with which a new session begins
+    public void relayCopy(int index, @Nullable Supplier<SpoolBatch> templates) {
+        if (uncounted.isEmpty()) {
+            context.nowNanos = context.ticker.nanos();
+        }
+        onDatagram(index, templates);
+    }
 
-/// Counts and sends the datagrams since the last call.
-public void endRound() {
-uncounted.forEach(DatagramSession::count); uncounted.clear();
-context.unflushed.forEach(DatagramForwarder::onEndOfRound); context.unflushed.clear();
-}
+    /// Counts and sends the datagrams since the last call.
+    public void endRound() {
+        uncounted.forEach(DatagramSession::count);
+        uncounted.clear();
+        context.unflushed.forEach(DatagramForwarder::onEndOfRound);
+        context.unflushed.clear();
+    }
 
     private void onDatagram(int index, @Nullable Supplier<SpoolBatch> templates) {
         var datagram = context.reader.payload(index);
@@ -98,11 +104,13 @@ context.unflushed.forEach(DatagramForwarder::onEndOfRound); context.unflushed.cl
         if (session == null) {
             onFirstDatagram(key, datagram, index, templates);
         } else {
-            relay(session, datagram); session.offerCopy(index);
+            relay(session, datagram);
+            session.offerCopy(index);
         }
     }
 
-    private void onFirstDatagram(SessionKey key, ByteBuf datagram, int index, @Nullable Supplier<SpoolBatch> templates) {
+    private void onFirstDatagram(
+            SessionKey key, ByteBuf datagram, int index, @Nullable Supplier<SpoolBatch> templates) {
         var denied = context.callbacks.authorise(key.source());
         if (denied != null) {
             refuse(key, denied, null);
@@ -122,8 +130,11 @@ context.unflushed.forEach(DatagramForwarder::onEndOfRound); context.unflushed.cl
         if (limit == null) {
             var session = new DatagramSession(context, key, hasSessions);
             sessions.add(session);
-if (templates != null && session.templates != null && session.templates.restore(templates.get())) { session.repeatTemplates(); }
-relay(session, datagram); session.offerCopy(index);
+            if (templates != null && session.templates != null && session.templates.restore(templates.get())) {
+                session.repeatTemplates();
+            }
+            relay(session, datagram);
+            session.offerCopy(index);
         } else if (context.settings.allowsSharedSockets()) {
             relayWithoutSession(key, datagram, index);
         } else {
@@ -160,7 +171,8 @@ relay(session, datagram); session.offerCopy(index);
                 hasSessions
                         ? sharedOf(once).of(key.source().hashCode())
                         : sharedOf(once).next());
-        once.offerCopy(index); once.end(null);
+        once.offerCopy(index);
+        once.end(null);
         context.counters.sessionless.add(hasSessions ? 1 : 0);
     }
 
@@ -224,7 +236,8 @@ relay(session, datagram); session.offerCopy(index);
                 if (denied != null) {
                     sessions.end(session, denied);
                 } else {
-                    session.reroute(context.callbacks.directors()); session.copy = context.callbacks.copy();
+                    session.reroute(context.callbacks.directors());
+                    session.copy = context.callbacks.copy();
                 }
             }
         });
@@ -255,7 +268,9 @@ relay(session, datagram); session.offerCopy(index);
     public void finish() {
         finishing = true;
         context.closing = true;
-        if (listener != null) { context.handle(listener::stopReading); }
+        if (listener != null) {
+            context.handle(listener::stopReading);
+        }
         if (!context.relaysReplies()) {
             context.socket.close();
         }
@@ -266,10 +281,16 @@ relay(session, datagram); session.offerCopy(index);
     ///
     /// @return how many sessions had not finished
     public int cutAll(RejectionCause cause) {
-        int unfinished = inFlight(); finishing = true; endSessions(cause); context.socket.close(); return unfinished; }
+        int unfinished = inFlight();
+        finishing = true;
+        endSessions(cause);
+        context.socket.close();
+        return unfinished;
+    }
 
-/// Ends all sessions and drops what waits, but leaves the listening socket open.
-public void endSessions(RejectionCause cause) { context.nowNanos = context.ticker.nanos();
+    /// Ends all sessions and drops what waits, but leaves the listening socket open.
+    public void endSessions(RejectionCause cause) {
+        context.nowNanos = context.ticker.nanos();
         sessions.all().forEach(session -> sessions.end(session, cause));
         shared.values().forEach(each -> each.close(cause));
         context.retiring.forEach(each -> each.close(false));

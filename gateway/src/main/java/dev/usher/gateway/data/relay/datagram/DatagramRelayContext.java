@@ -81,10 +81,26 @@ public final class DatagramRelayContext {
             DatagramCallbacks callbacks,
             MessageCounters messages,
             DatagramCounters counters) {
-this(listener, (UdpListenerSettings) listener.protocol(), socket, eventLoop, ticker, callbacks, messages, counters);
-}
+        this(
+                listener,
+                (UdpListenerSettings) listener.protocol(),
+                socket,
+                eventLoop,
+                ticker,
+                callbacks,
+                messages,
+                counters);
+    }
 
-private DatagramRelayContext(ListenerSettings listener, UdpListenerSettings settings, UdpSocket socket, EventLoop eventLoop, Ticker ticker, DatagramCallbacks callbacks, MessageCounters messages, DatagramCounters counters) {
+    private DatagramRelayContext(
+            ListenerSettings listener,
+            UdpListenerSettings settings,
+            UdpSocket socket,
+            EventLoop eventLoop,
+            Ticker ticker,
+            DatagramCallbacks callbacks,
+            MessageCounters messages,
+            DatagramCounters counters) {
         this.listener = listener;
         this.settings = settings;
         this.sent = new SentDatagrams(settings.queueBytes() / 2, DirectorSocket::hasFailed);
@@ -109,11 +125,19 @@ private DatagramRelayContext(ListenerSettings listener, UdpListenerSettings sett
     }
 
     /// The same for a copy, which has its own counters too.
-public DatagramRelayContext forCopy(CopyTarget target, DatagramCallbacks ofCopy, CopyCounters copies) {
-return new DatagramRelayContext(listener, settings.forCopy(target), socket, eventLoop, ticker, ofCopy, copies.messages, copies.datagrams);
-}
+    public DatagramRelayContext forCopy(CopyTarget target, DatagramCallbacks ofCopy, CopyCounters copies) {
+        return new DatagramRelayContext(
+                listener,
+                settings.forCopy(target),
+                socket,
+                eventLoop,
+                ticker,
+                ofCopy,
+                copies.messages,
+                copies.datagrams);
+    }
 
-/// Closes the retiring sockets whose Directors have had their time.
+    /// Closes the retiring sockets whose Directors have had their time.
     void checkRetiring() {
         retiring.stream().filter(DirectorSocket::isSettled).forEach(each -> each.close(false));
         retiring.removeIf(each -> !each.isOpen());

@@ -33,9 +33,10 @@ final class DatagramSession {
     final @Nullable TemplateReplay templates;
 
     /// Null unless its datagrams are copied.
-@Nullable DatagramCopy copy;
+    @Nullable
+    DatagramCopy copy;
 
-private final DatagramRelayContext context;
+    private final DatagramRelayContext context;
     private final DeviceAccount account;
     private final byte[] prefix;
     private final @Nullable SyslogOriginInserter origin;
@@ -54,7 +55,8 @@ private final DatagramRelayContext context;
 
     /// @param key its source must be the one that was authorised last
     DatagramSession(DatagramRelayContext context, SessionKey key, boolean ownSocket) {
-        this(context, key, ownSocket, context.callbacks.directors()); this.copy = context.callbacks.copy();
+        this(context, key, ownSocket, context.callbacks.directors());
+        this.copy = context.callbacks.copy();
     }
 
     DatagramSession(DatagramRelayContext context, SessionKey key, boolean ownSocket, DirectorSelector directors) {
@@ -126,14 +128,14 @@ private final DatagramRelayContext context;
     }
 
     /// Offers the datagram at `index` of the reader to its copy, if it has one.
-void offerCopy(int index) {
-if (copy != null) {
-var known = templates;
-copy.offer(index, known == null || known.cache.isEmpty() ? null : () -> known.snapshot(key));
-}
-}
+    void offerCopy(int index) {
+        if (copy != null) {
+            var known = templates;
+            copy.offer(index, known == null || known.cache.isEmpty() ? null : () -> known.snapshot(key));
+        }
+    }
 
-/// Queues a spooled datagram, which has its origin already, and returns false if there is no room.
+    /// Queues a spooled datagram, which has its origin already, and returns false if there is no room.
     boolean replay(ByteBuf in, int start, int length, DatagramForwarder target) {
         var out = target.append(prefix.length + length, this);
         if (out != null) {

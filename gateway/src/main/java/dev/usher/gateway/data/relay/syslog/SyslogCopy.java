@@ -14,62 +14,95 @@ import org.jspecify.annotations.Nullable;
 /// Delivers the copied messages of one Device's connection by forwarders of their own. *Confined to one event loop.*
 public final class SyslogCopy {
 
-private final SyslogSettings settings;
-private final MessageAccounting accounting;
-private final SyslogFrameWriter writer;
-private final ForwarderGroup forwarders;
-private final TimeoutClock clock;
-private boolean finishing;
-private long finishedNanos;
+    private final SyslogSettings settings;
+    private final MessageAccounting accounting;
+    private final SyslogFrameWriter writer;
+    private final ForwarderGroup forwarders;
+    private final TimeoutClock clock;
+    private boolean finishing;
+    private long finishedNanos;
 
-/// Takes the messages of a [SyslogRelay], without their framing.
-public interface Sink { void offer(ByteBuf in, int start, int length, boolean cameCounted); }
+    /// Takes the messages of a [SyslogRelay], without their framing.
+    public interface Sink {
+        void offer(ByteBuf in, int start, int length, boolean cameCounted);
+    }
 
-/// @param origin null to leave the messages as they are
-public SyslogCopy(SyslogSettings settings, UpstreamCallbacks upstream, MessageCounters counters, @Nullable SyslogOriginInserter origin, ByteBufAllocator allocator) {
-this.settings = settings;
-this.accounting = new MessageAccounting(counters, upstream.directors());
-this.writer = new SyslogFrameWriter(origin, settings);
-this.clock = new TimeoutClock(upstream.nowNanos());
-this.forwarders = new ForwarderGroup(settings, upstream.directors(), () -> new SyslogForwarder(settings, upstream, accounting, allocator, new Confirmations()));
-forwarders.update();
-}
+    /// @param origin null to leave the messages as they are
+    public SyslogCopy(
+            SyslogSettings settings,
+            UpstreamCallbacks upstream,
+            MessageCounters counters,
+            @Nullable SyslogOriginInserter origin,
+            ByteBufAllocator allocator) {
+        this.settings = settings;
+        this.accounting = new MessageAccounting(counters, upstream.directors());
+        this.writer = new SyslogFrameWriter(origin, settings);
+        this.clock = new TimeoutClock(upstream.nowNanos());
+        this.forwarders = new ForwarderGroup(
+                settings,
+                upstream.directors(),
+                () -> new SyslogForwarder(settings, upstream, accounting, allocator, new Confirmations()));
+        forwarders.update();
+    }
 
-/// Queues a message until [#flush].
-public void add(ByteBuf in, int start, int length, boolean cameCounted) {
-if (forwarders.receivers() == 0) { forwarders.chooseReceivers(); }
-int followingBytes = (in.writerIndex() - start - length) / forwarders.receivers();
-writer.write(new SyslogFrameWriter.Message(in, start, length), cameCounted, forwarders.nextQueue(), followingBytes);
-accounting.count(MessageCounters.Outcome.RECEIVED, 1);
-}
+    /// Queues a message until [#flush].
+    public void add(ByteBuf in, int start, int length, boolean cameCounted) {
+        if (forwarders.receivers() == 0) {
+            forwarders.chooseReceivers();
+        }
+        int followingBytes = (in.writerIndex() - start - length) / forwarders.receivers();
+        writer.write(
+                new SyslogFrameWriter.Message(in, start, length), cameCounted, forwarders.nextQueue(), followingBytes);
+        accounting.count(MessageCounters.Outcome.RECEIVED, 1);
+    }
 
-public void flush() { forwarders.clearReceivers(); forwarders.all.forEach(SyslogForwarder::advance); }
+    public void flush() {
+        forwarders.clearReceivers();
+        forwarders.all.forEach(SyslogForwarder::advance);
+    }
 
-/// No more messages will be added.
-public void finish(long nowNanos) { finishing = true; finishedNanos = nowNanos; forwarders.all.forEach(SyslogForwarder::finish); }
+    /// No more messages will be added.
+    public void finish(long nowNanos) {
+        finishing = true;
+        finishedNanos = nowNanos;
+        forwarders.all.forEach(SyslogForwarder::finish);
+    }
 
-/// Returns false if it is to be closed, as all is delivered or has waited too long.
-public boolean check(long nowNanos) {
-clock.tick(nowNanos);
-forwarders.clearReceivers();
-if (!finishing) { forwarders.update(); }
-long waitedNanos = finishing ? nowNanos - finishedNanos : 0;
-for (var forwarder : forwarders.all) {
-forwarder.runPeriodicTasks(nowNanos);
-waitedNanos = Math.max(waitedNanos, forwarder.blockedNanos(nowNanos));
-}
-return waitedNanos < settings.queueTimeout().toNanos() && !forwarders.all.stream().allMatch(SyslogForwarder::isFinished);
-}
+    /// Returns false if it is to be closed, as all is delivered or has waited too long.
+    public boolean check(long nowNanos) {
+        clock.tick(nowNanos);
+        forwarders.clearReceivers();
+        if (!finishing) {
+            forwarders.update();
+        }
+        long waitedNanos = finishing ? nowNanos - finishedNanos : 0;
+        for (var forwarder : forwarders.all) {
+            forwarder.runPeriodicTasks(nowNanos);
+            waitedNanos = Math.max(waitedNanos, forwarder.blockedNanos(nowNanos));
+        }
+        return waitedNanos < settings.queueTimeout().toNanos()
+                && !forwarders.all.stream().allMatch(SyslogForwarder::isFinished);
+    }
 
-public void cut(DirectorRuntimeState director, RejectionCause cause) { forwarders.all.forEach(forwarder -> forwarder.cut(director, cause)); }
+    public void cut(DirectorRuntimeState director, RejectionCause cause) {
+        forwarders.all.forEach(forwarder -> forwarder.cut(director, cause));
+    }
 
-/// Gives up and counts what is not confirmed.
-public void close() { forwarders.all.forEach(SyslogForwarder::abort); }
+    /// Gives up and counts what is not confirmed.
+    public void close() {
+        forwarders.all.forEach(SyslogForwarder::abort);
+    }
 
-/// Frees the room of confirmed messages at once.
-private final class Confirmations implements SyslogForwarder.Observer {
-@Override public TimeoutClock clock() { return clock; }
+    /// Frees the room of confirmed messages at once.
+    private final class Confirmations implements SyslogForwarder.Observer {
+        @Override
+        public TimeoutClock clock() {
+            return clock;
+        }
 
-@Override public void onConfirmed() { forwarders.all.forEach(forwarder -> forwarder.queue.forgetConfirmed()); }
-}
+        @Override
+        public void onConfirmed() {
+            forwarders.all.forEach(forwarder -> forwarder.queue.forgetConfirmed());
+        }
+    }
 }

@@ -55,7 +55,8 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
     /// The times below are by this clock.
     private final TimeoutClock clock;
 
-    private SyslogCopy.@Nullable Sink copy; private Input input = Input.OPEN;
+    private SyslogCopy.@Nullable Sink copy;
+    private Input input = Input.OPEN;
     private long askedToCloseNanos;
     private long lastReadNanos;
     private long lastMessageNanos;
@@ -107,9 +108,11 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
     }
 
     /// @param sink also gets the messages from now on; null for none
-public void copyTo(SyslogCopy.@Nullable Sink sink) { copy = sink; }
+    public void copyTo(SyslogCopy.@Nullable Sink sink) {
+        copy = sink;
+    }
 
-@Override
+    @Override
     public void start() {
         if (settings.spread()) {
             callbacks.onRouted(null);
@@ -160,7 +163,10 @@ public void copyTo(SyslogCopy.@Nullable Sink sink) { copy = sink; }
     }
 
     @Override
-    public void onMessage(ByteBuf in, int start, int length, boolean truncated) { if (copy != null) { copy.offer(in, start, length, framer.countsOctets()); }
+    public void onMessage(ByteBuf in, int start, int length, boolean truncated) {
+        if (copy != null) {
+            copy.offer(in, start, length, framer.countsOctets());
+        }
         // With its origin a tiny message is many times as long, so one read can add much.
         if (++uncountedMessages % MESSAGES_PER_ROOM_CHECK == 0 && !hasRoom()) {
             forwarders.clearReceivers();

@@ -36,7 +36,7 @@ class RoutingRuleTest {
     }
 
     @ParameterizedTest
-@CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(delimiter = '|', textBlock = """
             http | a | copy_to: a/s (expected: another cluster
             http | c, percent: 101 | copy_to.percent: 101
             http | c, source_address: none | copy_to.source_address: none
@@ -44,11 +44,12 @@ class RoutingRuleTest {
             udp | c, source_address: transparent | copy_to.source_address: transparent
             tcp | c | together with framing
             """)
-void refusesACopyThatCannotWork(String protocol, String copy, String message) {
-assertThatThrownBy(() -> routes("store:", protocol, "match: {}", "b, service: s}, copy_to: {cluster: " + copy)).hasMessageContaining(message);
-}
+    void refusesACopyThatCannotWork(String protocol, String copy, String message) {
+        assertThatThrownBy(() -> routes("store:", protocol, "match: {}", "b, service: s}, copy_to: {cluster: " + copy))
+                .hasMessageContaining(message);
+    }
 
-@Test
+    @Test
     void aSingleValueIsAListOfOne() {
         assertThat(routes("store:", "http", "match: {method: get, source: 10.0.0.0/8}", "b"))
                 .isEqualTo(routes("store:", "http", "match: {method: [GET], source: [10.0.0.0/8]}", "b"));

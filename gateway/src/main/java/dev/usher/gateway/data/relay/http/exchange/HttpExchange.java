@@ -104,18 +104,20 @@ public final class HttpExchange extends RelayedExchange {
         }
     }
 
-    public void observeBody(BodyObserver observer) { request.observer = observer; }
+    public void observeBody(BodyObserver observer) {
+        request.observer = observer;
+    }
 
-/// Starts the copy of an authorised request, in place of [#start].
-void startCopy(AuthenticatedExchange routed, boolean trustedProxy) {
-state = State.CONNECTING;
-fromTrustedProxy = trustedProxy;
-summary.source = routed.routed().source();
-summary.authenticated = routed;
-stages().dispatcher().connectUpstream(this);
-}
+    /// Starts the copy of an authorised request, in place of [#start].
+    void startCopy(AuthenticatedExchange routed, boolean trustedProxy) {
+        state = State.CONNECTING;
+        fromTrustedProxy = trustedProxy;
+        summary.source = routed.routed().source();
+        summary.authenticated = routed;
+        stages().dispatcher().connectUpstream(this);
+    }
 
-/// Sends what was received of the request; called when a Director is connected.
+    /// Sends what was received of the request; called when a Director is connected.
     public void onConnected(DirectorStream stream, InFlightSlot taken) {
         if (state == State.ENDED) {
             taken.release(false);

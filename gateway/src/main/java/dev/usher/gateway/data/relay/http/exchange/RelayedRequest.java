@@ -27,9 +27,11 @@ final class RelayedRequest implements BodySink {
     private final HttpEventLoopState loop;
     private final ByteBufAllocator allocator;
     private final boolean idempotent;
-    @Nullable BodyObserver observer;
 
-private HttpHead head;
+    @Nullable
+    BodyObserver observer;
+
+    private HttpHead head;
     private @Nullable BodySink director;
     private boolean directorReportsUnprocessed;
     private @Nullable ArrayList<ByteBuf> fullPieces;
@@ -118,7 +120,10 @@ private HttpHead head;
     }
 
     @Override
-    public void write(ByteBuf in, int count) { if (observer != null) { observer.onBytes(in, count); }
+    public void write(ByteBuf in, int count) {
+        if (observer != null) {
+            observer.onBytes(in, count);
+        }
         if (held && count > 0) {
             hold(in, count);
         }
@@ -157,7 +162,10 @@ private HttpHead head;
 
     @Override
     public void end(byte[] newTrailer) {
-        if (observer != null) { observer.onComplete(); } complete = true;
+        if (observer != null) {
+            observer.onComplete();
+        }
+        complete = true;
         completeNanos = loop.lastNanos();
         trailer = newTrailer;
         if (director != null) {
@@ -165,9 +173,11 @@ private HttpHead head;
         }
     }
 
-    boolean usesBudget() { return budgetBytes > 0; }
+    boolean usesBudget() {
+        return budgetBytes > 0;
+    }
 
-int heldBytes() {
+    int heldBytes() {
         return heldBytes;
     }
 
@@ -216,7 +226,11 @@ int heldBytes() {
         head = compact;
     }
 
-    void release() { if (observer != null) { observer.onExchangeEnded(); observer = null; }
+    void release() {
+        if (observer != null) {
+            observer.onExchangeEnded();
+            observer = null;
+        }
         releaseBody();
         loop.recycle(head);
     }
