@@ -138,7 +138,7 @@ public final class HttpPipeline {
 
         @Override
         public void connectUpstream(HttpExchange exchange) {
-            if (exchange.triedDirectors().all() == 0) {
+            if (!exchange.triedDirectors().any()) {
                 var limit = authoriser.checkRate(exchange.authenticated(), state.http.loop.lastNanos());
                 if (limit != null) {
                     exchange.summary().setDetail(limit);

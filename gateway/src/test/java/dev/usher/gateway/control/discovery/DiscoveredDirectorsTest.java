@@ -71,7 +71,7 @@ class DiscoveredDirectorsTest {
             {'dns': 'a'}                             | at least one with dns
             {'dns': 'a:4318'}                        | a DNS name without a port
             {'srv': '10.0.0.1'}                      | a DNS name without a port
-            {'srv': 'a', 'services': {'http': 80}}   | the SRV records give its port
+            {'srv': 'a', 'services': {'default': 1}} | the SRV records give its port
             {'srv': 'a', 'resolvers': ['dns.test']}  | an IP address
             """)
     void mistakesSayWhatIsExpected(String discover, String expected) {
