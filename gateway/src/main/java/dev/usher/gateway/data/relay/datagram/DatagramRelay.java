@@ -82,7 +82,7 @@ public final class DatagramRelay {
     ///
     /// @param templates those with which a new session begins
     public void relayCopy(int index, @Nullable Supplier<SpoolBatch> templates) {
-        if (uncounted.isEmpty()) {
+        if (context.unflushed.isEmpty()) {
             context.nowNanos = context.ticker.nanos();
         }
         onDatagram(index, templates);
