@@ -25,7 +25,7 @@ import java.util.function.ToDoubleFunction;
 public final class CopyLatency {
 
     private static final List<String> KINDS = List.of("none", "healthy", "dead", "hung", "slow");
-    private static final int RATE = 2000;
+    private static final int RATE = Integer.getInteger("copies.rate", 2000);
     private static final int CONNECTIONS = 16;
     private static final Duration WINDOW = Duration.ofMillis(700);
     private static final int BACKLOG = 1024;
@@ -54,7 +54,7 @@ public final class CopyLatency {
                     var check = new CorrectnessCheck(inputs);
                     var load = new OpenLoop(inputs.request().bytes())) {
                 check.await(usher);
-                load.run(LoadTarget.plain(ports.get(1)), CONNECTIONS, 2 * RATE, Duration.ofSeconds(6));
+                new Wrk(inputs.folder(), inputs.request(), CONNECTIONS).run(Transport.PLAIN, ports.get(1), 10);
                 round(load, ports);
                 var rounds = new ArrayList<List<Latencies>>();
                 while (rounds.size() < options.runLength().rounds()) {
