@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.pipeline;
 
 import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.admit.ConnectionAdmission;
 import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.EventLoopState;
@@ -64,13 +65,21 @@ public final class TcpPipeline {
     /// Takes a connection from the accepting thread, as [HttpPipeline#serve] does.
     public void serve(ListenerContext listener, Channel channel, Executor eventLoop) {
         if (admission.admit(listener, channel)) {
+            if (listener.spool != null && !listener.sendsProxyHeaders(ConnectionAdmission.peer(channel))) {
+                takePlace(listener, channel, ConnectionAdmission.peer(channel));
+            }
             eventLoop.execute(() -> start(listener, channel));
         }
     }
 
     private void start(ListenerContext listener, Channel channel) {
         var setup = listener.setup();
-        channel.closeFuture().addListener(_ -> listener.meters.connectionClosed());
+        channel.closeFuture().addListener(_ -> {
+            listener.meters.connectionClosed();
+            if (channel.hasAttr(TcpExchange.PLACE)) {
+                channel.attr(TcpExchange.PLACE).get().onSocketClosed();
+            }
+        });
         channel.config().setOption(EpollChannelOption.TCP_KEEPIDLE, KEEPALIVE_IDLE_SECONDS);
         channel.config().setOption(EpollChannelOption.TCP_KEEPINTVL, KEEPALIVE_INTERVAL_SECONDS);
         channel.config().setOption(EpollChannelOption.TCP_KEEPCNT, KEEPALIVE_PROBES);
@@ -91,7 +100,19 @@ public final class TcpPipeline {
                 .start(clientSpeaksAtOnce ? timeouts.header() : timeouts.idle());
     }
 
+    /// As early as the source is known, because event loops start connections in any order.
+    private static void takePlace(ListenerContext listener, Channel channel, IpAddress source) {
+        if (listener.spool != null && !channel.hasAttr(TcpExchange.PLACE)) {
+            var place = listener.spool.connections.add(source);
+            channel.attr(TcpExchange.PLACE).set(place);
+            if (!channel.isOpen()) {
+                place.leave();
+            }
+        }
+    }
+
     private TcpConnectionSetup newSetup(ListenerContext listener, Channel channel, ProxyHeader.Forwarded addresses) {
+        takePlace(listener, channel, IpAddress.of(addresses.source().getAddress()));
         var state = loops.stateOf(channel.eventLoop());
         return new TcpConnectionSetup(
                 listener, state, Objects.requireNonNull(registries.get(state)), channel, addresses);

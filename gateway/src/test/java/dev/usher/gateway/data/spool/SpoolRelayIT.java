@@ -129,6 +129,24 @@ class SpoolRelayIT {
     }
 
     @Test
+    void aDeviceThatReconnectsAtOnceDoesNotOvertakeItself() throws IOException {
+        try (var counter = new SequenceCollector(false);
+                var gateway = start("protocol: tcp, framing: lf, spool: {}", counter.port)) {
+            for (int first = 0; first < 8_000; first += 200) {
+                try (var sender = Sockets.connect(gateway.port())) {
+                    sender.getOutputStream().write(SequenceCollector.messages(first, 200));
+                }
+            }
+            await("all are spooled", () -> status(gateway).messages() == 8_000);
+
+            counter.listen();
+            gateway.setHealth("a", DirectorHealth.UP);
+
+            await("all arrive", () -> counter.next() == 8_000);
+        }
+    }
+
+    @Test
     void aFullSpoolStopsReadingAndLosesNothing() throws IOException {
         try (var counter = new SequenceCollector(false);
                 var gateway = start(TCP + ", messages: {queue_size: 64KiB, queue_timeout: 100ms}", counter.port);
@@ -291,6 +309,7 @@ class SpoolRelayIT {
                 .listener(listener)
                 .dataDir(dataDir)
                 .ticker(time)
+                .eventLoops(2)
                 .healthUnknown()
                 .start();
         gateway.setHealth("a", DirectorHealth.DOWN);

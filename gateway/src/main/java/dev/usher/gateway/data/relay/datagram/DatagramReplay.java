@@ -33,6 +33,9 @@ final class DatagramReplay implements QueueReplay {
     /// Datagrams with which Directors have failed so often may be the cause, and are not sent again.
     private static final int FAILURES_MAX = 5;
 
+    /// So many are read ahead, so that the pace does not wait for the disk.
+    private static final int CHUNKS_MAX = 4;
+
     private static final int TEMPLATE_SESSIONS_MAX = 10_000;
 
     private final DatagramRelayContext context;
@@ -130,7 +133,8 @@ final class DatagramReplay implements QueueReplay {
             reader.queue.markDelivered(receipts);
         }
         long ahead = reader.queue.messagesAhead(null);
-        if (!reader.read() && (reader.peek() != null || ahead > 0 && ahead < Long.MAX_VALUE && !reader.isStopped())) {
+        boolean reading = reader.read(CHUNKS_MAX);
+        if (reader.peek() != null || !reading && ahead > 0 && ahead < Long.MAX_VALUE && !reader.isStopped()) {
             scheduleStep();
         }
     }

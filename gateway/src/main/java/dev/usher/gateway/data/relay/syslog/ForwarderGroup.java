@@ -50,9 +50,9 @@ final class ForwarderGroup {
         all.stream().map(forwarder -> forwarder.spill).filter(Objects::nonNull).forEach(SyslogSpill::onClosing);
     }
 
-    /// With a spool, messages are not given up for their age: they wait until it has room.
-    boolean mayAbort() {
-        return all.stream().allMatch(forwarder -> forwarder.spill == null || forwarder.spill.hasRoom());
+    /// False without a spool.
+    boolean isSpoolFull() {
+        return all.stream().anyMatch(forwarder -> forwarder.spill != null && !forwarder.spill.hasRoom());
     }
 
     void clearReceivers() {

@@ -91,7 +91,7 @@ final class SyslogSpill {
             return false;
         }
         boolean endsSoon = hasDirector ? ahead <= NEARLY_REPLAYED_MESSAGES : ahead == 0 && directors.expectsDirector();
-        if (endsSoon && young && !last && !closing) {
+        if (access.place().waits() || endsSoon && young && !last && !closing) {
             return true;
         }
         while (hasTurn && messages.waitingBytes() > 0 && queue.hasRoom(closing)) {

@@ -3,6 +3,7 @@ package dev.usher.gateway.data.relay.tcp;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.relay.device.RouteQueue;
+import dev.usher.gateway.data.spool.ConnectionOrder;
 import dev.usher.gateway.data.spool.SpoolOrigin;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public interface TcpRelayCallbacks extends UpstreamCallbacks {
 
     /// What a connection needs to put its messages into the spool.
-    record SpoolAccess(RouteQueue queues, SpoolOrigin origin, Ticker ticker) {}
+    record SpoolAccess(RouteQueue queues, SpoolOrigin origin, ConnectionOrder.Place place, Ticker ticker) {}
 
     /// Null if the listener has no spool.
     @Nullable
