@@ -246,7 +246,7 @@ record PackageRules(String root) {
             Map.entry("foundation.time", List.of()),
             Map.entry("foundation.configreader", List.of()),
             Map.entry("foundation.setting", List.of("foundation.configreader")),
-            Map.entry("foundation.probe", List.of("foundation.time")),
+            Map.entry("foundation.probe", List.of("foundation.configreader", "foundation.time")),
             Map.entry("foundation.files", List.of()),
             Map.entry("foundation.pem", List.of()),
             Map.entry("foundation.crypto", List.of()),

@@ -28,6 +28,7 @@ public final class BufferMemoryMonitor {
     private final int heldBytesNormally;
     private final Ticker ticker;
     private final AtomicLong pendingBytes = new AtomicLong();
+    private final AtomicLong copyBytes = new AtomicLong();
     private volatile boolean scarce;
     private volatile long lastFailureNanos;
     private volatile boolean allocationFailed;
@@ -59,6 +60,15 @@ public final class BufferMemoryMonitor {
     /// quarter of the memory.
     public int heldBytesMax() {
         return plentiful ? heldBytesNormally : HELD_BYTES_MIN;
+    }
+
+    /// The queues of `copy_to` share an eighth of the memory. It never counts as pending, which would slow others.
+    public boolean hasRoomForCopies(long bytes) {
+        return plentiful && copyBytes.get() + bytes <= limitBytes / 4;
+    }
+
+    public void addCopyBytes(long change) {
+        copyBytes.addAndGet(change);
     }
 
     void onAllocationFailure() {

@@ -61,6 +61,7 @@ final class PrometheusMetricsCollector {
         addDirectorMetrics();
         addClusterMetrics();
         addFallbackMetrics();
+        addCopyMetrics();
         addStreamImbalances();
         var build =
                 Labels.of("version", meters.version, "java", Runtime.version().toString());
@@ -250,6 +251,16 @@ final class PrometheusMetricsCollector {
             case WITHDRAWN_BY_SIDECAR -> "withdrawn";
             case ELIGIBLE -> state.healthStatus().health().label();
         };
+    }
+
+    private void addCopyMetrics() {
+        var copies = counter("usher_copies", "Messages, datagrams and requests for a copy_to, by outcome.");
+        meters.listeners.forEach((name, listener) -> listener.copies.forEach((target, counters) -> {
+            var labels = labels(target.cluster())
+                    .add("service", target.service().value())
+                    .add("listener", name.value());
+            counters.byOutcome().forEach((outcome, count) -> copies.add(count.sum(), labels.add("outcome", outcome)));
+        }));
     }
 
     private void addFallbackMetrics() {

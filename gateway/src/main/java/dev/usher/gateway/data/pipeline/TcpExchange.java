@@ -33,6 +33,7 @@ import dev.usher.gateway.data.state.TrafficCounters.Count;
 import dev.usher.gateway.data.upstream.ServiceDirectorSelector;
 import io.netty.util.AttributeKey;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
 import org.jspecify.annotations.Nullable;
 
 /// One authorised TCP connection: gives its [TcpRelay] what it needs of the gateway, authorises it again when the
@@ -53,6 +54,7 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
     private final DeviceAccount account;
     private final long startedNanos;
     private AuthenticatedExchange authenticated;
+    private SyslogCopyQueue.@Nullable Connection copy;
     private boolean established;
     private boolean refused;
     private boolean ended;
@@ -126,6 +128,7 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
     void start() {
         directors.count(Count.STREAMS_IN, 1);
         registry.add(this);
+        updateCopy();
         client.connection().handOverTo(relay);
         client.connection().channel().closeFuture().addListener(_ -> onConnectionClosed());
         relay.start();
@@ -169,6 +172,24 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
         }
         authenticated = next;
         directors.reroute(next);
+        updateCopy();
+    }
+
+    /// Begins, changes or ends the copy of its messages.
+    private void updateCopy() {
+        if (relay instanceof SyslogRelay syslog) {
+            var queue = ended ? null : registry.copies.of(listener, state, authenticated.routed());
+            if (copy != null && !copy.belongsTo(queue)) {
+                copy.finish();
+                copy = null;
+            }
+            if (copy == null && queue != null) {
+                copy = queue
+                .new Connection(
+                        this, authenticated, client.connection().channel().alloc());
+            }
+            syslog.copyTo(copy);
+        }
     }
 
     void runPeriodicTasks(long nowNanos, long nowMillis) {
@@ -283,6 +304,7 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
             @Nullable DirectorRuntimeState director,
             int retries) {
         ended = true;
+        updateCopy();
         closeConnection(cause);
         registry.remove(this);
         account.release();

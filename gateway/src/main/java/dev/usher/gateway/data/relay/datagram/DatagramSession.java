@@ -32,6 +32,10 @@ final class DatagramSession {
     /// Null unless its data needs templates.
     final @Nullable TemplateReplay templates;
 
+    /// Null unless its datagrams are copied.
+    @Nullable
+    DatagramCopy copy;
+
     private final DatagramRelayContext context;
     private final DeviceAccount account;
     private final byte[] prefix;
@@ -52,6 +56,7 @@ final class DatagramSession {
     /// @param key its source must be the one that was authorised last
     DatagramSession(DatagramRelayContext context, SessionKey key, boolean ownSocket) {
         this(context, key, ownSocket, context.callbacks.directors());
+        this.copy = context.callbacks.copy();
     }
 
     DatagramSession(DatagramRelayContext context, SessionKey key, boolean ownSocket, DirectorSelector directors) {
@@ -119,6 +124,14 @@ final class DatagramSession {
             out.writeBytes(prefix).writeBytes(datagram, start, length);
         } else {
             origin.write(datagram, start, length, out);
+        }
+    }
+
+    /// Offers the datagram at `index` of the reader to its copy, if it has one.
+    void offerCopy(int index) {
+        if (copy != null) {
+            var known = templates;
+            copy.offer(index, known == null || known.cache.isEmpty() ? null : () -> known.snapshot(key));
         }
     }
 

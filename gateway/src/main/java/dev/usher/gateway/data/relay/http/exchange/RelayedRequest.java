@@ -28,6 +28,10 @@ final class RelayedRequest implements BodySink {
     private final ByteBufAllocator allocator;
     private final @Nullable String tokenHeader;
     private final boolean idempotent;
+
+    @Nullable
+    BodyObserver observer;
+
     private HttpHead head;
     private @Nullable BodySink director;
     private boolean directorReportsUnprocessed;
@@ -119,6 +123,9 @@ final class RelayedRequest implements BodySink {
 
     @Override
     public void write(ByteBuf in, int count) {
+        if (observer != null) {
+            observer.onBytes(in, count);
+        }
         if (held && count > 0) {
             hold(in, count);
         }
@@ -157,12 +164,19 @@ final class RelayedRequest implements BodySink {
 
     @Override
     public void end(byte[] newTrailer) {
+        if (observer != null) {
+            observer.onComplete();
+        }
         complete = true;
         completeNanos = loop.lastNanos();
         trailer = newTrailer;
         if (director != null) {
             director.end(head.identity.withoutReplaced(newTrailer, tokenHeader));
         }
+    }
+
+    boolean usesBudget() {
+        return budgetBytes > 0;
     }
 
     int heldBytes() {
@@ -215,6 +229,10 @@ final class RelayedRequest implements BodySink {
     }
 
     void release() {
+        if (observer != null) {
+            observer.onExchangeEnded();
+            observer = null;
+        }
         releaseBody();
         loop.recycle(head);
     }
