@@ -59,7 +59,7 @@ final class Segment {
             throw new IOException(file + ": format " + header.version() + " (expected: 1; a newer release wrote it)");
         }
         // Before the size, as a gateway may be appending.
-        var cursor = SpoolFiles.read(name.cursorFile(), 0, CURSOR_BYTES);
+        var cursor = readCursor(name);
         var segment = new Segment(name, header == null ? name.marker() : header.marker(), true);
         segment.bytes = (int) Math.min(Files.size(file), Integer.MAX_VALUE - SegmentFormat.RECORD_BYTES_MAX);
         segment.newestMillis = Files.getLastModifiedTime(file).toMillis();
@@ -68,6 +68,15 @@ final class Segment {
         segment.applyCursor(cursor);
         segment.findOldest();
         return segment;
+    }
+
+    /// Empty if it cannot be read, which must not hold the segment back.
+    private static ByteBuffer readCursor(SegmentName name) {
+        try {
+            return SpoolFiles.read(name.cursorFile(), 0, CURSOR_BYTES);
+        } catch (IOException _) {
+            return ByteBuffer.allocate(0);
+        }
     }
 
     private void countMessages() throws IOException {

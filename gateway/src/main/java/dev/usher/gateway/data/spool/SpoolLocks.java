@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,7 @@ final class SpoolLocks {
     /// Takes a generation above those of all segments and all running processes, unless it has one.
     void open() throws IOException {
         if (generation > 0) {
+            lockAgainIfDeleted();
             return;
         }
         long next = SpoolFiles.segments(folder).stream()
@@ -47,6 +50,21 @@ final class SpoolLocks {
             }
         }
         throw new IOException(folder.resolve("lock") + " is locked by another program");
+    }
+
+    /// Locks on a deleted file stop nobody, so a successor would adopt segments that still grow.
+    private void lockAgainIfDeleted() throws IOException {
+        var path = folder.resolve("lock");
+        if (Files.isDirectory(folder) && Files.notExists(path)) {
+            var created = SpoolFiles.openForWriting(path);
+            close();
+            file = created;
+            var positions = List.copyOf(held.keySet());
+            held.clear();
+            for (long position : positions) {
+                tryHold(position);
+            }
+        }
     }
 
     private boolean isFreeFrom(long position) throws IOException {

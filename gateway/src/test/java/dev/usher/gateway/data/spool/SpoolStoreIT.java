@@ -171,6 +171,29 @@ class SpoolStoreIT {
     }
 
     @Test
+    void aCursorThatCannotBeReadHoldsNoMessagesBack() throws IOException {
+        var cursor = store("a\n").cursorFile();
+        Files.delete(cursor);
+        Files.createDirectory(cursor);
+
+        assertThat(replay(open())).isEqualTo("a");
+    }
+
+    @Test
+    void aDeletedLockFileDoesNotGiveLiveSegmentsToASuccessor() throws IOException {
+        var predecessor = open();
+        Files.delete(folder().path().resolve("lock"));
+        append(predecessor, "a\n");
+        predecessor.refresh();
+        var successor = open();
+        append(predecessor, "b\n");
+        predecessor.close();
+        successor.refresh();
+
+        assertThat(replay(successor)).isEqualTo("ab");
+    }
+
+    @Test
     void theLargestMessagesFit() {
         var large = "x".repeat(1 << 20);
         store("a\n", large + "\n", "b\n");
