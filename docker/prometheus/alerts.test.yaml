@@ -80,6 +80,21 @@ tests:
               runbook_url: docs/operate/runbooks.md#usherdirectorlookupfailing
       - {eval_time: 18m, alertname: UsherDirectorLookupFailing, exp_alerts: []}
 
+  - name: discovery that keeps failing is an alert, and a short failure is none
+    interval: 1m
+    input_series:
+      - {series: 'usher_discovery_failing{instance="a", cluster="edge"}', values: 1x10 0x10}
+      - {series: 'usher_discovery_failing{instance="b", cluster="edge"}', values: 0x5 1x2 0x12}
+    alert_rule_test:
+      - eval_time: 8m
+        alertname: UsherDiscoveryFailing
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, cluster: edge}
+            exp_annotations:
+              summary: "a cannot discover the Directors of edge."
+              runbook_url: docs/operate/runbooks.md#usherdiscoveryfailing
+      - {eval_time: 18m, alertname: UsherDiscoveryFailing, exp_alerts: []}
+
   - name: one slow Director is named, and a slow cluster is one alert
     interval: 1m
     input_series:

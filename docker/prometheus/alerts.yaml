@@ -189,6 +189,16 @@ groups:
             {{ $labels.instance }} cannot resolve {{ $value }} of the Directors of {{ $labels.cluster }}.
           runbook_url: docs/operate/runbooks.md#usherdirectorlookupfailing
 
+      - alert: UsherDiscoveryFailing
+        expr: max by (instance, cluster) (usher_discovery_failing) == 1
+        for: 5m
+        keep_firing_for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            {{ $labels.instance }} cannot discover the Directors of {{ $labels.cluster }}.
+          runbook_url: docs/operate/runbooks.md#usherdiscoveryfailing
+
       - alert: UsherClusterSlow
         expr: max by (cluster) (usher_cluster_panic) == 1
         for: 2m

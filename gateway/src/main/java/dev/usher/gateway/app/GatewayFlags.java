@@ -15,13 +15,20 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Stack;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /// The flags of `usher gateway` that stand for a file with one listener and one pool. The file's reader checks them.
 final class GatewayFlags {
     private static final ClusterName POOL = new ClusterName("collectors");
+
+    private static final Pattern URL = Pattern.compile("(?i)http(s)?://([^/]+?)(:\\d+)?/?");
 
     /// The flag behind each part of a key path.
     private static final Map<String, String> FLAGS = Map.of(
@@ -46,6 +53,19 @@ final class GatewayFlags {
             "services.health",
             "--health-port");
 
+    /// Joins `a, b`, which the shell has split, and whose end would be taken for FILE.
+    static final class SpacedList implements IParameterPreprocessor {
+        @Override
+        public boolean preprocess(Stack<String> words, CommandSpec command, ArgSpec flag, Map<String, Object> info) {
+            while (words.size() > 1
+                    && words.peek().endsWith(",")
+                    && !words.get(words.size() - 2).startsWith("-")) {
+                words.push(words.pop() + words.pop());
+            }
+            return false;
+        }
+    }
+
     enum Protocol {
         HTTP,
         GRPC,
@@ -58,14 +78,16 @@ final class GatewayFlags {
     @Option(
             names = "--listen",
             paramLabel = "ADDRESS",
-            description = "Without FILE: where to accept traffic, as HOST:PORT or :PORT.")
+            description = "Without FILE: where to accept traffic, as HOST:PORT, :PORT or PORT.")
     private @Nullable String listen;
 
     @Option(
             names = "--to",
+            preprocessor = SpacedList.class,
             split = ",",
             paramLabel = "HOST:PORT",
-            description = "Without FILE: the Directors, 1 to " + PoolKeys.SIZE_MAX + ".")
+            description =
+                    "Without FILE: the Directors, 1 to " + PoolKeys.SIZE_MAX + "; also as http:// or https:// URLs.")
     private List<String> directors = new ArrayList<>();
 
     @Option(
@@ -77,6 +99,7 @@ final class GatewayFlags {
 
     @Option(
             names = "--allow",
+            preprocessor = SpacedList.class,
             split = ",",
             paramLabel = "SOURCE",
             description = "Admits only this address, range or CIDR; may be repeated.")
@@ -167,12 +190,19 @@ final class GatewayFlags {
     }
 
     private boolean connectsWithTls() {
-        return directorsUseTls || directorAuthority != null;
+        return directorsUseTls || directorAuthority != null || hasScheme("https://");
+    }
+
+    private boolean hasScheme(String scheme) {
+        return directors.stream().anyMatch(text -> TypedText.keyword(text).startsWith(scheme));
     }
 
     private void checkCombination() {
         if (listen == null || directors.isEmpty()) {
             throw new IllegalArgumentException("missing: FILE, or both --listen and --to");
+        }
+        if (hasScheme("http://") && connectsWithTls()) {
+            throw new IllegalArgumentException("--to: http:// with TLS (expected: TLS to all Directors or to none)");
         }
         if (isUdp() && (listensWithTls() || connectsWithTls())) {
             throw new IllegalArgumentException(
@@ -193,7 +223,8 @@ final class GatewayFlags {
     }
 
     private JsonObject listener() {
-        var listener = JsonObject.of("name", service(), "address", listen)
+        var address = TypedText.strip(Objects.requireNonNull(listen)).replaceFirst("^\\d+$", ":$0");
+        var listener = JsonObject.of("name", service(), "address", address)
                 .mergeIn(
                         switch (protocol) {
                             case HTTP, GRPC -> JsonObject.of("protocol", "http");
@@ -218,6 +249,7 @@ final class GatewayFlags {
                         "directors",
                         directors.stream()
                                 .map(TypedText::strip)
+                                .map(GatewayFlags::withoutScheme)
                                 .map(this::director)
                                 .toList())
                 .put(
@@ -233,6 +265,18 @@ final class GatewayFlags {
             pool.put("services", JsonObject.of(service(), JsonObject.of("tls", tls)));
         }
         return pool;
+    }
+
+    private static String withoutScheme(String text) {
+        if (text.matches(".*([@?]|://.*/.).*")) {
+            // It may hold a secret, so it is not repeated.
+            throw new IllegalArgumentException(
+                    "--to: a URL with more than host and port (expected: no path, query or user)");
+        }
+        var url = URL.matcher(text);
+        return url.matches()
+                ? url.group(2) + Objects.requireNonNullElse(url.group(3), url.group(1) == null ? ":80" : ":443")
+                : text;
     }
 
     /// The short form has no place for a second port.

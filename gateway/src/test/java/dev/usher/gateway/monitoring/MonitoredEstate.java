@@ -29,7 +29,8 @@ import java.util.Deque;
 import java.util.List;
 
 /// A gateway with something to show in every panel. `west` is managed, has one sidecar of three and a token that
-/// expires soon. `east` has no sidecars. Two Directors of each are down. *Confined to one thread.*
+/// expires soon. `east` has no sidecars. Two Directors of each are down.
+/// `edge` discovers its Directors. *Confined to one thread.*
 final class MonitoredEstate implements AutoCloseable {
     @SuppressWarnings("InlineFormatString") // Too long for the constructor.
     private static final String YAML = """
@@ -58,6 +59,7 @@ final class MonitoredEstate implements AutoCloseable {
                   - {name: west-1, address: 127.0.0.1, port: %8$d, services: {http: %6$d}}
                   - {name: west-2, address: 127.0.0.2, port: %8$d, services: {http: %7$d}}
                   - {name: west-3, address: 127.0.0.3, port: %8$d, services: {http: %7$d}}
+              - {name: edge, discover: {dns: localhost, services: {http: %11$d}}}
               - name: east
                 health: {check: tcp, service: http}
                 directors:

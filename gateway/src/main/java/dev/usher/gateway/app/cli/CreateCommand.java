@@ -157,20 +157,49 @@ final class CreateCommand {
     static final class NewPool extends ClusterCreation {
         @Option(
                 names = "--directors",
-                required = true,
                 split = ",",
                 paramLabel = "DIRECTOR",
                 converter = PoolCommand.MemberConverter.class,
                 description = "1 to " + PoolKeys.SIZE_MAX + ", each HOST:PORT or the name of a standalone Director.")
         private List<String> directors = new ArrayList<>();
 
+        @Option(names = "--dns", paramLabel = "NAME", description = "Or discovers them by A and AAAA records.")
+        private @Nullable String dns;
+
+        @Option(names = "--srv", paramLabel = "NAME", description = "Or discovers them by SRV records.")
+        private @Nullable String srv;
+
+        @Option(
+                names = "--service",
+                split = ",",
+                paramLabel = "NAME=PORT",
+                description = "A data port of discovered Directors, such as http=4318; may be repeated.")
+        private Map<String, Integer> services = new LinkedHashMap<>();
+
+        @Option(
+                names = "--srv-service",
+                paramLabel = "SERVICE",
+                description = "The service that has the port of the SRV records. Default: default.")
+        private @Nullable String srvService;
+
         @Override
         public Integer call() throws IOException {
-            return createCluster(JsonObject.of(
-                    "type",
-                    "pool",
-                    "directors",
-                    directors.stream().map(PoolCommand::entry).toList()));
+            boolean discovers = dns != null || srv != null;
+            if (discovers != directors.isEmpty()) {
+                throw wrongUsage("--directors, --dns or --srv (expected: exactly one of them)");
+            }
+            if (!discovers && (!services.isEmpty() || srvService != null)) {
+                throw wrongUsage("--service or --srv-service with --directors (expected: only with --dns or --srv)");
+            }
+            var body = JsonObject.of("type", "pool");
+            return createCluster(
+                    discovers
+                            ? body.put(
+                                    "discover",
+                                    JsonObject.of("dns", dns, "srv", srv, "service", srvService, "services", services))
+                            : body.put(
+                                    "directors",
+                                    directors.stream().map(PoolCommand::entry).toList()));
         }
     }
 

@@ -33,6 +33,9 @@ abstract sealed class EnableDisableCommand extends ApiCommand {
 
     @Override
     public Integer call() throws IOException {
+        if (kind == Kind.POOL) {
+            ResourceReader.requirePool(apiClient().get("/clusters/" + name));
+        }
         var path = (kind != Kind.DIRECTOR ? "/clusters/" : "/directors/") + name + "/" + spec.name();
         return print(
                 apiClient().post(path, new JsonObject()),

@@ -19,7 +19,7 @@ final class ExportCommand extends ApiCommand {
             arity = "0..1",
             paramLabel = "KIND",
             converter = ResourceKind.ObjectConverter.class,
-            description = "directors, clusters, devices or tokens. Default: all.")
+            description = "directors, clusters, pools, devices or tokens. Default: all.")
     private @Nullable ResourceKind only;
 
     @Parameters(index = "1..*", paramLabel = "NAME", converter = NameConverter.class, description = "Only these.")
@@ -37,7 +37,7 @@ final class ExportCommand extends ApiCommand {
         if (!cluster.isEmpty() && only != ResourceKind.TOKEN) {
             throw wrongUsage("--cluster: " + cluster + " (expected: only with tokens)");
         }
-        var reader = new ResourceReader(apiClient(), cluster);
+        var reader = new ResourceReader(apiClient(), cluster, ResourceKind.onlyPools(spec));
         var manifest = new JsonObject();
         for (var kind : only == null ? ResourceKind.OBJECTS : List.of(only)) {
             var objects = names.isEmpty()

@@ -34,7 +34,7 @@ final class GetCommand extends ApiCommand {
             paramLabel = "KIND",
             converter = ResourceKind.Converter.class,
             description =
-                    "directors, clusters, devices, tokens, activity or gateway (also: status); singular or plural.")
+                    "directors, clusters, pools, devices, tokens, activity or gateway (also: status); singular or plural.")
     private ResourceKind kind = ResourceKind.STATUS;
 
     @Parameters(index = "1..*", paramLabel = "NAME", description = "Only these.")
@@ -81,7 +81,11 @@ final class GetCommand extends ApiCommand {
         if (export != null) {
             return export(export, query);
         }
-        var reader = new ResourceReader(apiClient(), filters.cluster());
+        boolean pools = ResourceKind.onlyPools(spec);
+        if (pools && spec.commandLine().getParseResult().hasMatchedOption("--type")) {
+            throw wrongUsage("--type: with pools (expected: only with clusters or directors)");
+        }
+        var reader = new ResourceReader(apiClient(), filters.cluster(), pools);
         if (kind == ResourceKind.STATUS) {
             return print(
                     reader.client().get("/status"), status -> TextTable.format(SettingsDifference.flatten(status)));
@@ -122,7 +126,8 @@ final class GetCommand extends ApiCommand {
             reader.addTraffic(kind, items);
             DeviceAccountPrinter.notes(page).forEach(this::note);
             if (items.isEmpty()) {
-                note("No " + kind.plural() + (filtered ? " match the filters." : " found."));
+                note("No " + (reader.onlyPools() ? "pools" : kind.plural())
+                        + (filtered ? " match the filters." : " found."));
             }
         }
         var age = (names.isEmpty() ? page : items.getFirst()).getLong("age_seconds");

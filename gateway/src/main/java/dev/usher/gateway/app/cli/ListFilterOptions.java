@@ -26,7 +26,7 @@ final class ListFilterOptions {
     @Option(names = "--state", paramLabel = "STATE", description = "As in the column STATE.")
     private String state = "";
 
-    @Option(names = "--type", paramLabel = "MODE", description = "managed or self_managed.")
+    @Option(names = "--type", paramLabel = "MODE", description = "managed, self_managed or pool.")
     private String type = "";
 
     @Option(names = "--connection", paramLabel = "CONNECTION", description = "connected or not_connected.")

@@ -13,7 +13,7 @@ abstract class NamedObjectsCommand extends ApiCommand {
             index = "0",
             paramLabel = "KIND",
             converter = ResourceKind.ObjectConverter.class,
-            description = "director, cluster, device or token.")
+            description = "director, cluster, pool, device or token.")
     ResourceKind kind = ResourceKind.CLUSTER;
 
     @Parameters(
@@ -34,6 +34,6 @@ abstract class NamedObjectsCommand extends ApiCommand {
         if (!cluster.isEmpty() && kind != ResourceKind.TOKEN) {
             throw wrongUsage("--cluster: " + cluster + " (expected: only with tokens)");
         }
-        return new ResourceReader(apiClient(), cluster);
+        return new ResourceReader(apiClient(), cluster, ResourceKind.onlyPools(spec));
     }
 }

@@ -83,9 +83,7 @@ final class PoolCommand extends BaseCommand.Group {
         private JsonObject change() throws IOException {
             var path = "/clusters/" + pool;
             var current = apiClient().get(path);
-            if (!ResourceSettings.isPool(current)) {
-                throw new IOException("cluster " + pool + " is " + current.getString("type") + " (expected: a pool)");
-            }
+            ResourceReader.requirePool(current);
             if (current.getValue("discover") != null) {
                 throw new IOException(
                         "pool " + pool + " discovers its Directors (expected: a change in DNS, or a drain)");

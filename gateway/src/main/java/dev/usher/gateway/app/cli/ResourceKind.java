@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.TypeConversionException;
 
 /// What commands can name. The first four are objects; each may depend on those before it.
@@ -42,8 +43,18 @@ enum ResourceKind {
         }
     }
 
+    private static boolean meansPools(String word) {
+        return word.matches("(?i)pools?");
+    }
+
+    /// Whether the first parameter of `command` narrows [#CLUSTER] to pools.
+    static boolean onlyPools(CommandSpec command) {
+        return command.positionalParameters().getFirst().originalStringValues().stream()
+                .anyMatch(ResourceKind::meansPools);
+    }
+
     static Optional<ResourceKind> parse(String word) {
-        if (word.matches("(?i)pools?")) {
+        if (meansPools(word)) {
             return Optional.of(CLUSTER);
         }
         return Stream.of(values())

@@ -15,9 +15,14 @@ import java.util.Objects;
 /// Reads objects of all kinds in the same way. Tokens get the key `cluster`, and are found by name or id.
 ///
 /// @param cluster whose tokens are meant; empty for those of all clusters
-record ResourceReader(AdminApiClient client, String cluster) {
+/// @param onlyPools whether other clusters are left out of lists, and refused by name
+record ResourceReader(AdminApiClient client, String cluster, boolean onlyPools) {
 
     private static final int TRAFFIC_NAMES_MAX = 100;
+
+    ResourceReader(AdminApiClient client, String cluster) {
+        this(client, cluster, false);
+    }
 
     List<JsonObject> all(ResourceKind kind) throws IOException {
         return AdminApiClient.items(list(kind, "", Integer.MAX_VALUE));
@@ -26,7 +31,8 @@ record ResourceReader(AdminApiClient client, String cluster) {
     /// @param query empty, or with its question mark
     JsonObject list(ResourceKind kind, String query, int limit) throws IOException {
         if (kind != ResourceKind.TOKEN) {
-            var page = client.getList("/" + kind.plural() + query, limit);
+            var type = onlyPools && kind == ResourceKind.CLUSTER ? (query.isEmpty() ? "?" : "&") + "type=pool" : "";
+            var page = client.getList("/" + kind.plural() + query + type, limit);
             checkNames(kind, AdminApiClient.items(page));
             return page;
         }
@@ -46,8 +52,18 @@ record ResourceReader(AdminApiClient client, String cluster) {
         var objects = new ArrayList<JsonObject>();
         for (var name : new LinkedHashSet<>(names)) {
             objects.add(kind == ResourceKind.TOKEN ? token(name) : get(client, kind, name));
+            if (onlyPools && kind == ResourceKind.CLUSTER) {
+                requirePool(objects.getLast());
+            }
         }
         return objects;
+    }
+
+    static void requirePool(JsonObject cluster) throws IOException {
+        if (!ResourceSettings.isPool(cluster)) {
+            throw new IOException(
+                    ResourceKind.CLUSTER.label(cluster) + " is " + cluster.getString("type") + " (expected: a pool)");
+        }
     }
 
     /// Reads a Director, cluster or Device again, and fails if its name now belongs to a new object. `If-Match`

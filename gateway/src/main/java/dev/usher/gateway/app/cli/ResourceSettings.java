@@ -65,11 +65,10 @@ final class ResourceSettings {
         return settings;
     }
 
-    /// A disabled pool does not show which of its Directors are disabled themselves.
     private static JsonObject ofMember(JsonObject director, JsonObject cluster) {
         var settings = pick(director, DirectorSettings.KEYS);
-        return isPool(cluster) && cluster.getBoolean("enabled")
-                ? settings.mergeIn(pick(director, "enabled"))
+        return isPool(cluster)
+                ? settings.put("enabled", director.getValue("enabled_itself", director.getValue("enabled")))
                 : settings;
     }
 

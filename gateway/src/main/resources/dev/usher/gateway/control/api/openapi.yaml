@@ -1847,6 +1847,7 @@ components:
         address: {type: [string, "null"]}
         port: {type: [integer, "null"]}
         weight: {type: [integer, "null"], description: As configured}
+        enabled_itself: {type: boolean, description: Only in a disabled pool; whether it will be enabled with the pool}
         rotation:
           type: [object, "null"]
           description: Whether this gateway gives it new exchanges now; null for a standalone Director

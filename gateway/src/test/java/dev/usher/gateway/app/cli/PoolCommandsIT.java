@@ -86,6 +86,63 @@ class PoolCommandsIT extends CommandFixture {
         assertThat(run("gateway").failed(2)).contains("missing: FILE");
     }
 
+    @Test
+    void theWordPoolMeansNoOtherCluster() {
+        run("create pool main --directors 127.0.0.1:80").ok();
+
+        for (var command : List.of("get pools", "get Pools --search ma", "export pools", "describe pool main")) {
+            assertThat(run(command).ok()).contains("main").doesNotContain("made");
+        }
+        for (var verb : List.of("get", "describe", "edit", "export", "disable", "delete --yes")) {
+            assertThat(run(verb + " pool made").failed(1)).contains("(expected: a pool)");
+        }
+        assertThat(run("get pools --type managed").failed(2)).contains("--type");
+    }
+
+    @Test
+    void theExportOfADisabledPoolKeepsItsDisabledMembers() {
+        run("create pool main --directors 127.0.0.1:80,127.0.0.2:80").ok();
+        run("disable director main-127.0.0.1-80").ok();
+        run("disable pool main").ok();
+        var exported = run("export").ok();
+        run("delete pool main --yes").ok();
+
+        run("apply -f -", exported).ok();
+
+        assertThat(run("diff -f -", exported).ok()).isEmpty();
+        run("enable pool main").ok();
+        assertThat(director("main-127.0.0.1-80").getBoolean("enabled")).isFalse();
+        assertThat(director("main-127.0.0.2-80").getBoolean("enabled")).isTrue();
+    }
+
+    @Test
+    void flagsCreateAPoolThatDiscovers() {
+        run("create pool main --dns localhost --service otlp=4318").ok();
+
+        var exported = run("export pool main").ok();
+        assertThat(exported).contains("dns: localhost", "otlp: 4318");
+        assertThat(run("diff -f -", exported).ok()).isEmpty();
+        assertThat(run("create pool other").failed(2)).contains("--directors, --dns or --srv");
+        assertThat(run("create pool other --directors a:1 --service b=2").failed(2))
+                .contains("--service");
+    }
+
+    @Test
+    void theFlagsOfAGatewayTakeOrdinarySpellings() {
+        var flags = "gateway --print --listen 4318 --to ";
+        var clean = run("gateway --print --listen :4318 --to a:1,b:80").ok();
+
+        for (var directors : List.of("a:1, b:80", "a:1,b:80,", "http://a:1/,HTTP://b")) {
+            assertThat(run(flags + directors).ok()).isEqualTo(clean);
+        }
+        assertThat(run(flags + "https://a").ok())
+                .isEqualTo(run(flags + "a:443 --to-tls").ok());
+        assertThat(run(flags + "a.test.:1").ok()).contains("a.test.:1");
+        assertThat(run(flags + "https://a,http://b").failed(2)).contains("TLS to all Directors or to none");
+        assertThat(run(flags + "http://a:1/v1/logs").failed(2)).contains("no path");
+        assertThat(run(flags + "http://me:secret@a:1").failed(2)).doesNotContain("secret");
+    }
+
     private JsonObject director(String name) {
         return new JsonObject(run("get director " + name + " -o json").ok());
     }

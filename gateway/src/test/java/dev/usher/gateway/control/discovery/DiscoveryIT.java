@@ -53,6 +53,9 @@ class DiscoveryIT {
                 store: {}
                 listeners:
                   - {name: agents, address: "127.0.0.1:%d", target: {cluster: edge, service: http}}
+                  - name: backed
+                    address: 127.0.0.1:0
+                    target: {cluster: edge, service: http, fallback: {cluster: spare, service: otlp}}
                   - name: devices
                     protocol: tcp
                     address: 127.0.0.1:%d
@@ -101,6 +104,12 @@ class DiscoveryIT {
                             .noneMatch(series -> series.matches(".*edge-127.0.8.[1-6].*")));
 
             scale(3, 4);
+            awaitNoneLeaving();
+            assertThat(gateway.adminApi()
+                            .get("/api/v1/explain?listener=agents&source=127.0.0.1")
+                            .body())
+                    .contains("edge-127.0.8.3-", "edge-127.0.8.4-")
+                    .doesNotContain("edge-127.0.8.1-");
             dns.serve("");
             awaitFailing();
             assertThat(pool("edge").getJsonArray("directors")).hasSize(2);
@@ -127,6 +136,14 @@ class DiscoveryIT {
                         .body())
                 .contains("0 (expected: 1..64)");
         assertThat(api.delete(CLUSTERS + "/stored", created.etag()).status()).isBetween(200, 204);
+    }
+
+    @Test
+    void aFallbackNamesTheServiceOfAStoredPool() {
+        var created = gateway.adminApi()
+                .post(CLUSTERS + "?dry_run=true", "{\"name\": \"spare\", \"directors\": [\"127.0.0.1:80\"]}");
+
+        assertThat(created.json().encode()).contains("\"otlp\":80");
     }
 
     @Test

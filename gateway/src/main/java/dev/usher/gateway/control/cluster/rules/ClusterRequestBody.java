@@ -9,6 +9,7 @@ import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.config.cluster.PoolKeys;
 import dev.usher.gateway.core.config.listener.RoutingRule;
+import dev.usher.gateway.core.config.listener.ServiceTarget;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import java.util.List;
@@ -102,9 +103,9 @@ public record ClusterRequestBody(
             ConfigSection section, ClusterSettings pool, ValidationContext context) {
         var existing = PoolKeys.servicesOf(pool.directors());
         var routed = context.declared().listenerSettings().stream()
-                .flatMap(listener -> listener.routes().stream())
+                .flatMap(listener -> RoutingRule.servicesOf(listener.routes()).stream())
                 .filter(route -> route.cluster().equals(pool.name()))
-                .map(RoutingRule::service);
+                .map(ServiceTarget::service);
         var service = PoolKeys.onlyService(section, Stream.concat(existing.stream(), routed));
         if (existing.size() > 1 && section.hasScalarItem("directors")) {
             section.addMistake(

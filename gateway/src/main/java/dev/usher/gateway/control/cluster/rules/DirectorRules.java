@@ -119,7 +119,7 @@ public final class DirectorRules {
     }
 
     /// Whether the Director itself is enabled, even if its cluster is disabled.
-    static boolean isEnabledItself(DirectorRow row) {
+    public static boolean isEnabledItself(DirectorRow row) {
         return Objects.requireNonNullElse(row.enabledBeforeClusterDisabled(), row.enabled());
     }
 

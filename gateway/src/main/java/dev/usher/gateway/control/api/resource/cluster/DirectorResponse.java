@@ -5,7 +5,10 @@ import dev.usher.gateway.control.api.resource.InventoryReader.InventoryView;
 import dev.usher.gateway.control.cluster.ClusterWithCurrentState;
 import dev.usher.gateway.control.cluster.DirectorInventory.InventoryDirector;
 import dev.usher.gateway.control.cluster.DirectorWithCurrentState;
+import dev.usher.gateway.control.cluster.rules.DirectorRules;
 import dev.usher.gateway.control.condition.Condition;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;
@@ -14,6 +17,7 @@ import dev.usher.gateway.core.status.DirectorRosterEntry;
 import dev.usher.gateway.core.status.DirectorRotationStatus;
 import dev.usher.gateway.core.status.DirectorStatus;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -87,7 +91,7 @@ record DirectorResponse(
                         : new Sidecar(
                                 entry.state(), director.rosterEntryFresh(), view.secondsSince(entry.changedAtNanos())));
         return new DirectorResponse(
-                ClusterConfigurationJsonWriter.director(settings),
+                settingsOf(settings, cluster.settings(), view),
                 connection(director.connected()),
                 view.statuses().state(director),
                 view.conditions().of(settings.name()),
@@ -96,6 +100,17 @@ record DirectorResponse(
                 cluster.updateStatus().scheduledVersions().get(settings.name()),
                 director.configRevision(),
                 inCluster);
+    }
+
+    /// In a disabled pool `enabled` is false for all, so an export needs another key.
+    private static Map<String, @Nullable Object> settingsOf(
+            DirectorSettings director, ClusterSettings cluster, InventoryView view) {
+        var settings = new LinkedHashMap<String, @Nullable Object>(ClusterConfigurationJsonWriter.director(director));
+        if (cluster.isPool() && !cluster.enabled()) {
+            var row = view.context().director(director.name());
+            settings.put("enabled_itself", row == null || DirectorRules.isEnabledItself(row));
+        }
+        return settings;
     }
 
     static Summary summary(DirectorWithCurrentState director, ClusterWithCurrentState cluster, InventoryView view) {
