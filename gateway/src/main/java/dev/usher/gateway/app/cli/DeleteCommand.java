@@ -54,7 +54,7 @@ final class DeleteCommand extends NamedObjectsCommand {
                                 ? " if they were standalone before. "
                                 : ". ");
             case TOKEN -> "Agents that use it are disconnected. ";
-            case DIRECTOR, DEVICE, ACTIVITY, STATUS -> "";
+            case DIRECTOR, DEVICE, ACTIVITY, STATUS, GATEWAY, LISTENER -> "";
         };
         return "Delete " + objects.stream().map(kind::label).collect(Collectors.joining(", ")) + " at "
                 + target(SavedContexts.read(context().environment())).url() + "? " + consequence + "[y/N] ";

@@ -79,6 +79,7 @@ final class CollectorFleet implements AutoCloseable {
     /// Sends on one connection for each protocol. Closing the result asserts that nothing failed or is missing.
     AutoCloseable send(int agentPort, int devicePort) {
         sending = true;
+        reached.clear();
         var sender = new FutureTask<>(() -> sendUntilStopped(agentPort, devicePort));
         Thread.startVirtualThread(sender);
         return () -> {

@@ -36,7 +36,7 @@ class DiscoveryIT {
     private final LocalPorts ports = new LocalPorts();
     private final int agents = ports.findFree();
     private final int devices = ports.findFree();
-    private final CollectorFleet fleet = new CollectorFleet(8);
+    private final CollectorFleet fleet = new CollectorFleet(31);
     private Dnsmasq dns;
     private GatewayProcess gateway;
 
@@ -136,6 +136,20 @@ class DiscoveryIT {
                         .body())
                 .contains("0 (expected: 1..64)");
         assertThat(api.delete(CLUSTERS + "/stored", created.etag()).status()).isBetween(200, 204);
+    }
+
+    @Test
+    void aSpreadConnectionReachesANewcomerOfALargePool() throws Exception {
+        scale(1, 30);
+        try (var _ = fleet.send(agents, devices)) {
+            awaitSyslogAt(30);
+            scale(1, 31);
+            awaitSyslogAt(31);
+        }
+    }
+
+    private void awaitSyslogAt(int count) {
+        Eventually.holds(count + " get syslog", LIMIT, () -> IntStream.rangeClosed(1, count).allMatch(n -> fleet.reached.contains("syslog " + n)));
     }
 
     @Test
