@@ -35,8 +35,9 @@ final class GetCommand extends ApiCommand {
             index = "0",
             paramLabel = "KIND",
             converter = ResourceKind.Converter.class,
-            description = "directors, clusters, pools, devices, tokens, activity, listeners or gateways; singular or plural."
-                    + " gateway alone (also: status) is the status of the gateway that answers.")
+            description =
+                    "directors, clusters, pools, devices, tokens, activity, listeners or gateways; singular or plural."
+                            + " gateway alone (also: status) is the status of the gateway that answers.")
     private ResourceKind kind = ResourceKind.STATUS;
 
     @Parameters(

@@ -100,6 +100,8 @@ final class CollectorFleet implements AutoCloseable {
             grpc.windowUpdate(0, 1 << 30);
             for (int stream = 1; sending; stream += 2) {
                 assertThat(http.post("/v1/logs", "event").status()).isEqualTo(200);
+                // With two requests in a round, each protocol could reach only every second collector.
+                assertThat(http.post("/v1/logs", "event").status()).isEqualTo(200);
                 assertThat(grpc.request(stream, "POST", "/logs/Export", true, "content-type: application/grpc")
                                 .response(stream)
                                 .trailers())

@@ -149,7 +149,10 @@ class DiscoveryIT {
     }
 
     private void awaitSyslogAt(int count) {
-        Eventually.holds(count + " get syslog", LIMIT, () -> IntStream.rangeClosed(1, count).allMatch(n -> fleet.reached.contains("syslog " + n)));
+        Eventually.holds(
+                count + " get syslog",
+                LIMIT,
+                () -> IntStream.rangeClosed(1, count).allMatch(n -> fleet.reached.contains("syslog " + n)));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.relay.syslog;
 
+import dev.usher.gateway.core.config.cluster.PoolKeys;
 import dev.usher.gateway.core.config.listener.SyslogSettings;
 import dev.usher.gateway.data.relay.device.DirectorSelector;
 import dev.usher.gateway.data.state.WeightedTurns;
@@ -11,8 +12,8 @@ import java.util.function.Supplier;
 /// Keeps the forwarders of one [SyslogRelay] in step with the Directors, and says which gets the next message.
 /// *Confined to one event loop.*
 final class ForwarderGroup {
-    /// Twice the largest cluster: one that takes messages and one that finishes, for each Director.
-    private static final int FORWARDERS_MAX = 30;
+    /// Twice the largest pool: one that takes messages and one that finishes, for each Director.
+    private static final int FORWARDERS_MAX = 2 * PoolKeys.SIZE_MAX;
 
     final List<SyslogForwarder> all = new ArrayList<>();
 
