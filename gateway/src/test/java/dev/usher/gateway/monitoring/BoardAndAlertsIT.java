@@ -147,7 +147,8 @@ class BoardAndAlertsIT {
         TestCertificates.write(folder.resolve("metrics"), metrics);
         assertThat(ExternalProgram.run(folder, "sh", "-c", "promtool check metrics < metrics"))
                 .isEmpty();
-        assertThat(metrics)
+        // A discovered Director is named after its address.
+        assertThat(metrics.replace("director=\"edge-127.0.0.", ""))
                 .doesNotContain("127.0.0.")
                 .contains(
                         "usher_ready 1.0",
