@@ -35,8 +35,9 @@ final class GetCommand extends ApiCommand {
             index = "0",
             paramLabel = "KIND",
             converter = ResourceKind.Converter.class,
-            description = "directors, clusters, devices, tokens, activity, listeners or gateways; singular or plural."
-                    + " gateway alone (also: status) is the status of the gateway that answers.")
+            description =
+                    "directors, clusters, pools, devices, tokens, activity, listeners or gateways; singular or plural."
+                            + " gateway alone (also: status) is the status of the gateway that answers.")
     private ResourceKind kind = ResourceKind.STATUS;
 
     @Parameters(
@@ -89,7 +90,11 @@ final class GetCommand extends ApiCommand {
         if (export != null) {
             return export(export, query);
         }
-        var reader = new ResourceReader(apiClient(), filters.cluster());
+        boolean pools = ResourceKind.onlyPools(spec);
+        if (pools && spec.commandLine().getParseResult().hasMatchedOption("--type")) {
+            throw wrongUsage("--type: with pools (expected: only with clusters or directors)");
+        }
+        var reader = new ResourceReader(apiClient(), filters.cluster(), pools);
         if (kind == ResourceKind.STATUS) {
             return print(
                     reader.client().get("/status"), status -> TextTable.format(SettingsDifference.flatten(status)));
@@ -140,7 +145,8 @@ final class GetCommand extends ApiCommand {
             reader.addTraffic(kind, items);
             DeviceAccountPrinter.notes(page).forEach(this::note);
             if (items.isEmpty()) {
-                note("No " + kind.plural() + (filtered ? " match the filters." : " found."));
+                note("No " + (reader.onlyPools() ? "pools" : kind.plural())
+                        + (filtered ? " match the filters." : " found."));
             }
         }
         var age = (names.isEmpty() ? page : items.getFirst()).getLong("age_seconds");

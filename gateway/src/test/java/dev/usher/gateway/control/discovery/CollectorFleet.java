@@ -79,6 +79,7 @@ final class CollectorFleet implements AutoCloseable {
     /// Sends on one connection for each protocol. Closing the result asserts that nothing failed or is missing.
     AutoCloseable send(int agentPort, int devicePort) {
         sending = true;
+        reached.clear();
         var sender = new FutureTask<>(() -> sendUntilStopped(agentPort, devicePort));
         Thread.startVirtualThread(sender);
         return () -> {
@@ -98,6 +99,8 @@ final class CollectorFleet implements AutoCloseable {
                 var device = Sockets.connect(devicePort)) {
             grpc.windowUpdate(0, 1 << 30);
             for (int stream = 1; sending; stream += 2) {
+                assertThat(http.post("/v1/logs", "event").status()).isEqualTo(200);
+                // With two requests in a round, each protocol could reach only every second collector.
                 assertThat(http.post("/v1/logs", "event").status()).isEqualTo(200);
                 assertThat(grpc.request(stream, "POST", "/logs/Export", true, "content-type: application/grpc")
                                 .response(stream)

@@ -36,7 +36,7 @@ class DiscoveryIT {
     private final LocalPorts ports = new LocalPorts();
     private final int agents = ports.findFree();
     private final int devices = ports.findFree();
-    private final CollectorFleet fleet = new CollectorFleet(8);
+    private final CollectorFleet fleet = new CollectorFleet(31);
     private Dnsmasq dns;
     private GatewayProcess gateway;
 
@@ -53,6 +53,9 @@ class DiscoveryIT {
                 store: {}
                 listeners:
                   - {name: agents, address: "127.0.0.1:%d", target: {cluster: edge, service: http}}
+                  - name: backed
+                    address: 127.0.0.1:0
+                    target: {cluster: edge, service: http, fallback: {cluster: spare, service: otlp}}
                   - name: devices
                     protocol: tcp
                     address: 127.0.0.1:%d
@@ -101,6 +104,12 @@ class DiscoveryIT {
                             .noneMatch(series -> series.matches(".*edge-127.0.8.[1-6].*")));
 
             scale(3, 4);
+            awaitNoneLeaving();
+            assertThat(gateway.adminApi()
+                            .get("/api/v1/explain?listener=agents&source=127.0.0.1")
+                            .body())
+                    .contains("edge-127.0.8.3-", "edge-127.0.8.4-")
+                    .doesNotContain("edge-127.0.8.1-");
             dns.serve("");
             awaitFailing();
             assertThat(pool("edge").getJsonArray("directors")).hasSize(2);
@@ -127,6 +136,31 @@ class DiscoveryIT {
                         .body())
                 .contains("0 (expected: 1..64)");
         assertThat(api.delete(CLUSTERS + "/stored", created.etag()).status()).isBetween(200, 204);
+    }
+
+    @Test
+    void aSpreadConnectionReachesANewcomerOfALargePool() throws Exception {
+        scale(1, 30);
+        try (var _ = fleet.send(agents, devices)) {
+            awaitSyslogAt(30);
+            scale(1, 31);
+            awaitSyslogAt(31);
+        }
+    }
+
+    private void awaitSyslogAt(int count) {
+        Eventually.holds(
+                count + " get syslog",
+                LIMIT,
+                () -> IntStream.rangeClosed(1, count).allMatch(n -> fleet.reached.contains("syslog " + n)));
+    }
+
+    @Test
+    void aFallbackNamesTheServiceOfAStoredPool() {
+        var created = gateway.adminApi()
+                .post(CLUSTERS + "?dry_run=true", "{\"name\": \"spare\", \"directors\": [\"127.0.0.1:80\"]}");
+
+        assertThat(created.json().encode()).contains("\"otlp\":80");
     }
 
     @Test
