@@ -45,6 +45,7 @@ final class ControlPlaneBuilder {
     private final ControlChannelLifecycle channel;
 
     /// @param rosterWatchers not started yet
+    /// @param heartbeat null without a store
     /// @param storeApi null without a store
     record Components(
             ClusterStateTracker clusterStates,
@@ -53,6 +54,7 @@ final class ControlPlaneBuilder {
             RosterWatcherRegistry rosterWatchers,
             ConfigurationReconciler reconciler,
             PoolDiscovery discovery,
+            @Nullable SharedStoreHeartbeat heartbeat,
             @Nullable StoreApiDependencies storeApi) {}
 
     /// Loads the certificate of the control channel, and the estate's authority.
@@ -115,7 +117,8 @@ final class ControlPlaneBuilder {
 
         data.meters().rosterRejections(rosterWatchers::rejectionCounts);
         channel.registerCertificates(data.certificates());
-        return new Components(clusterStates, holds, channel, rosterWatchers, reconciler, discovery, storeApi);
+        return new Components(
+                clusterStates, holds, channel, rosterWatchers, reconciler, discovery, heartbeat, storeApi);
     }
 
     private PoolDiscovery newDiscovery() {
