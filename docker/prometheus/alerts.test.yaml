@@ -21,6 +21,52 @@ tests:
               runbook_url: docs/operate/runbooks.md#ushermessageslost
       - {eval_time: 30m, alertname: UsherMessagesLost, exp_alerts: []}
 
+  - name: a spool ages, fills and fails, and an orphaned one is neither stale nor full
+    interval: 1m
+    input_series:
+      - {series: 'usher_spool_oldest_message_age_seconds{instance="a", listener="syslog"}', values: 0+60x30}
+      - {series: 'usher_spool_used_bytes{instance="a", listener="syslog"}', values: 90x14 91x15}
+      - {series: 'usher_spool_limit_bytes{instance="a", listener="syslog"}', values: 100x30}
+      - {series: 'usher_spool_faulty{instance="a", listener="syslog"}', values: 0x14 1x15}
+      - {series: 'usher_spool_orphaned{instance="a", listener="syslog"}', values: 0x30}
+      - {series: 'usher_spool_oldest_message_age_seconds{instance="a", listener="gone"}', values: 0+60x30}
+      - {series: 'usher_spool_used_bytes{instance="a", listener="gone"}', values: 5x30}
+      - {series: 'usher_spool_limit_bytes{instance="a", listener="gone"}', values: 100x9 0x20}
+      - {series: 'usher_spool_orphaned{instance="a", listener="gone"}', values: 0x9 1x20}
+    alert_rule_test:
+      - {eval_time: 14m, alertname: UsherSpoolStale, exp_alerts: []}
+      - eval_time: 20m
+        alertname: UsherSpoolStale
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, listener: syslog}
+            exp_annotations:
+              summary: "The spool of syslog at a has messages that are older than 15 minutes."
+              runbook_url: docs/operate/runbooks.md#usherspoolstale
+      - {eval_time: 14m, alertname: UsherSpoolFull, exp_alerts: []}
+      - eval_time: 20m
+        alertname: UsherSpoolFull
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a, listener: syslog}
+            exp_annotations:
+              summary: "The spool of syslog at a is more than 90% full."
+              runbook_url: docs/operate/runbooks.md#usherspoolfull
+      - {eval_time: 14m, alertname: UsherSpoolFaulty, exp_alerts: []}
+      - eval_time: 20m
+        alertname: UsherSpoolFaulty
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a, listener: syslog}
+            exp_annotations:
+              summary: "The spool of syslog at a cannot use its disk."
+              runbook_url: docs/operate/runbooks.md#usherspoolfaulty
+      - {eval_time: 14m, alertname: UsherSpoolOrphaned, exp_alerts: []}
+      - eval_time: 20m
+        alertname: UsherSpoolOrphaned
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, listener: gone}
+            exp_annotations:
+              summary: "The spool of gone at a has messages that no listener replays."
+              runbook_url: docs/operate/runbooks.md#usherspoolorphaned
+
   - name: a loss before the first scrape of a gateway counts
     interval: 1m
     input_series:

@@ -48,6 +48,42 @@ groups:
             About {{ $value | printf "%.0f" }} messages of the listener {{ $labels.listener }} lost their end in 10 minutes.
           runbook_url: docs/operate/runbooks.md#ushermessagestruncated
 
+      - alert: UsherSpoolStale
+        expr: usher_spool_oldest_message_age_seconds > 900 and usher_spool_orphaned == 0
+        for: 1m
+        keep_firing_for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: The spool of {{ $labels.listener }} at {{ $labels.instance }} has messages that are older than 15 minutes.
+          runbook_url: docs/operate/runbooks.md#usherspoolstale
+
+      - alert: UsherSpoolFull
+        expr: usher_spool_used_bytes / (usher_spool_limit_bytes > 0) > 0.9
+        for: 1m
+        keep_firing_for: 3m
+        labels: {severity: critical}
+        annotations:
+          summary: The spool of {{ $labels.listener }} at {{ $labels.instance }} is more than 90% full.
+          runbook_url: docs/operate/runbooks.md#usherspoolfull
+
+      - alert: UsherSpoolFaulty
+        expr: usher_spool_faulty == 1
+        for: 1m
+        keep_firing_for: 3m
+        labels: {severity: critical}
+        annotations:
+          summary: The spool of {{ $labels.listener }} at {{ $labels.instance }} cannot use its disk.
+          runbook_url: docs/operate/runbooks.md#usherspoolfaulty
+
+      - alert: UsherSpoolOrphaned
+        expr: usher_spool_orphaned == 1
+        for: 5m
+        keep_firing_for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: The spool of {{ $labels.listener }} at {{ $labels.instance }} has messages that no listener replays.
+          runbook_url: docs/operate/runbooks.md#usherspoolorphaned
+
       # Most gRPC calls that fail have the HTTP status 200. Streams that the gateway ends on purpose are no failures.
       # Refused requests and calls (4xx) are not in the total, or anybody could silence the alert with them. A call that
       # the gateway itself fails is also a 5xx and counts twice, so for gRPC the share may be up to twice too high.

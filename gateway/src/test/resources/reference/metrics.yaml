@@ -11,6 +11,7 @@ introduction: |
 topics:
   Connections and requests: usher_(listener|connections|refused|tls_handshakes|requests?|grpc|bytes|retries)_.*
   Syslog, UDP and flows: usher_(frames|udp|flow)_.*
+  Ledger and spool: usher_(ledger|spool)_.*
   Devices: usher_devices?_.*
   Directors: usher_(director|stream)_.*
   Clusters and rolling updates: usher_(cluster|roster|rollout|route)_.*

@@ -11,6 +11,7 @@ import dev.usher.gateway.app.cli.BaseCommand;
 import dev.usher.gateway.app.cli.CommandEnvironment;
 import dev.usher.gateway.app.cli.CommandErrors;
 import dev.usher.gateway.app.cli.CompletionCandidates;
+import dev.usher.gateway.app.cli.SpoolCommand;
 import dev.usher.gateway.app.cli.Terminal;
 import dev.usher.gateway.app.cli.TypedArguments;
 import dev.usher.gateway.app.client.AdminApiException;
@@ -107,6 +108,7 @@ public final class Usher extends BaseCommand.Group {
                 new SchemaCommand(),
                 new CertificateCommand(),
                 new StoreExportCommand(),
+new SpoolCommand(),
                 new TokenCommand(),
                 new HashPasswordCommand(),
                 new VersionCommand());

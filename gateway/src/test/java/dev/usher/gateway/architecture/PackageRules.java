@@ -42,7 +42,7 @@ record PackageRules(String root) {
                             "membership.mesh",
                             "foundation.configreader")),
             Map.entry("gateway.data.state", List.of("gateway.core", "foundation.time")),
-            Map.entry("gateway.data.spool", List.of("gateway.core", "foundation.time")),
+            Map.entry("gateway.data.spool", List.of("gateway.core", "gateway.data.state", "foundation.time")),
             Map.entry("gateway.data.ingress", List.of("gateway.core")),
             Map.entry("gateway.data.stage", List.of("gateway.core")),
             Map.entry("gateway.data.balance", List.of("gateway.core", "gateway.data.state")),

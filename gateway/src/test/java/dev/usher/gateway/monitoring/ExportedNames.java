@@ -22,7 +22,7 @@ final class ExportedNames {
 
     /// Labels whose values are names that operators choose.
     private static final Set<String> FREE_LABELS =
-            Set.of("job", "instance", "listener", "cluster", "director", "token", "device", "certificate");
+            Set.of("job", "instance", "listener", "cluster", "director", "token", "device", "certificate", "folder");
 
     private final Map<String, Map<String, Set<String>>> metrics = new HashMap<>();
 

@@ -41,7 +41,7 @@ final class MonitoredEstate implements AutoCloseable {
                 routes:
                   - {match: {path_prefix: /typo}, target: {cluster: wets, service: http}}
                   - {target: {cluster: west, service: http}}
-              - {name: syslog, protocol: udp, address: "127.0.0.1:%3$d", target: {cluster: east, service: syslog}}
+              - {name: syslog, protocol: udp, spool: {size: 1MiB}, address: "127.0.0.1:%3$d", target: {cluster: east, service: syslog}}
               - name: mutual
                 address: 127.0.0.1:0
                 tls: {certificates: [{cert_file: control.crt, key_file: control.key}], client_ca_file: clients.crt}

@@ -19,6 +19,7 @@ import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
+import dev.usher.gateway.core.status.LedgerBalance;
 import dev.usher.gateway.data.drain.DirectorDrainer;
 import dev.usher.gateway.data.environment.DataPlaneDependencies;
 import dev.usher.gateway.data.environment.DataPlaneOptions;
@@ -362,6 +363,10 @@ public final class TestGateway implements AutoCloseable {
         return meters.listener(LISTENER).messages().of(outcome).sum();
     }
 
+public LedgerBalance ledger() {
+return meters.listener(LISTENER).messages().ledger.balance();
+}
+
     /// All metrics in Prometheus text format.
     public String metrics() {
         return meters.scrape();
@@ -409,7 +414,8 @@ public final class TestGateway implements AutoCloseable {
         } finally {
             stop();
         }
-        assertThat(options.allocator.usedBytes()).as("bytes of leaked buffers").isZero();
+        assertThat(ledger().waiting()).as("messages that the ledger takes for waiting").isZero();
+assertThat(options.allocator.usedBytes()).as("bytes of leaked buffers").isZero();
         assertThat(NettyLeakListener.reports()).isEmpty();
     }
 

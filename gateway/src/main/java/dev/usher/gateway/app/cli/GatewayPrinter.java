@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Reads and formats the gateways on the store and their listeners. A name may stand for several: gateways
 /// usually have the same listeners.
@@ -65,7 +66,7 @@ final class GatewayPrinter {
         }
         var failed = gateway.getJsonArray("failed_checks");
         return failed.isEmpty()
-                ? Objects.toString(gateway.getValue("reload_problem"), "")
+                ? Stream.concat(BacklogPrinter.problems(AdminApiClient.objects(gateway, "spools")), Stream.ofNullable(gateway.getString("reload_problem"))).collect(Collectors.joining(" "))
                 : "Not ready: " + TextTable.joined(failed);
     }
 
@@ -78,7 +79,8 @@ final class GatewayPrinter {
         var expiry = AdminApiClient.objects(listener, "certificates").stream()
                 .map(certificate -> certificate.getString("not_after"))
                 .min(Comparator.naturalOrder());
-        boolean silent = listener.getString("gateway_state").equals("silent");
+        var ledger = Objects.requireNonNullElse(listener.getJsonObject("ledger"), new JsonObject());
+boolean silent = listener.getString("gateway_state").equals("silent");
         return new JsonObject()
                 .put("NAME", listener.getValue("name"))
                 .put("GATEWAY", listener.getValue("gateway") + (silent ? " (silent)" : ""))
@@ -89,10 +91,14 @@ final class GatewayPrinter {
                 .put("CONNECTIONS", listener.getValue("connections"))
                 .put("REQUESTS", listener.getValue("requests"))
                 .put("MESSAGES", listener.getValue("messages"))
+.put("CONFIRMED", ledger.getValue("confirmed"))
+.put("WAITING", ledger.getValue("waiting"))
+.put("SPOOLED", ledger.getValue("spooled"))
+.put("DROPPED", ledger.getValue("dropped"))
                 .put("REFUSALS", frequent + (refusals.size() > CAUSES_IN_ROW_MAX ? ", ..." : ""));
     }
 
-    /// The routes, certificates and refusals of each listener.
+    /// The ledger, spools, routes, certificates and refusals of each listener.
     static String details(ResourceKind kind, List<JsonObject> items) {
         return (kind == ResourceKind.GATEWAY ? listeners(items) : items)
                 .stream().map(GatewayPrinter::details).collect(Collectors.joining());
@@ -102,7 +108,11 @@ final class GatewayPrinter {
         var lines = new ArrayList<String>();
         lines.add("Listener %s of %s, on %s:"
                 .formatted(listener.getValue("name"), listener.getValue("gateway"), listener.getValue("address")));
-        for (var route : AdminApiClient.objects(listener, "routes")) {
+        if (listener.getValue("ledger") instanceof JsonObject ledger) {
+lines.add("  Ledger       " + BacklogPrinter.ledger(ledger));
+}
+AdminApiClient.objects(listener, "spools").forEach(spool -> lines.add("  Spool        " + BacklogPrinter.spool(spool)));
+for (var route : AdminApiClient.objects(listener, "routes")) {
             var match = route.getJsonArray("match");
             lines.add("  Route        %s -> %s%s%s"
                     .formatted(
@@ -131,7 +141,7 @@ final class GatewayPrinter {
                 + (target.getBoolean("cluster_exists") ? "" : " (no such cluster)");
     }
 
-    /// Each listener gets an id, and the name and state of its gateway.
+    /// Each listener gets an id, its spools, and the name and state of its gateway.
     private static List<JsonObject> listeners(List<JsonObject> gateways) {
         return gateways.stream()
                 .filter(gateway -> gateway.containsKey("listeners"))
@@ -140,7 +150,10 @@ final class GatewayPrinter {
                                 .put("id", gateway.getString("id") + "/" + listener.getString("name"))
                                 .put("gateway", gateway.getValue("name"))
                                 .put("gateway_state", gateway.getValue("state"))
-                                .mergeIn(listener)))
-                .toList();
-    }
+                                .mergeIn(listener).put("spools", spoolsOf(gateway, listener.getString("name"))))).toList();
+}
+
+private static JsonArray spoolsOf(JsonObject gateway, String listener) {
+return new JsonArray(AdminApiClient.objects(gateway, "spools").stream().filter(spool -> spool.getString("listener").equals(listener)).toList());
+}
 }

@@ -1,6 +1,7 @@
 package dev.usher.gateway.control.report;
 
 import dev.usher.gateway.core.status.ListenerStatus;
+import dev.usher.gateway.core.status.SpoolBacklog;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -9,9 +10,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param failedChecks the readiness checks that do not pass
 /// @param reloadProblem why a changed file is not in use
+/// @param spools also those whose listener is gone
 public record GatewayReport(
         String version,
         long startedEpochMillis,
         List<String> failedChecks,
         @Nullable String reloadProblem,
-        List<ListenerStatus> listeners) {}
+        List<ListenerStatus> listeners, List<SpoolBacklog> spools) {}

@@ -1,12 +1,14 @@
 package dev.usher.gateway.data.observability;
 
 import dev.usher.foundation.pem.ValidityPeriod;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.DirectorStatus;
 import dev.usher.gateway.core.status.GaugeWriter;
+import dev.usher.gateway.core.status.SpoolStatus;
 import dev.usher.gateway.data.state.DeviceAccounts;
 import dev.usher.gateway.data.state.DirectorStateRegistry;
 import dev.usher.gateway.data.state.FallbackSwitch;
@@ -55,7 +57,9 @@ public final class GatewayMeters {
     volatile Supplier<Map<ClusterName, Map<String, Long>>> rosterRejections = Map::of;
     volatile List<StreamImbalance> streamImbalances = List.of();
     volatile Supplier<List<DirectorStatus>> directorStatuses = List::of;
-    volatile BooleanSupplier sheddingLoad = () -> false;
+    volatile Supplier<List<SpoolStatus>> spools = List::of;
+volatile LongSupplier spoolEpochMillis = () -> 0;
+volatile BooleanSupplier sheddingLoad = () -> false;
     volatile Supplier<Map<String, Long>> spanCounts = Map::of;
     volatile LongSupplier accessLogDropped = () -> 0;
     volatile Consumer<GaugeWriter> controlPlaneGauges = _ -> {};
@@ -114,7 +118,13 @@ public final class GatewayMeters {
         directorStatuses = supplier;
     }
 
-    public void sheddingLoad(BooleanSupplier supplier) {
+    /// @param ticker that by which the spools' messages arrive
+public void spools(Supplier<List<SpoolStatus>> supplier, Ticker ticker) {
+spoolEpochMillis = ticker::epochMillis;
+spools = supplier;
+}
+
+public void sheddingLoad(BooleanSupplier supplier) {
         sheddingLoad = supplier;
     }
 

@@ -9,6 +9,7 @@ import dev.usher.gateway.core.explain.ExchangeExplainer;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.status.ListenerStatus;
+import dev.usher.gateway.core.status.SpoolBacklog;
 import dev.usher.gateway.core.status.TokenUsageProvider;
 import dev.usher.gateway.core.status.TrafficLedger;
 import dev.usher.gateway.data.admit.ConnectionAdmission;
@@ -27,6 +28,7 @@ import dev.usher.gateway.data.loop.TokenUsageCollector;
 import dev.usher.gateway.data.pipeline.HttpPipeline;
 import dev.usher.gateway.data.pipeline.TcpPipeline;
 import dev.usher.gateway.data.rebalance.StreamRebalancer;
+import dev.usher.gateway.data.spool.BacklogForecast;
 import dev.usher.gateway.data.spool.Spool;
 import dev.usher.gateway.data.spool.Spools;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
@@ -67,6 +69,7 @@ public final class DataPlane {
     private final Map<ListenerName, ListenerContext> listeners = new ConcurrentHashMap<>();
 
     private final Spools spools;
+private final BacklogForecast forecast;
     private final StreamRebalancer rebalancer;
     private final TrafficHistoryRecorder trafficRecorder;
 
@@ -82,7 +85,9 @@ public final class DataPlane {
         this.tcp = new TcpPipeline(admission, loops, shared.ticker());
         this.refusals = new DecisionHistory(shared.options().explainHistory());
         this.spools = new Spools(shared.options().dataDir(), new SecureRandom(), spool -> listenerOf(spool) != null);
-        this.rebalancer = new StreamRebalancer(loops, condition, shared, reconnectTargets);
+        this.forecast = new BacklogForecast(spools::statuses, shared.ticker());
+shared.meters().spools(spools::statuses, shared.ticker());
+this.rebalancer = new StreamRebalancer(loops, condition, shared, reconnectTargets);
         this.trafficRecorder = new TrafficHistoryRecorder(
                 shared.snapshots(), shared.directorStates(), shared.ticker(), this::sampleTraffic);
     }
@@ -90,7 +95,8 @@ public final class DataPlane {
     /// Starts what watches for overload and cleans up the rate limits. Both may take a while, so `timers` must not be
     /// those of an event loop.
     public void startLimits(Timers timers) {
-        timers.every(ORPHAN_CHECK_INTERVAL, () -> {
+        timers.every(BacklogForecast.SAMPLE_INTERVAL, forecast::sample);
+timers.every(ORPHAN_CHECK_INTERVAL, () -> {
             if (spools.mayHaveOrphans()) {
                 spools.findOrphans();
             }
@@ -126,7 +132,10 @@ public final class DataPlane {
         var spool = spools.open(
                 settings,
                 lost -> meters.messages().of(MessageCounters.Outcome.DROPPED).add(lost));
-        var listener = new ListenerContext(settings, certificates, shared, refusals, listeners, spool);
+        if (spool != null) {
+spool.reportTo(meters.messages().ledger);
+}
+var listener = new ListenerContext(settings, certificates, shared, refusals, listeners, spool);
         if (settings.protocol() instanceof TcpListenerSettings) {
             tcp.prepare(listener);
         }
@@ -145,7 +154,11 @@ public final class DataPlane {
         return listener != null && spool.equals(listener.spool) ? listener : null;
     }
 
-    public Spools spools() {
+    public List<SpoolBacklog> spoolBacklogs() {
+return forecast.backlogs();
+}
+
+public Spools spools() {
         return spools;
     }
 

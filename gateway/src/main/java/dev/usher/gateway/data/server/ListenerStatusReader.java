@@ -11,7 +11,6 @@ import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.status.ListenerStatus;
 import dev.usher.gateway.data.listener.ListenerContext;
-import dev.usher.gateway.data.state.MessageCounters;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -38,7 +37,8 @@ final class ListenerStatusReader {
             case TcpListenerSettings tcp -> tcp.syslog() != null;
             case UdpListenerSettings _ -> true;
         };
-        return new ListenerStatus(
+        var ledger = hasMessages ? meters.messages().ledger.balance() : null;
+return new ListenerStatus(
                 listener.name,
                 settings.protocol().name().name().toLowerCase(Locale.ROOT),
                 settings.address().toString(),
@@ -52,9 +52,7 @@ final class ListenerStatusReader {
                         ? meters.datagrams().sessions.sum()
                         : meters.openConnections(),
                 listener.isHttp() ? meters.requests() : null,
-                hasMessages
-                        ? meters.messages().of(MessageCounters.Outcome.RECEIVED).sum()
-                        : null,
+                ledger == null ? null : ledger.received(), ledger,
                 meters.rejectionsByCode());
     }
 

@@ -2,6 +2,8 @@ package dev.usher.gateway.data.spool;
 
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.status.SpoolStatus;
+import dev.usher.gateway.data.state.MessageLedger;
+import dev.usher.gateway.data.state.MessageLedger.Place;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /// The spool of one listener: a queue for each target, so that one which is away holds up no other. It outlasts
 /// reloads, and adopts the segments of processes that have ended. *Thread-safe:* one thread does all disk access.
@@ -32,6 +35,9 @@ public final class Spool {
     private final AtomicBoolean syncing = new AtomicBoolean();
     private volatile Counts counts = new Counts(0, 0, 0, 0, 0, Long.MAX_VALUE);
     private long foreignBytes;
+/// The counts that the ledger knows.
+private Counts reported = counts;
+private @Nullable MessageLedger ledger;
 
     private record Counts(long adopted, long written, long replayed, long damaged, long abandoned, long oldestMillis) {}
 
@@ -50,7 +56,12 @@ public final class Spool {
         });
     }
 
-    public void resize(long sizeBytes) {
+    /// Keeps the ledger of its listener up to date, which must be the same one with each call.
+public void reportTo(MessageLedger listenerLedger) {
+disk.execute(() -> ledger = listenerLedger);
+}
+
+public void resize(long sizeBytes) {
         disk.sizeBytes = sizeBytes;
     }
 
@@ -190,8 +201,17 @@ public final class Spool {
         for (var queue : queues()) {
             oldest = Math.min(oldest, queue.publish());
         }
-        counts = new Counts(disk.adopted, disk.written, disk.replayed, disk.damaged, disk.abandoned, oldest);
-    }
+        var now = new Counts(disk.adopted, disk.written, disk.replayed, disk.damaged, disk.abandoned, oldest);
+if (ledger != null) {
+ledger.adopt(now.adopted - reported.adopted);
+ledger.move(Place.MEMORY, Place.SPOOL, now.written - reported.written);
+ledger.move(Place.MEMORY, Place.DROPPED, now.abandoned - reported.abandoned);
+ledger.move(Place.SPOOL, Place.DIRECTOR, now.replayed - reported.replayed);
+ledger.move(Place.SPOOL, Place.DROPPED, now.damaged - reported.damaged);
+reported = now;
+}
+counts = now;
+}
 
     /// A busy disk takes seconds to sync, in which writing must go on.
     private void syncInBackground() {

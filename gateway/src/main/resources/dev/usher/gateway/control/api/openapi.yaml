@@ -2214,10 +2214,25 @@ components:
         failed_checks: {type: array, items: {type: string}, description: The readiness checks that do not pass}
         reload_problem: {type: [string, "null"], description: Why a changed file is not in use}
         listeners: {type: array, items: {$ref: "#/components/schemas/GatewayListener"}}
+        spools: {type: array, items: {$ref: "#/components/schemas/GatewaySpool"}, description: Also those whose listener is gone}
+    GatewaySpool:
+      type: object
+      required: [listener, protocol, folder, state, messages, bytes, size_bytes, oldest_arrival, seconds_to_empty, fault]
+      properties:
+        listener: {$ref: "#/components/schemas/Name"}
+        protocol: {enum: [tcp, udp]}
+        folder: {type: string}
+        state: {enum: [faulty, orphaned, full, holding, empty], description: The first that applies; no listener replays an orphaned spool}
+        messages: {type: integer, description: On disk and not confirmed}
+        bytes: {type: integer, description: The disk space that it takes}
+        size_bytes: {type: integer, description: Its limit; 0 if its listener is gone}
+        oldest_arrival: {$ref: "#/components/schemas/OptionalTime"}
+        seconds_to_empty: {type: [integer, "null"], description: By the last 15 s of replay; null unless the backlog shrinks}
+        fault: {type: [string, "null"], description: Why its files cannot be written or read}
     GatewayListener:
       type: object
       description: Counts are since the start of its gateway
-      required: [name, protocol, address, routes, route_count, certificates, connections, requests, messages, refusals]
+      required: [name, protocol, address, routes, route_count, certificates, connections, requests, messages, ledger, refusals]
       properties:
         name: {$ref: "#/components/schemas/Name"}
         protocol: {enum: [http, tcp, udp]}
@@ -2248,6 +2263,18 @@ components:
         connections: {type: integer, description: "Open connections, or UDP sessions"}
         requests: {type: [integer, "null"], description: Those that have ended; null unless the protocol is http}
         messages: {type: [integer, "null"], description: Syslog messages or datagrams received; null for other traffic}
+        ledger:
+          type: [object, "null"]
+          description: In every response received = confirmed + waiting + spooled + dropped; null if messages is
+          required: [received, confirmed, waiting, spooled, dropped, adopted, possibly_lost]
+          properties:
+            received: {type: integer}
+            confirmed: {type: integer, description: "Where Directors cannot confirm, written to one that has not failed with them"}
+            waiting: {type: integer, description: In memory}
+            spooled: {type: integer, description: On disk}
+            dropped: {type: integer, description: Given up}
+            adopted: {type: integer, description: The part of received that an earlier process had left in the spool}
+            possibly_lost: {type: integer, description: The part of dropped that a Director may have read}
         refusals: {type: object, additionalProperties: {type: integer}, description: "What was refused or cut, by cause; the most frequent first"}
     GatewayRouteTarget:
       type: [object, "null"]

@@ -83,7 +83,7 @@ public final class TestApiDependencies {
                 new LocalGateway(
                         GatewayInstance.parse(gatewayInfo.name()),
                         null,
-                        () -> new GatewayReport(gatewayInfo.version(), 0, List.of(), null, List.of()),
+                        () -> new GatewayReport(gatewayInfo.version(), 0, List.of(), null, List.of(), List.of()),
                         () -> TrafficHistory.empty(ticker.epochMillis()),
                         ticker),
                 List::of,

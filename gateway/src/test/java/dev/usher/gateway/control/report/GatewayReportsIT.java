@@ -48,7 +48,7 @@ class GatewayReportsIT {
             local = new LocalGateway(
                     GatewayInstance.parse(instance),
                     store,
-                    () -> new GatewayReport(version, 0, List.of(), null, List.of()),
+                    () -> new GatewayReport(version, 0, List.of(), null, List.of(), List.of()),
                     () -> history,
                     time);
             writer = new GatewayReportWriter(local, store);

@@ -53,6 +53,7 @@ final class BusyGateway implements AutoCloseable {
                   - {target: {cluster: west, service: http}}
               - name: syslog
                 protocol: udp
+                spool: {size: 1MiB}
                 address: 127.0.0.1:%9$d
                 token: not_required
                 target: {cluster: west, service: syslog}
@@ -171,6 +172,8 @@ final class BusyGateway implements AutoCloseable {
         run("get director west-1", results);
         run("get devices --search fw-1", results);
         run("get status", results);
+run("get listeners syslog", results);
+run("spool status FILE", results);
         run("wait director west-1 --for connected", results);
         run("rebalance west", results);
         run("enrolment-key west-2 --setup", results);
@@ -207,7 +210,8 @@ final class BusyGateway implements AutoCloseable {
                 _ -> {},
                 ZoneOffset.UTC,
                 new SecureRandom());
-        int code = Usher.execute(context, (line + " -o json").split(" ", -1));
+        var file = folder.resolve("gateway.yaml").toString();
+int code = Usher.execute(context, (line.replace("FILE", file) + " -o json").split(" ", -1));
         assertThat(code).as("usher %s: %s", line, err).isZero();
         results.add(line, code, out.toString());
         return out.toString();

@@ -19,7 +19,7 @@ public record MetricFamily(String name, String type, String help, List<Map<Strin
 
     /// Labels whose values are names that operators choose.
     private static final Set<String> FREE_LABELS =
-            Set.of("listener", "cluster", "director", "service", "token", "device", "certificate");
+            Set.of("listener", "cluster", "director", "service", "token", "device", "certificate", "folder");
 
     /// Reads Prometheus' text format.
     static List<MetricFamily> parse(String scrape) {

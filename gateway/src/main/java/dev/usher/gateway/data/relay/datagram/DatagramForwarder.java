@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.relay.datagram;
 
+import dev.usher.gateway.data.state.MessageLedger.Place;
 import dev.usher.foundation.address.HostLookup;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
@@ -159,7 +160,8 @@ final class DatagramForwarder {
         if (spill == null) {
             return;
         }
-        var spool = spill.queue(directors());
+        context.countReceived();
+var spool = spill.queue(directors());
         while (hasQueued() && (last ? spool.isWritable() : spool.hasRoom(context.closing))) {
             leave();
             context.sent.spoolUnread();
@@ -212,6 +214,8 @@ final class DatagramForwarder {
                 drop(1, RejectionCause.DIRECTOR_CONNECT_FAILED, "the kernel did not send the datagram");
             } else if (sent > 0) {
                 current.onSent(sent);
+context.countReceived();
+context.accounting(directors()).move(Place.MEMORY, Place.DIRECTOR, sent);
                 context.count(directors(), Outcome.RELAYED, context.replays ? 0 : sent);
                 waitingSinceNanos = context.nowNanos;
                 removeSent(sent, current.endpoint());
@@ -329,6 +333,7 @@ final class DatagramForwarder {
         context.failed = failed.endpoint();
         context.sent.onFailed(failed.endpoint(), context.nowNanos);
         context.count(directors(), Outcome.POSSIBLY_LOST, datagrams);
+context.sent.onPossiblyLost(datagrams);
         if (session != null) {
             session.countLost(datagrams);
         }

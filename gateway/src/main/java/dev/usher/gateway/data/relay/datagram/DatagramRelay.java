@@ -13,7 +13,6 @@ import dev.usher.gateway.data.state.EndpointHealth;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,8 +33,7 @@ public final class DatagramRelay {
     private final FlowProtocol flow;
     private final boolean hasSessions;
     private final boolean portMatters;
-    /// The sessions that got datagrams in the current round.
-    private final List<DatagramSession> uncounted = new ArrayList<>();
+    
 
     private boolean finishing;
     private long lastRebalanceNanos;
@@ -69,8 +67,7 @@ public final class DatagramRelay {
             }
             total += count;
         } while (count == DatagramReader.BATCH && total < ListeningSocket.ROUND_DATAGRAMS);
-        uncounted.forEach(DatagramSession::count);
-        uncounted.clear();
+        context.countReceived();
         context.unflushed.forEach(DatagramForwarder::onEndOfRound);
         context.unflushed.clear();
         return total;
@@ -121,9 +118,7 @@ public final class DatagramRelay {
     }
 
     private void relay(DatagramSession session, ByteBuf datagram) {
-        if (!session.hasUncounted()) {
-            uncounted.add(session);
-        }
+        
         session.relay(datagram, session.forwarder == null ? sharedOf(session).next() : session.forwarder);
     }
 

@@ -45,12 +45,14 @@ public final class DatagramRelayContext {
     final DatagramWriter writer;
     final SentDatagrams sent;
     final IcmpErrorFilter icmpErrors = new IcmpErrorFilter();
-    /// The forwarders that got datagrams in the current round of reading.
+    /// Each counts what one session has got in the current round of reading.
+final List<Runnable> uncounted = new ArrayList<>();
+/// The forwarders that got datagrams in the current round of reading.
     final List<DatagramForwarder> unflushed = new ArrayList<>();
     /// Sockets that nothing is sent by any more, and whose Directors may still be busy with what they got.
     final Set<DirectorSocket> retiring = new LinkedHashSet<>();
     /// The last datagrams of sockets that are closed.
-    final UnreadLedger unread = new UnreadLedger(DirectorSocket::hasFailed, (_, _) -> {});
+    final UnreadLedger unread;
     /// Has only addresses that have a session, and none without `flow`.
     final Map<IpAddress, FlowExporter> exporters = new HashMap<>();
 
@@ -81,7 +83,8 @@ public final class DatagramRelayContext {
             DatagramCounters counters) {
         this.listener = listener;
         this.settings = (UdpListenerSettings) listener.protocol();
-        this.sent = new SentDatagrams(settings.queueBytes() / 2, DirectorSocket::hasFailed);
+        this.sent = new SentDatagrams(settings.queueBytes() / 2, DirectorSocket::hasFailed, messages.ledger);
+this.unread = new UnreadLedger(DirectorSocket::hasFailed, (_, lost) -> sent.onPossiblyLost(lost));
         this.socket = socket;
         this.port = socket.localAddress().getPort();
         this.eventLoop = eventLoop;
@@ -125,7 +128,7 @@ public final class DatagramRelayContext {
     }
 
     MessageAccounting accounting(DirectorSelector directors) {
-        return new MessageAccounting(messages, directors);
+        return new MessageAccounting(messages, directors, replays);
     }
 
     boolean relaysReplies() {
@@ -142,7 +145,13 @@ public final class DatagramRelayContext {
         }
     }
 
-    void count(DirectorSelector directors, Outcome outcome, long datagrams) {
+    /// To be called before datagrams of the current round leave memory, so that the ledger knows them.
+void countReceived() {
+uncounted.forEach(Runnable::run);
+uncounted.clear();
+}
+
+void count(DirectorSelector directors, Outcome outcome, long datagrams) {
         if (datagrams > 0) {
             accounting(directors).count(outcome, datagrams);
         }
@@ -155,7 +164,8 @@ public final class DatagramRelayContext {
             RejectionCause cause,
             int datagrams,
             @Nullable String detail) {
-        count(directors, Outcome.DROPPED, datagrams);
+        countReceived();
+count(directors, Outcome.DROPPED, datagrams);
         callbacks.onDropped(directors.routed(), source, cause, datagrams, detail);
     }
 }

@@ -54,12 +54,14 @@ final class DatagramReplay implements QueueReplay {
     /// Of the next datagram in the reader's first batch.
     private int offset;
 
-    private boolean scheduled;
+    /// Datagrams that were sent and are not in `kept` yet.
+private long withoutReceipt;
+private boolean scheduled;
     private int failures;
     private long failureNanos;
     private long lastSentNanos;
 
-    private record Sent(List<SpoolChunk.Receipt> receipts, long nanos) {}
+    private record Sent(List<SpoolChunk.Receipt> receipts, long datagrams, long nanos) {}
 
     DatagramReplay(DatagramRelayContext context, SpoolReader reader) {
         this.context = context;
@@ -129,7 +131,8 @@ final class DatagramReplay implements QueueReplay {
         context.unflushed.clear();
         var receipts = context.queuedBytes == 0 ? reader.takeReceipts() : List.<SpoolChunk.Receipt>of();
         if (!receipts.isEmpty()) {
-            kept.add(new Sent(receipts, context.nowNanos));
+            kept.add(new Sent(receipts, withoutReceipt, context.nowNanos));
+withoutReceipt = 0;
             reader.queue.markDelivered(receipts);
         }
         long ahead = reader.queue.messagesAhead(null);
@@ -172,7 +175,8 @@ final class DatagramReplay implements QueueReplay {
             count++;
         }
         context.count(session.directors(), batch.sentBefore() ? Outcome.POSSIBLY_DUPLICATED : Outcome.RELAYED, count);
-        lastDirectors = directors;
+        withoutReceipt += count;
+lastDirectors = directors;
         var health = session.directors().healthSettings();
         long noticeNanos = (health.interval().toNanos() + health.timeout().toNanos()) * health.unhealthyAfter();
         keepNanos = Math.clamp(noticeNanos, KEEP_NANOS_MIN, KEEP_NANOS_MAX);
@@ -236,7 +240,9 @@ final class DatagramReplay implements QueueReplay {
     @Override
     public void close() {
         sessions.close();
-        kept.clear();
+        context.sent.onKeptInSpool(withoutReceipt + kept.stream().mapToLong(Sent::datagrams).sum());
+withoutReceipt = 0;
+kept.clear();
         offset = 0;
         context.failed = null;
         reader.rewind();

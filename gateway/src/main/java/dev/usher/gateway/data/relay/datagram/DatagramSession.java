@@ -102,7 +102,10 @@ final class DatagramSession {
         }
         int start = datagram.readerIndex();
         int length = datagram.readableBytes();
-        uncountedDatagrams++;
+        if (!hasUncounted()) {
+context.uncounted.add(this::count);
+}
+uncountedDatagrams++;
         uncountedBytes += length;
         int total = origin == null ? prefix.length + length : origin.prepare(datagram, start, length);
         if (total > DatagramWriter.DATAGRAM_BYTES_MAX) {
@@ -144,12 +147,12 @@ final class DatagramSession {
         lostDatagrams += count;
     }
 
-    boolean hasUncounted() {
+    private boolean hasUncounted() {
         return uncountedDatagrams > 0;
     }
 
     /// Adds what was relayed since the last call to the metrics and the Device's account.
-    void count() {
+    private void count() {
         if (hasUncounted()) {
             account.add(uncountedBytes, uncountedDatagrams, context.nowNanos);
             context.count(directors, Outcome.RECEIVED, uncountedDatagrams);

@@ -4,6 +4,8 @@ import dev.usher.gateway.data.relay.device.DirectorSelector;
 import dev.usher.gateway.data.spool.SpoolBatch;
 import dev.usher.gateway.data.spool.SpoolQueue;
 import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.state.MessageLedger;
+import dev.usher.gateway.data.state.MessageLedger.Place;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -24,7 +26,11 @@ final class SentDatagrams {
 
     private final long bytesMax;
     private final Predicate<EndpointHealth> hasFailed;
-    private long bytes;
+    private final MessageLedger ledger;
+/// Of the current failures: datagrams reported as possibly lost, less those that the spool has. Either may be
+/// known first.
+private long unmatchedLosses;
+private long bytes;
     private boolean changed;
 
     record Entry(
@@ -39,7 +45,8 @@ final class SentDatagrams {
         }
     }
 
-    SentDatagrams(long bytesMax, Predicate<EndpointHealth> hasFailed) {
+    SentDatagrams(long bytesMax, Predicate<EndpointHealth> hasFailed, MessageLedger ledger) {
+this.ledger = ledger;
         this.hasFailed = hasFailed;
         this.bytesMax = bytesMax;
     }
@@ -57,11 +64,25 @@ final class SentDatagrams {
         changed = true;
     }
 
-    void runPeriodicTasks(long nowNanos) {
+    void onPossiblyLost(long datagrams) {
+ledger.addPossiblyLost(-Math.clamp(-unmatchedLosses, 0, datagrams));
+unmatchedLosses += datagrams;
+}
+
+/// Notes that the spool will send datagrams again, so that they are not lost with their Director.
+void onKeptInSpool(long datagrams) {
+ledger.addPossiblyLost(-Math.clamp(unmatchedLosses, 0, datagrams));
+unmatchedLosses -= datagrams;
+}
+
+void runPeriodicTasks(long nowNanos) {
         changed = !failures.isEmpty();
         spoolUnread();
         failures.values().removeIf(nanos -> nowNanos - nanos >= KEEP_NANOS);
-        while (!entries.isEmpty() && nowNanos - entries.getFirst().nanos >= KEEP_NANOS) {
+        if (failures.isEmpty()) {
+unmatchedLosses = 0;
+}
+while (!entries.isEmpty() && nowNanos - entries.getFirst().nanos >= KEEP_NANOS) {
             bytes -= entries.removeFirst().bytes();
         }
     }
@@ -72,7 +93,9 @@ final class SentDatagrams {
             var entry = entries.removeFirst();
             boolean failed = failures.containsKey(entry.endpoint) || hasFailed.test(entry.endpoint);
             if (failed && entry.directors.selectable().isEmpty() && entry.queue.hasRoom(false)) {
-                entry.queue.append(entry.batch, entry.templates, () -> {});
+                ledger.move(Place.DIRECTOR, Place.MEMORY, entry.batch.messages());
+onKeptInSpool(entry.batch.messages());
+entry.queue.append(entry.batch, entry.templates, () -> {});
                 bytes -= entry.bytes();
             } else {
                 entries.addLast(entry);

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.relay.syslog;
 
+import dev.usher.gateway.data.state.MessageLedger.Place;
 import dev.usher.gateway.data.relay.device.MessageAccounting;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import io.netty.buffer.ByteBuf;
@@ -92,7 +93,15 @@ final class MessageQueue {
             return list.removeFirst();
         }
 
-        /// Moves all batches to the beginning of `other`.
+        long messages() {
+long messages = 0;
+for (var batch : list) {
+messages += batch.messages;
+}
+return messages;
+}
+
+/// Moves all batches to the beginning of `other`.
         void prependTo(Batches other) {
             while (!list.isEmpty()) {
                 other.list.addFirst(list.removeLast());
@@ -192,6 +201,7 @@ final class MessageQueue {
 
     /// Records that the Director has read all that was written.
     void confirm() {
+leaveToDirector(unconfirmed.messages());
         while (unconfirmed.size > 0) {
             var batch = unconfirmed.removeFirst();
             batch.brokenConnections = 0;
@@ -211,11 +221,12 @@ final class MessageQueue {
             var batch = unconfirmed.removeFirst();
             (batch.resentForDoubt ? confirmed : doubted).addLast(batch);
         }
-        return doubted.size > 0;
+        leaveToDirector(confirmed.messages());
+return doubted.size > 0;
     }
 
     void forgetDoubted() {
-        releaseAll(doubted);
+        leaveToDirector(releaseAll(doubted));
     }
 
     void resendDoubted() {
@@ -231,7 +242,8 @@ final class MessageQueue {
     ///
     /// @return how many they were
     long forgetUnconfirmed() {
-        return releaseAll(unconfirmed);
+        leaveToDirector(unconfirmed.messages());
+return releaseAll(unconfirmed);
     }
 
     /// Records that the Director closed the connection with the unconfirmed messages, and gives up those for which that
@@ -249,12 +261,14 @@ final class MessageQueue {
                 lost += release(batch);
             }
         }
-        accounting.count(Outcome.POSSIBLY_LOST, lost);
+        leaveToDirector(lost);
+accounting.count(Outcome.POSSIBLY_LOST, lost);
         return lost;
     }
 
     /// Lets all that was written wait again, before the messages that are waiting already.
     void resendWritten() {
+accounting.move(Place.DIRECTOR, Place.MEMORY, confirmed.messages());
         unconfirmed.prependTo(waiting);
         confirmed.prependTo(waiting);
     }
@@ -267,13 +281,18 @@ final class MessageQueue {
         unconfirmed.prependTo(waiting);
         while (waiting.size > 0) {
             var batch = waiting.removeFirst();
-            accounting.count(batch.written ? Outcome.POSSIBLY_LOST : Outcome.DROPPED, batch.messages);
+            leaveToDirector(batch.written ? batch.messages : 0);
+accounting.count(batch.written ? Outcome.POSSIBLY_LOST : Outcome.DROPPED, batch.messages);
             lost += release(batch);
         }
         return lost;
     }
 
-    private long releaseAll(Batches batches) {
+    private void leaveToDirector(long messages) {
+accounting.move(Place.MEMORY, Place.DIRECTOR, messages);
+}
+
+private long releaseAll(Batches batches) {
         long messages = 0;
         while (batches.size > 0) {
             messages += release(batches.removeFirst());

@@ -66,6 +66,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
     private long waitingBytesBeforeRead;
     private int uncountedMessages;
     private int uncountedDrops;
+private int uncountedMalformed;
     private int reportedHeldBytes;
     private int retries;
     private boolean ended;
@@ -166,8 +167,9 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
             forwarders.clearReceivers();
         }
         int receivers = forwarders.receivers();
-        if (receivers == 0) {
-            uncountedDrops++;
+        // It stays counted as dropped also if no buffer can be allocated.
+uncountedDrops++;
+if (receivers == 0) {
             return;
         }
         int followingBytes = in.writerIndex() - start - length;
@@ -176,7 +178,8 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
                 framer.countsOctets(),
                 forwarders.nextQueue(),
                 receivers == 1 ? followingBytes : followingBytes / receivers);
-        if (truncated || cutBytes > 0) {
+        uncountedDrops--;
+if (truncated || cutBytes > 0) {
             onDiscarded(cutBytes, 0);
             accounting.count(Outcome.TRUNCATED, 1);
             callbacks.onMessageTruncated();
@@ -187,7 +190,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
     public void onDiscarded(long bytes, int messages) {
         accounting.listener().discardedBytes.add(bytes);
         uncountedMessages += messages;
-        accounting.count(Outcome.DROPPED, messages);
+        uncountedMalformed += messages;
         callbacks.onMessagesLost(messages, "a length was malformed, or its message did not follow");
     }
 
@@ -204,10 +207,11 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
         if (bytes > 0 || uncountedMessages > 0) {
             callbacks.onReceived(bytes, uncountedMessages, nowNanos);
         }
-        accounting.count(Outcome.DROPPED, uncountedDrops);
+        accounting.count(Outcome.DROPPED, uncountedDrops + uncountedMalformed);
         callbacks.onMessagesLost(uncountedDrops, "there was no room for them");
         uncountedMessages = 0;
         uncountedDrops = 0;
+uncountedMalformed = 0;
         callbacks.addBufferedBytes(framer.heldBytes() - reportedHeldBytes);
         reportedHeldBytes = framer.heldBytes();
     }

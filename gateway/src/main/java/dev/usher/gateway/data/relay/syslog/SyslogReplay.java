@@ -245,7 +245,7 @@ public final class SyslogReplay implements QueueReplay {
         Sender(SenderKey key, SpoolOrigin origin) {
             this.origin = origin;
             this.directors = key.directors;
-            var accounting = new MessageAccounting(environment.counters(), directors);
+            var accounting = new MessageAccounting(environment.counters(), directors, true);
             this.forwarder = new SyslogForwarder(
                     settings, environment.upstream(origin, directors), accounting, ByteBufAllocator.DEFAULT, this);
             forwarder.moveTo(key.endpoint);

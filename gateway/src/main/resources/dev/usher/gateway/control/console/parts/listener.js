@@ -3,6 +3,7 @@ import { can } from '../api.js';
 import { date, number } from '../format.js';
 import { html, nothing } from '../lit.js';
 import { facts, link, muted, setting, status, table } from '../ui/elements.js';
+import { ledgerFacts } from './backlog.js';
 
 /**
  * @typedef {{cluster: string, service: string, cluster_exists: boolean}} Target
@@ -17,7 +18,7 @@ import { facts, link, muted, setting, status, table } from '../ui/elements.js';
  * @property {Certificate[]} certificates
  * @property {number} connections
  * @property {?number} requests
- * @property {?number} messages
+ * @property {?import('./backlog.js').Ledger} ledger
  * @property {Record<string, number>} refusals
  */
 
@@ -51,7 +52,7 @@ const REFUSAL_COLUMNS = [
  * @param {boolean} local whether it belongs to the gateway that answers, which explains only its own exchanges
  */
 export function listenerSection(listener, local) {
-  const { name, protocol, routes, certificates, requests, messages } = listener;
+  const { name, protocol, routes, certificates, requests, ledger } = listener;
   const refusals = Object.entries(listener.refusals).map(([cause, times]) => ({ name: cause, times }));
   const unlisted = listener.route_count - routes.length;
   const explainLinks = html`
@@ -65,9 +66,9 @@ export function listenerSection(listener, local) {
       ${facts({
         [protocol === 'udp' ? 'Open sessions' : 'Open connections']: number(listener.connections),
         ...(requests !== null && { Requests: number(requests) }),
-        ...(messages !== null && { Messages: number(messages) }),
         ...(!refusals.length && { Refusals: 0 }),
       })}
+      ${ledger ? ledgerFacts(ledger) : nothing}
       ${table(`Routes of ${name}`, numbered(routes), ROUTE_COLUMNS)}
       ${unlisted ? muted(`The gateway's file has ${number(unlisted)} more.`) : nothing}
       ${certificates.length ? table(`Certificates of ${name}`, numbered(certificates), CERTIFICATE_COLUMNS) : nothing}

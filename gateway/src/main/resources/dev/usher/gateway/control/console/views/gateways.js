@@ -2,6 +2,7 @@
 import { ApiError, get } from '../api.js';
 import { listing, number, sum, time } from '../format.js';
 import { html, nothing } from '../lit.js';
+import { spoolCondition, spoolSection } from '../parts/backlog.js';
 import { listenerSection } from '../parts/listener.js';
 import { conditionCell, conditionNotice, conditionStatus, facts, link, muted, notice, table } from '../ui/elements.js';
 
@@ -18,6 +19,7 @@ import { conditionCell, conditionNotice, conditionStatus, facts, link, muted, no
  * @property {string[]} [failed_checks]
  * @property {?string} [reload_problem]
  * @property {Listener[]} [listeners]
+ * @property {import('../parts/backlog.js').Spool[]} [spools]
  */
 
 const ONLY_THIS_ONE = 'Other gateways cannot be shown while the database does not answer.';
@@ -70,6 +72,7 @@ const details = (gateway) => html`
   </div>
   ${facts({ Version: gateway.version ?? '–', 'Running and counting since': started(gateway) })}
   ${conditionNotice(condition(gateway), gateway.self ? nothing : gateway.reload_problem)}
+  ${gateway.spools?.length ? spoolSection(gateway.spools, gateway.last_seen_at) : nothing}
   ${gateway.listeners?.map((listener) => listenerSection(listener, gateway.self))}
 `;
 
@@ -79,7 +82,7 @@ function started(gateway) {
 }
 
 /** @param {Gateway} gateway */
-function condition({ state, last_seen_at: since, listeners, failed_checks: failed, reload_problem: rejected }) {
+function condition({ state, last_seen_at: since, listeners, spools, failed_checks: failed, reload_problem: rejected }) {
   if (state === 'silent') {
     const reason = 'It has stopped, or cannot reach the database. This is what it last reported.';
     return { state, severity: 'warning', since, reason };
@@ -88,7 +91,9 @@ function condition({ state, last_seen_at: since, listeners, failed_checks: faile
   if (failed?.length) return { state: 'not_ready', severity: 'error', reason: `It fails ${listing(failed)}.` };
   const certificates = listeners.flatMap((listener) => listener.certificates);
   if (certificates.some(({ expired }) => expired)) return { state: 'certificate_expired', severity: 'error' };
+  const backlog = spoolCondition(spools ?? []);
+  if (backlog?.severity === 'error') return backlog;
   if (rejected) return { state: 'file_rejected', severity: 'warning', reason: 'What it loaded before still applies.' };
   if (certificates.some(({ expiring }) => expiring)) return { state: 'certificate_expiring', severity: 'warning' };
-  return { state, severity: 'ok' };
+  return backlog ?? { state, severity: 'ok' };
 }
