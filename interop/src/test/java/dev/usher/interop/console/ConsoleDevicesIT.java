@@ -35,7 +35,7 @@ class ConsoleDevicesIT extends BrowserTestCase {
     @Test
     void aSenderAppearsWithItsTrafficAndGetsAName() throws IOException {
         int port = FreePorts.reserveConsecutive(1);
-        var listener = "{name: syslog, protocol: tcp, framing: lf, address: '127.0.0.1:" + port
+        var listener = "{name: syslog, protocol: tcp, framing: lf, spool: {}, address: '127.0.0.1:" + port
                 + "', target: {cluster: west, service: syslog}}";
         try (var director = new ServerSocket(0, 1000, InetAddress.getLoopbackAddress());
                 var gateway = new ConsoleGateway(listener)) {
@@ -58,7 +58,11 @@ class ConsoleDevicesIT extends BrowserTestCase {
 
             assertThat(form.row("fw-1")).containsText("16 B");
             assertThat(ConsoleLocators.rowNames(form.page())).hasCount(1);
-            form.page().close();
+
+form.page().navigate("/gateways/edge-1");
+form.assertShows("Time to empty");
+assertThat(form.page().getByText("Messages received").locator("..")).containsText("2");
+form.page().close();
         }
     }
 

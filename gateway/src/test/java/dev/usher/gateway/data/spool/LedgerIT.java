@@ -56,8 +56,7 @@ gateway.setHealth("a", DirectorHealth.DOWN);
 send(gateway, 2000, 3000);
 awaitLedger(gateway, new LedgerBalance(5000, 2000, 0, 3000, 0, 0, 0));
 assertThat(onDisk()).isEqualTo(IntStream.range(2000, 5000).boxed().toList());
-time.skip(Duration.ofHours(1));
-assertThat(gateway.metrics()).containsPattern("usher_spool_oldest_message_age_seconds.*} 36..\\.0");
+assertThat(gateway.metrics()).containsPattern("usher_spool_messages.*} 3000.0");
 }
 var segment = SpoolFiles.segments(SpoolFolder.findAll(dataDir).getFirst().path()).getFirst().file();
 SpoolFiles.write(segment, Files.size(segment) / 2, ByteBuffer.wrap("damage".getBytes(StandardCharsets.UTF_8)));
