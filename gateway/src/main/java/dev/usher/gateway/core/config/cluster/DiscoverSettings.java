@@ -39,7 +39,7 @@ public record DiscoverSettings(
                     Keys.value("srv", NAME_EXPECTED, DiscoverSettings::parseName)
                             .doc("In place of `dns`: the SRV records of this name give Directors, ports and weights."),
                     Keys.value("service", NameSyntax.EXPECTED, ServiceName::new)
-                            .doc("With `srv`, the service that has the port of the records. If left out, `http`."),
+                            .doc("With `srv`, the service that has the port of the records. If left out, `default`."),
                     ClusterKeys.services(Keys.integer("", 1, 65_535).required())
                             .orElse(Map.of())
                             .doc("The data ports that all Directors have, by names that you choose. `dns` needs one."),
