@@ -108,7 +108,8 @@ final class AdminBuilder {
                         .map(ReadinessCondition::name)
                         .toList(),
                 info.configuration().get().reloadProblem(),
-                data.dataPlane().listenerStatuses(), data.dataPlane().spoolBacklogs());
+                data.dataPlane().listenerStatuses(),
+                data.dataPlane().spoolBacklogs());
         var store = heartbeat != null && heartbeat.sharedStore() ? heartbeat.store() : null;
         var instance = heartbeat == null ? GatewayInstance.parse(info.name()) : heartbeat.self();
         var local = new LocalGateway(

@@ -108,7 +108,7 @@ public final class Usher extends BaseCommand.Group {
                 new SchemaCommand(),
                 new CertificateCommand(),
                 new StoreExportCommand(),
-new SpoolCommand(),
+                new SpoolCommand(),
                 new TokenCommand(),
                 new HashPasswordCommand(),
                 new VersionCommand());

@@ -363,9 +363,9 @@ public final class TestGateway implements AutoCloseable {
         return meters.listener(LISTENER).messages().of(outcome).sum();
     }
 
-public LedgerBalance ledger() {
-return meters.listener(LISTENER).messages().ledger.balance();
-}
+    public LedgerBalance ledger() {
+        return meters.listener(LISTENER).messages().ledger.balance();
+    }
 
     /// All metrics in Prometheus text format.
     public String metrics() {
@@ -414,8 +414,10 @@ return meters.listener(LISTENER).messages().ledger.balance();
         } finally {
             stop();
         }
-        assertThat(ledger().waiting()).as("messages that the ledger takes for waiting").isZero();
-assertThat(options.allocator.usedBytes()).as("bytes of leaked buffers").isZero();
+        assertThat(ledger().waiting())
+                .as("messages that the ledger takes for waiting")
+                .isZero();
+        assertThat(options.allocator.usedBytes()).as("bytes of leaked buffers").isZero();
         assertThat(NettyLeakListener.reports()).isEmpty();
     }
 

@@ -59,10 +59,10 @@ class ConsoleDevicesIT extends BrowserTestCase {
             assertThat(form.row("fw-1")).containsText("16 B");
             assertThat(ConsoleLocators.rowNames(form.page())).hasCount(1);
 
-form.page().navigate("/gateways/edge-1");
-form.assertShows("Time to empty");
-assertThat(form.page().getByText("Messages received").locator("..")).containsText("2");
-form.page().close();
+            form.page().navigate("/gateways/edge-1");
+            form.assertShows("Time to empty");
+            assertThat(form.page().getByText("Messages received").locator("..")).containsText("2");
+            form.page().close();
         }
     }
 

@@ -14,57 +14,82 @@ import org.jspecify.annotations.Nullable;
 /// Formats ledgers and spools for people.
 final class BacklogPrinter {
 
-private static final List<String> SIZE_UNITS = List.of("B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB");
+    private static final List<String> SIZE_UNITS = List.of("B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB");
 
-private BacklogPrinter() {}
+    private BacklogPrinter() {}
 
-static String table(JsonArray spools, long nowEpochMillis) {
-return TextTable.format(
-Arrays.<@Nullable Object>asList("LISTENER", "STATE", "MESSAGES", "USED", "OLDEST", "FOLDER", "FAULT"), spools,
-spool -> Arrays.<@Nullable Object>asList(spool.getValue("listener"), spool.getValue("state"), spool.getValue("messages"), used(spool),
-age(spool.getString("oldest_arrival"), nowEpochMillis), spool.getValue("folder"), spool.getValue("fault")));
-}
+    static String table(JsonArray spools, long nowEpochMillis) {
+        return TextTable.format(
+                Arrays.<@Nullable Object>asList("LISTENER", "STATE", "MESSAGES", "USED", "OLDEST", "FOLDER", "FAULT"),
+                spools,
+                spool -> Arrays.<@Nullable Object>asList(
+                        spool.getValue("listener"),
+                        spool.getValue("state"),
+                        spool.getValue("messages"),
+                        used(spool),
+                        age(spool.getString("oldest_arrival"), nowEpochMillis),
+                        spool.getValue("folder"),
+                        spool.getValue("fault")));
+    }
 
-static String ledger(JsonObject ledger) {
-return "%s received (%s by an earlier process) = %s confirmed + %s waiting + %s spooled + %s dropped (%s may have arrived)"
-.formatted(TextTable.values(ledger, "received", "adopted", "confirmed", "waiting", "spooled", "dropped", "possibly_lost").toArray());
-}
+    static String ledger(JsonObject ledger) {
+        return "%s received (%s by an earlier process) = %s confirmed + %s waiting + %s spooled + %s dropped (%s may have arrived)"
+                .formatted(TextTable.values(
+                                ledger,
+                                "received",
+                                "adopted",
+                                "confirmed",
+                                "waiting",
+                                "spooled",
+                                "dropped",
+                                "possibly_lost")
+                        .toArray());
+    }
 
-static String spool(JsonObject spool) {
-var parts = new ArrayList<>(List.of(spool.getString("state"), used(spool) + " in " + spool.getString("folder")));
-if (spool.getLong("messages") > 0) {
-var seconds = spool.getLong("seconds_to_empty");
-parts.add("backlog " + spool.getValue("messages") + " since " + spool.getValue("oldest_arrival"));
-parts.add(seconds == null ? "not shrinking" : "empty in " + duration(seconds));
-}
-if (spool.getValue("fault") != null) {
-parts.add(spool.getString("fault"));
-}
-return String.join(", ", parts);
-}
+    static String spool(JsonObject spool) {
+        var parts =
+                new ArrayList<>(List.of(spool.getString("state"), used(spool) + " in " + spool.getString("folder")));
+        if (spool.getLong("messages") > 0) {
+            var seconds = spool.getLong("seconds_to_empty");
+            parts.add("backlog " + spool.getValue("messages") + " since " + spool.getValue("oldest_arrival"));
+            parts.add(seconds == null ? "not shrinking" : "empty in " + duration(seconds));
+        }
+        if (spool.getValue("fault") != null) {
+            parts.add(spool.getString("fault"));
+        }
+        return String.join(", ", parts);
+    }
 
-/// A sentence for each spool that needs an operator.
-static Stream<String> problems(List<JsonObject> spools) {
-return spools.stream().filter(spool -> !List.of("empty", "holding").contains(spool.getString("state")))
-.map(spool -> "The spool %s is %s.".formatted(spool.getValue("folder"), spool.getValue("state")));
-}
+    /// A sentence for each spool that needs an operator.
+    static Stream<String> problems(List<JsonObject> spools) {
+        return spools.stream()
+                .filter(spool -> !List.of("empty", "holding").contains(spool.getString("state")))
+                .map(spool -> "The spool %s is %s.".formatted(spool.getValue("folder"), spool.getValue("state")));
+    }
 
-private static @Nullable String age(@Nullable String arrival, long nowEpochMillis) {
-return arrival == null ? null : duration(Duration.between(Instant.parse(arrival), Instant.ofEpochMilli(nowEpochMillis)).toSeconds());
-}
+    private static @Nullable String age(@Nullable String arrival, long nowEpochMillis) {
+        return arrival == null
+                ? null
+                : duration(Duration.between(Instant.parse(arrival), Instant.ofEpochMilli(nowEpochMillis))
+                        .toSeconds());
+    }
 
-/// As in `1h5m3s`.
-private static String duration(long seconds) {
-return Duration.ofSeconds(Math.max(0, seconds)).toString().replace("PT", "").toLowerCase(Locale.ROOT);
-}
+    /// As in `1h5m3s`.
+    private static String duration(long seconds) {
+        return Duration.ofSeconds(Math.max(0, seconds))
+                .toString()
+                .replace("PT", "")
+                .toLowerCase(Locale.ROOT);
+    }
 
-private static String used(JsonObject spool) {
-long limit = spool.getLong("size_bytes");
-return size(spool.getLong("bytes")) + (limit == 0 ? "" : " of " + size(limit));
-}
+    private static String used(JsonObject spool) {
+        long limit = spool.getLong("size_bytes");
+        return size(spool.getLong("bytes")) + (limit == 0 ? "" : " of " + size(limit));
+    }
 
-private static String size(long bytes) {
-int power = (Long.SIZE - 1 - Long.numberOfLeadingZeros(bytes)) / 10;
-return String.format(Locale.ROOT, "%.1f", bytes / Math.pow(1024, power)).replace(".0", "") + SIZE_UNITS.get(power);
-}
+    private static String size(long bytes) {
+        int power = (Long.SIZE - 1 - Long.numberOfLeadingZeros(bytes)) / 10;
+        return String.format(Locale.ROOT, "%.1f", bytes / Math.pow(1024, power)).replace(".0", "")
+                + SIZE_UNITS.get(power);
+    }
 }

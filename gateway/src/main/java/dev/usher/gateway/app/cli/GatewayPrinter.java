@@ -66,7 +66,10 @@ final class GatewayPrinter {
         }
         var failed = gateway.getJsonArray("failed_checks");
         return failed.isEmpty()
-                ? Stream.concat(BacklogPrinter.problems(AdminApiClient.objects(gateway, "spools")), Stream.ofNullable(gateway.getString("reload_problem"))).collect(Collectors.joining(" "))
+                ? Stream.concat(
+                                BacklogPrinter.problems(AdminApiClient.objects(gateway, "spools")),
+                                Stream.ofNullable(gateway.getString("reload_problem")))
+                        .collect(Collectors.joining(" "))
                 : "Not ready: " + TextTable.joined(failed);
     }
 
@@ -80,7 +83,7 @@ final class GatewayPrinter {
                 .map(certificate -> certificate.getString("not_after"))
                 .min(Comparator.naturalOrder());
         var ledger = Objects.requireNonNullElse(listener.getJsonObject("ledger"), new JsonObject());
-boolean silent = listener.getString("gateway_state").equals("silent");
+        boolean silent = listener.getString("gateway_state").equals("silent");
         return new JsonObject()
                 .put("NAME", listener.getValue("name"))
                 .put("GATEWAY", listener.getValue("gateway") + (silent ? " (silent)" : ""))
@@ -91,10 +94,10 @@ boolean silent = listener.getString("gateway_state").equals("silent");
                 .put("CONNECTIONS", listener.getValue("connections"))
                 .put("REQUESTS", listener.getValue("requests"))
                 .put("MESSAGES", listener.getValue("messages"))
-.put("CONFIRMED", ledger.getValue("confirmed"))
-.put("WAITING", ledger.getValue("waiting"))
-.put("SPOOLED", ledger.getValue("spooled"))
-.put("DROPPED", ledger.getValue("dropped"))
+                .put("CONFIRMED", ledger.getValue("confirmed"))
+                .put("WAITING", ledger.getValue("waiting"))
+                .put("SPOOLED", ledger.getValue("spooled"))
+                .put("DROPPED", ledger.getValue("dropped"))
                 .put("REFUSALS", frequent + (refusals.size() > CAUSES_IN_ROW_MAX ? ", ..." : ""));
     }
 
@@ -109,10 +112,11 @@ boolean silent = listener.getString("gateway_state").equals("silent");
         lines.add("Listener %s of %s, on %s:"
                 .formatted(listener.getValue("name"), listener.getValue("gateway"), listener.getValue("address")));
         if (listener.getValue("ledger") instanceof JsonObject ledger) {
-lines.add("  Ledger       " + BacklogPrinter.ledger(ledger));
-}
-AdminApiClient.objects(listener, "spools").forEach(spool -> lines.add("  Spool        " + BacklogPrinter.spool(spool)));
-for (var route : AdminApiClient.objects(listener, "routes")) {
+            lines.add("  Ledger       " + BacklogPrinter.ledger(ledger));
+        }
+        AdminApiClient.objects(listener, "spools")
+                .forEach(spool -> lines.add("  Spool        " + BacklogPrinter.spool(spool)));
+        for (var route : AdminApiClient.objects(listener, "routes")) {
             var match = route.getJsonArray("match");
             lines.add("  Route        %s -> %s%s%s"
                     .formatted(
@@ -150,10 +154,14 @@ for (var route : AdminApiClient.objects(listener, "routes")) {
                                 .put("id", gateway.getString("id") + "/" + listener.getString("name"))
                                 .put("gateway", gateway.getValue("name"))
                                 .put("gateway_state", gateway.getValue("state"))
-                                .mergeIn(listener).put("spools", spoolsOf(gateway, listener.getString("name"))))).toList();
-}
+                                .mergeIn(listener)
+                                .put("spools", spoolsOf(gateway, listener.getString("name")))))
+                .toList();
+    }
 
-private static JsonArray spoolsOf(JsonObject gateway, String listener) {
-return new JsonArray(AdminApiClient.objects(gateway, "spools").stream().filter(spool -> spool.getString("listener").equals(listener)).toList());
-}
+    private static JsonArray spoolsOf(JsonObject gateway, String listener) {
+        return new JsonArray(AdminApiClient.objects(gateway, "spools").stream()
+                .filter(spool -> spool.getString("listener").equals(listener))
+                .toList());
+    }
 }

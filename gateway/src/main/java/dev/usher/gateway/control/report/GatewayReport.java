@@ -16,4 +16,5 @@ public record GatewayReport(
         long startedEpochMillis,
         List<String> failedChecks,
         @Nullable String reloadProblem,
-        List<ListenerStatus> listeners, List<SpoolBacklog> spools) {}
+        List<ListenerStatus> listeners,
+        List<SpoolBacklog> spools) {}

@@ -1,6 +1,5 @@
 package dev.usher.gateway.core.status;
 
-
 /// Where the messages of one listener were at one instant: `received = confirmed + waiting + spooled + dropped`.
 ///
 /// @param received since the start of the process

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 /// @param routeCount of all routes
 /// @param connections open ones; for UDP, sessions
 /// @param requests that have ended; null unless its protocol is HTTP
-/// @param messages syslog messages or datagrams that it received, as in its ledger; null if it does not tell messages apart
+/// @param messages syslog messages or datagrams that it received, as in its ledger; null if it does not tell messages
+/// apart
 /// @param ledger null if `messages` is
 /// @param refusals by the code of their cause, the most frequent first
 public record ListenerStatus(
@@ -28,7 +29,7 @@ public record ListenerStatus(
         long connections,
         @Nullable Long requests,
         @Nullable Long messages,
-@Nullable LedgerBalance ledger,
+        @Nullable LedgerBalance ledger,
         Map<String, Long> refusals) {
 
     /// @param match its conditions for people, as in `path_prefix: /v1/`; empty if it matches everything

@@ -58,8 +58,8 @@ public final class GatewayMeters {
     volatile List<StreamImbalance> streamImbalances = List.of();
     volatile Supplier<List<DirectorStatus>> directorStatuses = List::of;
     volatile Supplier<List<SpoolStatus>> spools = List::of;
-volatile LongSupplier spoolEpochMillis = () -> 0;
-volatile BooleanSupplier sheddingLoad = () -> false;
+    volatile LongSupplier spoolEpochMillis = () -> 0;
+    volatile BooleanSupplier sheddingLoad = () -> false;
     volatile Supplier<Map<String, Long>> spanCounts = Map::of;
     volatile LongSupplier accessLogDropped = () -> 0;
     volatile Consumer<GaugeWriter> controlPlaneGauges = _ -> {};
@@ -119,12 +119,12 @@ volatile BooleanSupplier sheddingLoad = () -> false;
     }
 
     /// @param ticker that by which the spools' messages arrive
-public void spools(Supplier<List<SpoolStatus>> supplier, Ticker ticker) {
-spoolEpochMillis = ticker::epochMillis;
-spools = supplier;
-}
+    public void spools(Supplier<List<SpoolStatus>> supplier, Ticker ticker) {
+        spoolEpochMillis = ticker::epochMillis;
+        spools = supplier;
+    }
 
-public void sheddingLoad(BooleanSupplier supplier) {
+    public void sheddingLoad(BooleanSupplier supplier) {
         sheddingLoad = supplier;
     }
 

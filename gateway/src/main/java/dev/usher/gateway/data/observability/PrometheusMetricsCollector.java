@@ -58,8 +58,8 @@ final class PrometheusMetricsCollector {
         UdpMetric.ALL.forEach(this::addUdpMetric);
         addExchangeMetrics();
         addLedgers();
-addSpoolMetrics();
-addDeviceMetrics();
+        addSpoolMetrics();
+        addDeviceMetrics();
         addDirectorMetrics();
         addClusterMetrics();
         addFallbackMetrics();
@@ -191,29 +191,33 @@ addDeviceMetrics();
     }
 
     private void addLedgers() {
-var terms = gauge("usher_ledger_messages", "Messages of a listener: received = confirmed + waiting + spooled + dropped in every scrape.");
-meters.messageCounters().forEach((name, counters) -> {
-var labels = Labels.of("listener", name.value());
-var balance = counters.ledger.balance();
-terms.add(balance.received(), labels.add("term", "received"));
-terms.add(balance.confirmed(), labels.add("term", "confirmed"));
-terms.add(balance.waiting(), labels.add("term", "waiting"));
-terms.add(balance.spooled(), labels.add("term", "spooled"));
-terms.add(balance.dropped(), labels.add("term", "dropped"));
-});
-}
+        var terms = gauge(
+                "usher_ledger_messages",
+                "Messages of a listener: received = confirmed + waiting + spooled + dropped in every scrape.");
+        meters.messageCounters().forEach((name, counters) -> {
+            var labels = Labels.of("listener", name.value());
+            var balance = counters.ledger.balance();
+            terms.add(balance.received(), labels.add("term", "received"));
+            terms.add(balance.confirmed(), labels.add("term", "confirmed"));
+            terms.add(balance.waiting(), labels.add("term", "waiting"));
+            terms.add(balance.spooled(), labels.add("term", "spooled"));
+            terms.add(balance.dropped(), labels.add("term", "dropped"));
+        });
+    }
 
-private void addSpoolMetrics() {
-var spools = meters.spools.get();
-for (var each : SpoolMetric.all(meters.spoolEpochMillis.getAsLong())) {
-var metric = each.isCounter() ? counter(each.name(), each.help()) : gauge(each.name(), each.help());
-for (var spool : spools) {
-metric.add(each.value().applyAsLong(spool), Labels.of("listener", spool.listener().value(), "folder", spool.folder()));
-}
-}
-}
+    private void addSpoolMetrics() {
+        var spools = meters.spools.get();
+        for (var each : SpoolMetric.all(meters.spoolEpochMillis.getAsLong())) {
+            var metric = each.isCounter() ? counter(each.name(), each.help()) : gauge(each.name(), each.help());
+            for (var spool : spools) {
+                metric.add(
+                        each.value().applyAsLong(spool),
+                        Labels.of("listener", spool.listener().value(), "folder", spool.folder()));
+            }
+        }
+    }
 
-private void addDeviceMetrics() {
+    private void addDeviceMetrics() {
         var seen = gauge("usher_devices_seen", "Source addresses of which a listener has an account.");
         var silent = gauge("usher_devices_silent", "Those of them that have sent nothing for much longer than usual.");
         var notTracked =

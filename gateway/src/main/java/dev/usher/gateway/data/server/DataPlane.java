@@ -69,7 +69,7 @@ public final class DataPlane {
     private final Map<ListenerName, ListenerContext> listeners = new ConcurrentHashMap<>();
 
     private final Spools spools;
-private final BacklogForecast forecast;
+    private final BacklogForecast forecast;
     private final StreamRebalancer rebalancer;
     private final TrafficHistoryRecorder trafficRecorder;
 
@@ -86,8 +86,8 @@ private final BacklogForecast forecast;
         this.refusals = new DecisionHistory(shared.options().explainHistory());
         this.spools = new Spools(shared.options().dataDir(), new SecureRandom(), spool -> listenerOf(spool) != null);
         this.forecast = new BacklogForecast(spools::statuses, shared.ticker());
-shared.meters().spools(spools::statuses, shared.ticker());
-this.rebalancer = new StreamRebalancer(loops, condition, shared, reconnectTargets);
+        shared.meters().spools(spools::statuses, shared.ticker());
+        this.rebalancer = new StreamRebalancer(loops, condition, shared, reconnectTargets);
         this.trafficRecorder = new TrafficHistoryRecorder(
                 shared.snapshots(), shared.directorStates(), shared.ticker(), this::sampleTraffic);
     }
@@ -96,7 +96,7 @@ this.rebalancer = new StreamRebalancer(loops, condition, shared, reconnectTarget
     /// those of an event loop.
     public void startLimits(Timers timers) {
         timers.every(BacklogForecast.SAMPLE_INTERVAL, forecast::sample);
-timers.every(ORPHAN_CHECK_INTERVAL, () -> {
+        timers.every(ORPHAN_CHECK_INTERVAL, () -> {
             if (spools.mayHaveOrphans()) {
                 spools.findOrphans();
             }
@@ -133,9 +133,9 @@ timers.every(ORPHAN_CHECK_INTERVAL, () -> {
                 settings,
                 lost -> meters.messages().of(MessageCounters.Outcome.DROPPED).add(lost));
         if (spool != null) {
-spool.reportTo(meters.messages().ledger);
-}
-var listener = new ListenerContext(settings, certificates, shared, refusals, listeners, spool);
+            spool.reportTo(meters.messages().ledger);
+        }
+        var listener = new ListenerContext(settings, certificates, shared, refusals, listeners, spool);
         if (settings.protocol() instanceof TcpListenerSettings) {
             tcp.prepare(listener);
         }
@@ -155,10 +155,10 @@ var listener = new ListenerContext(settings, certificates, shared, refusals, lis
     }
 
     public List<SpoolBacklog> spoolBacklogs() {
-return forecast.backlogs();
-}
+        return forecast.backlogs();
+    }
 
-public Spools spools() {
+    public Spools spools() {
         return spools;
     }
 

@@ -38,7 +38,7 @@ final class ListenerStatusReader {
             case UdpListenerSettings _ -> true;
         };
         var ledger = hasMessages ? meters.messages().ledger.balance() : null;
-return new ListenerStatus(
+        return new ListenerStatus(
                 listener.name,
                 settings.protocol().name().name().toLowerCase(Locale.ROOT),
                 settings.address().toString(),
@@ -52,7 +52,8 @@ return new ListenerStatus(
                         ? meters.datagrams().sessions.sum()
                         : meters.openConnections(),
                 listener.isHttp() ? meters.requests() : null,
-                ledger == null ? null : ledger.received(), ledger,
+                ledger == null ? null : ledger.received(),
+                ledger,
                 meters.rejectionsByCode());
     }
 

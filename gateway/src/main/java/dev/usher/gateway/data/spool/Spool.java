@@ -35,9 +35,9 @@ public final class Spool {
     private final AtomicBoolean syncing = new AtomicBoolean();
     private volatile Counts counts = new Counts(0, 0, 0, 0, 0, Long.MAX_VALUE);
     private long foreignBytes;
-/// The counts that the ledger knows.
-private Counts reported = counts;
-private @Nullable MessageLedger ledger;
+    /// The counts that the ledger knows.
+    private Counts reported = counts;
+    private @Nullable MessageLedger ledger;
 
     private record Counts(long adopted, long written, long replayed, long damaged, long abandoned, long oldestMillis) {}
 
@@ -57,11 +57,11 @@ private @Nullable MessageLedger ledger;
     }
 
     /// Keeps the ledger of its listener up to date, which must be the same one with each call.
-public void reportTo(MessageLedger listenerLedger) {
-disk.execute(() -> ledger = listenerLedger);
-}
+    public void reportTo(MessageLedger listenerLedger) {
+        disk.execute(() -> ledger = listenerLedger);
+    }
 
-public void resize(long sizeBytes) {
+    public void resize(long sizeBytes) {
         disk.sizeBytes = sizeBytes;
     }
 
@@ -202,16 +202,16 @@ public void resize(long sizeBytes) {
             oldest = Math.min(oldest, queue.publish());
         }
         var now = new Counts(disk.adopted, disk.written, disk.replayed, disk.damaged, disk.abandoned, oldest);
-if (ledger != null) {
-ledger.adopt(now.adopted - reported.adopted);
-ledger.move(Place.MEMORY, Place.SPOOL, now.written - reported.written);
-ledger.move(Place.MEMORY, Place.DROPPED, now.abandoned - reported.abandoned);
-ledger.move(Place.SPOOL, Place.DIRECTOR, now.replayed - reported.replayed);
-ledger.move(Place.SPOOL, Place.DROPPED, now.damaged - reported.damaged);
-reported = now;
-}
-counts = now;
-}
+        if (ledger != null) {
+            ledger.adopt(now.adopted - reported.adopted);
+            ledger.move(Place.MEMORY, Place.SPOOL, now.written - reported.written);
+            ledger.move(Place.MEMORY, Place.DROPPED, now.abandoned - reported.abandoned);
+            ledger.move(Place.SPOOL, Place.DIRECTOR, now.replayed - reported.replayed);
+            ledger.move(Place.SPOOL, Place.DROPPED, now.damaged - reported.damaged);
+            reported = now;
+        }
+        counts = now;
+    }
 
     /// A busy disk takes seconds to sync, in which writing must go on.
     private void syncInBackground() {

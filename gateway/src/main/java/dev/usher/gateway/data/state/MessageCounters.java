@@ -25,7 +25,7 @@ public final class MessageCounters {
 
     private final Map<Outcome, LongAdder> outcomes = new EnumMap<>(Outcome.class);
     public final MessageLedger ledger = new MessageLedger();
-public final LongAdder bytesIn = new LongAdder();
+    public final LongAdder bytesIn = new LongAdder();
     public final LongAdder bytesOut = new LongAdder();
 
     /// Bytes of syslog over TCP that were read and are in no message.

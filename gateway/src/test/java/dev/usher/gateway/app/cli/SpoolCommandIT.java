@@ -32,76 +32,99 @@ import org.junit.jupiter.api.io.TempDir;
 /// The listener `logs` has an empty spool, and the listener `gone` has left two datagrams.
 class SpoolCommandIT {
 
-@TempDir
-Path folder;
+    @TempDir
+    Path folder;
 
-private final StringWriter out = new StringWriter();
-private final StringWriter err = new StringWriter();
+    private final StringWriter out = new StringWriter();
+    private final StringWriter err = new StringWriter();
 
-@BeforeEach
-void writeSpool() throws IOException {
-Files.writeString(folder.resolve("gateway.yaml"), """
+    @BeforeEach
+    void writeSpool() throws IOException {
+        Files.writeString(folder.resolve("gateway.yaml"), """
                 version: 1
                 gateway: {data_dir: data}
                 store: {}
                 listeners:
                   - {name: logs, protocol: udp, address: "127.0.0.1:0", spool: {}, target: {cluster: main, service: logs}}
                 """);
-var gone = new SpoolFolder(folder.resolve("data/spool/gone.udp"), new ListenerName("gone"), "udp");
-var spool = new Spool(gone, 1 << 20, new Random(1), _ -> {});
-var address = IpAddress.of(InetAddress.getLoopbackAddress());
-var origin = new SpoolOrigin(address, 7, address, 514, "", "");
-var payload = ByteBuffer.wrap(new byte[] {0, 3, 'a', '\n', 'b', 0, 1, -1});
-spool.queue("default").append(new SpoolBatch(origin, SpoolBatch.Kind.DATAGRAMS, 1000, false, 2, payload), List.of(), () -> {});
-spool.close();
-}
+        var gone = new SpoolFolder(folder.resolve("data/spool/gone.udp"), new ListenerName("gone"), "udp");
+        var spool = new Spool(gone, 1 << 20, new Random(1), _ -> {});
+        var address = IpAddress.of(InetAddress.getLoopbackAddress());
+        var origin = new SpoolOrigin(address, 7, address, 514, "", "");
+        var payload = ByteBuffer.wrap(new byte[] {0, 3, 'a', '\n', 'b', 0, 1, -1});
+        spool.queue("default")
+                .append(
+                        new SpoolBatch(origin, SpoolBatch.Kind.DATAGRAMS, 1000, false, 2, payload),
+                        List.of(),
+                        () -> {});
+        spool.close();
+    }
 
-@Test
-void statusListsOrphansToo() {
-assertThat(run("status")).as("%s", err).isZero();
+    @Test
+    void statusListsOrphansToo() {
+        assertThat(run("status")).as("%s", err).isZero();
 
-assertThat(out.toString()).containsPattern("logs +empty +0 +0B of 1GiB +- ").containsPattern("gone +orphaned +2 ");
-}
+        assertThat(out.toString())
+                .containsPattern("logs +empty +0 +0B of 1GiB +- ")
+                .containsPattern("gone +orphaned +2 ");
+    }
 
-@Test
-void everyFormatKeepsBytesThatAreNoText() throws IOException {
-assertThat(export("octet_counted", 0)).isEqualTo("3 a\nb1 ÿ");
-assertThat(export("lf", 0)).isEqualTo("a b\nÿ\n");
-assertThat(err.toString()).containsOnlyOnce("became spaces: 1");
-assertThat(export("json", 0)).hasLineCount(2).contains("\"1970-01-01T00:00:01Z\",\"source\":\"127.0.0.1\"", "\"message\":\"a\\nb\"", "\"message_base64\":\"/w==\"");
-assertThat(Files.getPosixFilePermissions(folder.resolve("json"))).isEqualTo(PosixFilePermissions.fromString("rw-------"));
-}
+    @Test
+    void everyFormatKeepsBytesThatAreNoText() throws IOException {
+        assertThat(export("octet_counted", 0)).isEqualTo("3 a\nb1 ÿ");
+        assertThat(export("lf", 0)).isEqualTo("a b\nÿ\n");
+        assertThat(err.toString()).containsOnlyOnce("became spaces: 1");
+        assertThat(export("json", 0))
+                .hasLineCount(2)
+                .contains(
+                        "\"1970-01-01T00:00:01Z\",\"source\":\"127.0.0.1\"",
+                        "\"message\":\"a\\nb\"",
+                        "\"message_base64\":\"/w==\"");
+        assertThat(Files.getPosixFilePermissions(folder.resolve("json")))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    }
 
-@Test
-void damageFailsAnExport() throws IOException {
-try (var files = Files.walk(folder)) {
-var segment = files.filter(file -> file.toString().endsWith(".segment")).findFirst().orElseThrow();
-Files.writeString(segment, Files.readString(segment, ISO_8859_1).replace("a\nb", "a\nc"), ISO_8859_1);
-}
+    @Test
+    void damageFailsAnExport() throws IOException {
+        try (var files = Files.walk(folder)) {
+            var segment = files.filter(file -> file.toString().endsWith(".segment"))
+                    .findFirst()
+                    .orElseThrow();
+            Files.writeString(segment, Files.readString(segment, ISO_8859_1).replace("a\nb", "a\nc"), ISO_8859_1);
+        }
 
-assertThat(export("json", 1)).isEmpty();
-assertThat(err.toString()).contains("damaged and left out: 2");
-}
+        assertThat(export("json", 1)).isEmpty();
+        assertThat(err.toString()).contains("damaged and left out: 2");
+    }
 
-@Test
-void anExportNeedsOneSpoolAndOverwritesNothing() throws IOException {
-Files.writeString(folder.resolve("lf"), "mine");
+    @Test
+    void anExportNeedsOneSpoolAndOverwritesNothing() throws IOException {
+        Files.writeString(folder.resolve("lf"), "mine");
 
-assertThat(export("lf", 1)).isEqualTo("mine");
-assertThat(run("export")).isEqualTo(2);
-assertThat(run("export", "log")).isEqualTo(2);
-assertThat(err.toString()).contains("a new name", "LISTENER: missing", "LISTENER: log (expected: one of logs, gone)");
-}
+        assertThat(export("lf", 1)).isEqualTo("mine");
+        assertThat(run("export")).isEqualTo(2);
+        assertThat(run("export", "log")).isEqualTo(2);
+        assertThat(err.toString())
+                .contains("a new name", "LISTENER: missing", "LISTENER: log (expected: one of logs, gone)");
+    }
 
-private String export(String format, int exitCode) throws IOException {
-var to = folder.resolve(format);
-assertThat(run("export", "gone", "--format", format, "--to", to.toString())).as("%s", err).isEqualTo(exitCode);
-return Files.readString(to, ISO_8859_1);
-}
+    private String export(String format, int exitCode) throws IOException {
+        var to = folder.resolve(format);
+        assertThat(run("export", "gone", "--format", format, "--to", to.toString()))
+                .as("%s", err)
+                .isEqualTo(exitCode);
+        return Files.readString(to, ISO_8859_1);
+    }
 
-private int run(String verb, String... more) {
-var context = new CommandEnvironment(Terminal.piped("", new PrintWriter(out), new PrintWriter(err)), Map.of(), new FakeTicker(), _ -> {}, ZoneOffset.UTC, new SecureRandom());
-var first = Stream.of("spool", verb, folder.resolve("gateway.yaml").toString());
-return Usher.execute(context, Stream.concat(first, Stream.of(more)).toArray(String[]::new));
-}
+    private int run(String verb, String... more) {
+        var context = new CommandEnvironment(
+                Terminal.piped("", new PrintWriter(out), new PrintWriter(err)),
+                Map.of(),
+                new FakeTicker(),
+                _ -> {},
+                ZoneOffset.UTC,
+                new SecureRandom());
+        var first = Stream.of("spool", verb, folder.resolve("gateway.yaml").toString());
+        return Usher.execute(context, Stream.concat(first, Stream.of(more)).toArray(String[]::new));
+    }
 }

@@ -2,13 +2,37 @@ package dev.usher.gateway.data.observability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.status.SpoolStatus;
+import java.time.Instant;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 class SpoolMetricTest {
 
-@ParameterizedTest
-@CsvSource({"70000, 60", "0, 0"})
-void theAgeIsInSecondsAndNotNegativeAfterTheClockWasSetBack(long nowEpochMillis, long seconds) {
-var spool = new SpoolStatus(new ListenerName("a"), "tcp", "/a.tcp", false, 9, 1, 1, 0, Instant.ofEpochSecond(10), 1, 0, 0, 0, 0, null);
+    @ParameterizedTest
+    @CsvSource({"70000, 60", "0, 0"})
+    void theAgeIsInSecondsAndNotNegativeAfterTheClockWasSetBack(long nowEpochMillis, long seconds) {
+        var spool = new SpoolStatus(
+                new ListenerName("a"),
+                "tcp",
+                "/a.tcp",
+                false,
+                9,
+                1,
+                1,
+                0,
+                Instant.ofEpochSecond(10),
+                1,
+                0,
+                0,
+                0,
+                0,
+                null);
 
-assertThat(SpoolMetric.all(nowEpochMillis)).filteredOn(metric -> metric.name().endsWith("_age_seconds")).map(metric -> metric.value().applyAsLong(spool)).containsExactly(seconds);
-}
+        assertThat(SpoolMetric.all(nowEpochMillis))
+                .filteredOn(metric -> metric.name().endsWith("_age_seconds"))
+                .map(metric -> metric.value().applyAsLong(spool))
+                .containsExactly(seconds);
+    }
 }

@@ -172,8 +172,8 @@ final class BusyGateway implements AutoCloseable {
         run("get director west-1", results);
         run("get devices --search fw-1", results);
         run("get status", results);
-run("get listeners syslog", results);
-run("spool status FILE", results);
+        run("get listeners syslog", results);
+        run("spool status FILE", results);
         run("wait director west-1 --for connected", results);
         run("rebalance west", results);
         run("enrolment-key west-2 --setup", results);
@@ -211,7 +211,7 @@ run("spool status FILE", results);
                 ZoneOffset.UTC,
                 new SecureRandom());
         var file = folder.resolve("gateway.yaml").toString();
-int code = Usher.execute(context, (line.replace("FILE", file) + " -o json").split(" ", -1));
+        int code = Usher.execute(context, (line.replace("FILE", file) + " -o json").split(" ", -1));
         assertThat(code).as("usher %s: %s", line, err).isZero();
         results.add(line, code, out.toString());
         return out.toString();

@@ -1,6 +1,5 @@
 package dev.usher.gateway.data.relay.datagram;
 
-import dev.usher.gateway.data.state.MessageLedger.Place;
 import dev.usher.foundation.address.HostLookup;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
@@ -9,6 +8,7 @@ import dev.usher.gateway.data.spool.SpoolBatch;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import dev.usher.gateway.data.state.MessageLedger.Place;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.time.Duration;
@@ -161,7 +161,7 @@ final class DatagramForwarder {
             return;
         }
         context.countReceived();
-var spool = spill.queue(directors());
+        var spool = spill.queue(directors());
         while (hasQueued() && (last ? spool.isWritable() : spool.hasRoom(context.closing))) {
             leave();
             context.sent.spoolUnread();
@@ -214,8 +214,8 @@ var spool = spill.queue(directors());
                 drop(1, RejectionCause.DIRECTOR_CONNECT_FAILED, "the kernel did not send the datagram");
             } else if (sent > 0) {
                 current.onSent(sent);
-context.countReceived();
-context.accounting(directors()).move(Place.MEMORY, Place.DIRECTOR, sent);
+                context.countReceived();
+                context.accounting(directors()).move(Place.MEMORY, Place.DIRECTOR, sent);
                 context.count(directors(), Outcome.RELAYED, context.replays ? 0 : sent);
                 waitingSinceNanos = context.nowNanos;
                 removeSent(sent, current.endpoint());
@@ -333,7 +333,7 @@ context.accounting(directors()).move(Place.MEMORY, Place.DIRECTOR, sent);
         context.failed = failed.endpoint();
         context.sent.onFailed(failed.endpoint(), context.nowNanos);
         context.count(directors(), Outcome.POSSIBLY_LOST, datagrams);
-context.sent.onPossiblyLost(datagrams);
+        context.sent.onPossiblyLost(datagrams);
         if (session != null) {
             session.countLost(datagrams);
         }

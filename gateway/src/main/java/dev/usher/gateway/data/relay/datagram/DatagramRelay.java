@@ -33,7 +33,6 @@ public final class DatagramRelay {
     private final FlowProtocol flow;
     private final boolean hasSessions;
     private final boolean portMatters;
-    
 
     private boolean finishing;
     private long lastRebalanceNanos;
@@ -118,7 +117,7 @@ public final class DatagramRelay {
     }
 
     private void relay(DatagramSession session, ByteBuf datagram) {
-        
+
         session.relay(datagram, session.forwarder == null ? sharedOf(session).next() : session.forwarder);
     }
 

@@ -46,8 +46,8 @@ public final class DatagramRelayContext {
     final SentDatagrams sent;
     final IcmpErrorFilter icmpErrors = new IcmpErrorFilter();
     /// Each counts what one session has got in the current round of reading.
-final List<Runnable> uncounted = new ArrayList<>();
-/// The forwarders that got datagrams in the current round of reading.
+    final List<Runnable> uncounted = new ArrayList<>();
+    /// The forwarders that got datagrams in the current round of reading.
     final List<DatagramForwarder> unflushed = new ArrayList<>();
     /// Sockets that nothing is sent by any more, and whose Directors may still be busy with what they got.
     final Set<DirectorSocket> retiring = new LinkedHashSet<>();
@@ -84,7 +84,7 @@ final List<Runnable> uncounted = new ArrayList<>();
         this.listener = listener;
         this.settings = (UdpListenerSettings) listener.protocol();
         this.sent = new SentDatagrams(settings.queueBytes() / 2, DirectorSocket::hasFailed, messages.ledger);
-this.unread = new UnreadLedger(DirectorSocket::hasFailed, (_, lost) -> sent.onPossiblyLost(lost));
+        this.unread = new UnreadLedger(DirectorSocket::hasFailed, (_, lost) -> sent.onPossiblyLost(lost));
         this.socket = socket;
         this.port = socket.localAddress().getPort();
         this.eventLoop = eventLoop;
@@ -146,12 +146,12 @@ this.unread = new UnreadLedger(DirectorSocket::hasFailed, (_, lost) -> sent.onPo
     }
 
     /// To be called before datagrams of the current round leave memory, so that the ledger knows them.
-void countReceived() {
-uncounted.forEach(Runnable::run);
-uncounted.clear();
-}
+    void countReceived() {
+        uncounted.forEach(Runnable::run);
+        uncounted.clear();
+    }
 
-void count(DirectorSelector directors, Outcome outcome, long datagrams) {
+    void count(DirectorSelector directors, Outcome outcome, long datagrams) {
         if (datagrams > 0) {
             accounting(directors).count(outcome, datagrams);
         }
@@ -165,7 +165,7 @@ void count(DirectorSelector directors, Outcome outcome, long datagrams) {
             int datagrams,
             @Nullable String detail) {
         countReceived();
-count(directors, Outcome.DROPPED, datagrams);
+        count(directors, Outcome.DROPPED, datagrams);
         callbacks.onDropped(directors.routed(), source, cause, datagrams, detail);
     }
 }

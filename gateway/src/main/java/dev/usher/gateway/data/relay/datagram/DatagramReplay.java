@@ -55,8 +55,8 @@ final class DatagramReplay implements QueueReplay {
     private int offset;
 
     /// Datagrams that were sent and are not in `kept` yet.
-private long withoutReceipt;
-private boolean scheduled;
+    private long withoutReceipt;
+    private boolean scheduled;
     private int failures;
     private long failureNanos;
     private long lastSentNanos;
@@ -132,7 +132,7 @@ private boolean scheduled;
         var receipts = context.queuedBytes == 0 ? reader.takeReceipts() : List.<SpoolChunk.Receipt>of();
         if (!receipts.isEmpty()) {
             kept.add(new Sent(receipts, withoutReceipt, context.nowNanos));
-withoutReceipt = 0;
+            withoutReceipt = 0;
             reader.queue.markDelivered(receipts);
         }
         long ahead = reader.queue.messagesAhead(null);
@@ -176,7 +176,7 @@ withoutReceipt = 0;
         }
         context.count(session.directors(), batch.sentBefore() ? Outcome.POSSIBLY_DUPLICATED : Outcome.RELAYED, count);
         withoutReceipt += count;
-lastDirectors = directors;
+        lastDirectors = directors;
         var health = session.directors().healthSettings();
         long noticeNanos = (health.interval().toNanos() + health.timeout().toNanos()) * health.unhealthyAfter();
         keepNanos = Math.clamp(noticeNanos, KEEP_NANOS_MIN, KEEP_NANOS_MAX);
@@ -240,9 +240,10 @@ lastDirectors = directors;
     @Override
     public void close() {
         sessions.close();
-        context.sent.onKeptInSpool(withoutReceipt + kept.stream().mapToLong(Sent::datagrams).sum());
-withoutReceipt = 0;
-kept.clear();
+        context.sent.onKeptInSpool(
+                withoutReceipt + kept.stream().mapToLong(Sent::datagrams).sum());
+        withoutReceipt = 0;
+        kept.clear();
         offset = 0;
         context.failed = null;
         reader.rewind();

@@ -103,9 +103,9 @@ final class DatagramSession {
         int start = datagram.readerIndex();
         int length = datagram.readableBytes();
         if (!hasUncounted()) {
-context.uncounted.add(this::count);
-}
-uncountedDatagrams++;
+            context.uncounted.add(this::count);
+        }
+        uncountedDatagrams++;
         uncountedBytes += length;
         int total = origin == null ? prefix.length + length : origin.prepare(datagram, start, length);
         if (total > DatagramWriter.DATAGRAM_BYTES_MAX) {

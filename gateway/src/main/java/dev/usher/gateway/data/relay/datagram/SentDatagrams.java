@@ -27,10 +27,10 @@ final class SentDatagrams {
     private final long bytesMax;
     private final Predicate<EndpointHealth> hasFailed;
     private final MessageLedger ledger;
-/// Of the current failures: datagrams reported as possibly lost, less those that the spool has. Either may be
-/// known first.
-private long unmatchedLosses;
-private long bytes;
+    /// Of the current failures: datagrams reported as possibly lost, less those that the spool has. Either may be
+    /// known first.
+    private long unmatchedLosses;
+    private long bytes;
     private boolean changed;
 
     record Entry(
@@ -46,7 +46,7 @@ private long bytes;
     }
 
     SentDatagrams(long bytesMax, Predicate<EndpointHealth> hasFailed, MessageLedger ledger) {
-this.ledger = ledger;
+        this.ledger = ledger;
         this.hasFailed = hasFailed;
         this.bytesMax = bytesMax;
     }
@@ -65,24 +65,24 @@ this.ledger = ledger;
     }
 
     void onPossiblyLost(long datagrams) {
-ledger.addPossiblyLost(-Math.clamp(-unmatchedLosses, 0, datagrams));
-unmatchedLosses += datagrams;
-}
+        ledger.addPossiblyLost(-Math.clamp(-unmatchedLosses, 0, datagrams));
+        unmatchedLosses += datagrams;
+    }
 
-/// Notes that the spool will send datagrams again, so that they are not lost with their Director.
-void onKeptInSpool(long datagrams) {
-ledger.addPossiblyLost(-Math.clamp(unmatchedLosses, 0, datagrams));
-unmatchedLosses -= datagrams;
-}
+    /// Notes that the spool will send datagrams again, so that they are not lost with their Director.
+    void onKeptInSpool(long datagrams) {
+        ledger.addPossiblyLost(-Math.clamp(unmatchedLosses, 0, datagrams));
+        unmatchedLosses -= datagrams;
+    }
 
-void runPeriodicTasks(long nowNanos) {
+    void runPeriodicTasks(long nowNanos) {
         changed = !failures.isEmpty();
         spoolUnread();
         failures.values().removeIf(nanos -> nowNanos - nanos >= KEEP_NANOS);
         if (failures.isEmpty()) {
-unmatchedLosses = 0;
-}
-while (!entries.isEmpty() && nowNanos - entries.getFirst().nanos >= KEEP_NANOS) {
+            unmatchedLosses = 0;
+        }
+        while (!entries.isEmpty() && nowNanos - entries.getFirst().nanos >= KEEP_NANOS) {
             bytes -= entries.removeFirst().bytes();
         }
     }
@@ -94,8 +94,8 @@ while (!entries.isEmpty() && nowNanos - entries.getFirst().nanos >= KEEP_NANOS) 
             boolean failed = failures.containsKey(entry.endpoint) || hasFailed.test(entry.endpoint);
             if (failed && entry.directors.selectable().isEmpty() && entry.queue.hasRoom(false)) {
                 ledger.move(Place.DIRECTOR, Place.MEMORY, entry.batch.messages());
-onKeptInSpool(entry.batch.messages());
-entry.queue.append(entry.batch, entry.templates, () -> {});
+                onKeptInSpool(entry.batch.messages());
+                entry.queue.append(entry.batch, entry.templates, () -> {});
                 bytes -= entry.bytes();
             } else {
                 entries.addLast(entry);

@@ -1,8 +1,8 @@
 package dev.usher.gateway.data.relay.syslog;
 
-import dev.usher.gateway.data.state.MessageLedger.Place;
 import dev.usher.gateway.data.relay.device.MessageAccounting;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import dev.usher.gateway.data.state.MessageLedger.Place;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.util.ArrayDeque;
@@ -94,14 +94,14 @@ final class MessageQueue {
         }
 
         long messages() {
-long messages = 0;
-for (var batch : list) {
-messages += batch.messages;
-}
-return messages;
-}
+            long messages = 0;
+            for (var batch : list) {
+                messages += batch.messages;
+            }
+            return messages;
+        }
 
-/// Moves all batches to the beginning of `other`.
+        /// Moves all batches to the beginning of `other`.
         void prependTo(Batches other) {
             while (!list.isEmpty()) {
                 other.list.addFirst(list.removeLast());
@@ -201,7 +201,7 @@ return messages;
 
     /// Records that the Director has read all that was written.
     void confirm() {
-leaveToDirector(unconfirmed.messages());
+        leaveToDirector(unconfirmed.messages());
         while (unconfirmed.size > 0) {
             var batch = unconfirmed.removeFirst();
             batch.brokenConnections = 0;
@@ -222,7 +222,7 @@ leaveToDirector(unconfirmed.messages());
             (batch.resentForDoubt ? confirmed : doubted).addLast(batch);
         }
         leaveToDirector(confirmed.messages());
-return doubted.size > 0;
+        return doubted.size > 0;
     }
 
     void forgetDoubted() {
@@ -243,7 +243,7 @@ return doubted.size > 0;
     /// @return how many they were
     long forgetUnconfirmed() {
         leaveToDirector(unconfirmed.messages());
-return releaseAll(unconfirmed);
+        return releaseAll(unconfirmed);
     }
 
     /// Records that the Director closed the connection with the unconfirmed messages, and gives up those for which that
@@ -262,13 +262,13 @@ return releaseAll(unconfirmed);
             }
         }
         leaveToDirector(lost);
-accounting.count(Outcome.POSSIBLY_LOST, lost);
+        accounting.count(Outcome.POSSIBLY_LOST, lost);
         return lost;
     }
 
     /// Lets all that was written wait again, before the messages that are waiting already.
     void resendWritten() {
-accounting.move(Place.DIRECTOR, Place.MEMORY, confirmed.messages());
+        accounting.move(Place.DIRECTOR, Place.MEMORY, confirmed.messages());
         unconfirmed.prependTo(waiting);
         confirmed.prependTo(waiting);
     }
@@ -282,17 +282,17 @@ accounting.move(Place.DIRECTOR, Place.MEMORY, confirmed.messages());
         while (waiting.size > 0) {
             var batch = waiting.removeFirst();
             leaveToDirector(batch.written ? batch.messages : 0);
-accounting.count(batch.written ? Outcome.POSSIBLY_LOST : Outcome.DROPPED, batch.messages);
+            accounting.count(batch.written ? Outcome.POSSIBLY_LOST : Outcome.DROPPED, batch.messages);
             lost += release(batch);
         }
         return lost;
     }
 
     private void leaveToDirector(long messages) {
-accounting.move(Place.MEMORY, Place.DIRECTOR, messages);
-}
+        accounting.move(Place.MEMORY, Place.DIRECTOR, messages);
+    }
 
-private long releaseAll(Batches batches) {
+    private long releaseAll(Batches batches) {
         long messages = 0;
         while (batches.size > 0) {
             messages += release(batches.removeFirst());

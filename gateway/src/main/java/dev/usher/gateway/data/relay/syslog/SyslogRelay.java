@@ -66,7 +66,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
     private long waitingBytesBeforeRead;
     private int uncountedMessages;
     private int uncountedDrops;
-private int uncountedMalformed;
+    private int uncountedMalformed;
     private int reportedHeldBytes;
     private int retries;
     private boolean ended;
@@ -168,8 +168,8 @@ private int uncountedMalformed;
         }
         int receivers = forwarders.receivers();
         // It stays counted as dropped also if no buffer can be allocated.
-uncountedDrops++;
-if (receivers == 0) {
+        uncountedDrops++;
+        if (receivers == 0) {
             return;
         }
         int followingBytes = in.writerIndex() - start - length;
@@ -179,7 +179,7 @@ if (receivers == 0) {
                 forwarders.nextQueue(),
                 receivers == 1 ? followingBytes : followingBytes / receivers);
         uncountedDrops--;
-if (truncated || cutBytes > 0) {
+        if (truncated || cutBytes > 0) {
             onDiscarded(cutBytes, 0);
             accounting.count(Outcome.TRUNCATED, 1);
             callbacks.onMessageTruncated();
@@ -211,7 +211,7 @@ if (truncated || cutBytes > 0) {
         callbacks.onMessagesLost(uncountedDrops, "there was no room for them");
         uncountedMessages = 0;
         uncountedDrops = 0;
-uncountedMalformed = 0;
+        uncountedMalformed = 0;
         callbacks.addBufferedBytes(framer.heldBytes() - reportedHeldBytes);
         reportedHeldBytes = framer.heldBytes();
     }
