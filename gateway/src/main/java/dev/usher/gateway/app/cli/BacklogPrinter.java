@@ -33,7 +33,8 @@ final class BacklogPrinter {
     }
 
     static String ledger(JsonObject ledger) {
-        return "%s received (%s by an earlier process) = %s confirmed + %s waiting + %s spooled + %s dropped (%s may have arrived)"
+        return ("%s received (%s by an earlier process) = %s confirmed + %s waiting + %s spooled"
+                        + " + %s dropped (%s may have arrived)")
                 .formatted(TextTable.values(
                                 ledger,
                                 "received",

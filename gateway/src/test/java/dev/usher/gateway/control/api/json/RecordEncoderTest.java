@@ -98,7 +98,7 @@ class RecordEncoderTest {
         assertKeys(new ConfigurationLoadStatus(0, null), "loaded_at reload_problem");
         assertKeys(
                 new GatewayReport("", 0, List.of(), null, List.of(), List.of()),
-                "version started_at failed_checks reload_problem listeners");
+                "version started_at failed_checks reload_problem listeners spools");
         assertKeys(new TrafficSum.Coverage(List.of(), List.of(), false), "gateways missing_gateways store_unavailable");
     }
 
