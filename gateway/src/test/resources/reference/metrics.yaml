@@ -126,6 +126,8 @@ labels:
   java: The version of the Java runtime.
   le: The upper bound of a bucket of a histogram, in seconds.
   listener: The name of a listener.
+  folder: The folder of a spool.
+  term: A term of the [ledger](../operate/monitoring.md#the-ledger).
   outcome: What became of the things that are counted; each metric lists its values.
   reason: In `usher_refused_total`, a [cause code](causes.md). In `usher_roster_refused_total`, why a peer or an entry was rejected, such as `untrusted`, `expired` or `wrong_name`.
   result: Whether the attempt succeeded; each metric lists its values.
