@@ -148,6 +148,15 @@ public final class DataPlane {
                 : TcpListenerSocket.bind(listener, netty, http, tcp);
     }
 
+    /// The listeners that listen now, sorted by name.
+    public List<ListenerStatus> listenerStatuses() {
+        var snapshot = shared.snapshots().current();
+        return listeners.values().stream()
+                .sorted(Comparator.comparing(listener -> listener.name.value()))
+                .map(listener -> ListenerStatusReader.read(listener, snapshot))
+                .toList();
+    }
+
     /// Null if no listener uses `spool` now.
     private @Nullable ListenerContext listenerOf(Spool spool) {
         var listener = listeners.get(spool.folder.listener());
@@ -160,15 +169,6 @@ public final class DataPlane {
 
     public Spools spools() {
         return spools;
-    }
-
-    /// The listeners that listen now, sorted by name.
-    public List<ListenerStatus> listenerStatuses() {
-        var snapshot = shared.snapshots().current();
-        return listeners.values().stream()
-                .sorted(Comparator.comparing(listener -> listener.name.value()))
-                .map(listener -> ListenerStatusReader.read(listener, snapshot))
-                .toList();
     }
 
     public ExchangeExplainer explainer() {
