@@ -57,6 +57,8 @@ final class PrometheusMetricsCollector {
         addListenerMetrics();
         UdpMetric.ALL.forEach(this::addUdpMetric);
         addExchangeMetrics();
+        addLedgers();
+        addSpoolMetrics();
         addDeviceMetrics();
         addDirectorMetrics();
         addClusterMetrics();
@@ -186,6 +188,33 @@ final class PrometheusMetricsCollector {
                     messages.of(outcome).sum(),
                     listener.add("direction", "in")
                             .add("outcome", outcome.name().toLowerCase(Locale.ROOT)));
+        }
+    }
+
+    private void addLedgers() {
+        var terms = gauge(
+                "usher_ledger_messages",
+                "Messages of a listener: received = confirmed + waiting + spooled + dropped in every scrape.");
+        meters.messageCounters().forEach((name, counters) -> {
+            var labels = Labels.of("listener", name.value());
+            var balance = counters.ledger.balance();
+            terms.add(balance.received(), labels.add("term", "received"));
+            terms.add(balance.confirmed(), labels.add("term", "confirmed"));
+            terms.add(balance.waiting(), labels.add("term", "waiting"));
+            terms.add(balance.spooled(), labels.add("term", "spooled"));
+            terms.add(balance.dropped(), labels.add("term", "dropped"));
+        });
+    }
+
+    private void addSpoolMetrics() {
+        var spools = meters.spools.get();
+        for (var each : SpoolMetric.all(meters.spoolEpochMillis.getAsLong())) {
+            var metric = each.isCounter() ? counter(each.name(), each.help()) : gauge(each.name(), each.help());
+            for (var spool : spools) {
+                metric.add(
+                        each.value().applyAsLong(spool),
+                        Labels.of("listener", spool.listener().value(), "folder", spool.folder()));
+            }
         }
     }
 

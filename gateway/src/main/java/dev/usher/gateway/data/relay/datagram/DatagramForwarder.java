@@ -8,6 +8,7 @@ import dev.usher.gateway.data.spool.SpoolBatch;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import dev.usher.gateway.data.state.MessageLedger.Place;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.time.Duration;
@@ -159,6 +160,7 @@ final class DatagramForwarder {
         if (spill == null) {
             return;
         }
+        context.countReceived();
         var spool = spill.queue(directors());
         while (hasQueued() && (last ? spool.isWritable() : spool.hasRoom(context.closing))) {
             leave();
@@ -212,6 +214,8 @@ final class DatagramForwarder {
                 drop(1, RejectionCause.DIRECTOR_CONNECT_FAILED, "the kernel did not send the datagram");
             } else if (sent > 0) {
                 current.onSent(sent);
+                context.countReceived();
+                context.accounting(directors()).move(Place.MEMORY, Place.DIRECTOR, sent);
                 context.count(directors(), Outcome.RELAYED, context.replays ? 0 : sent);
                 waitingSinceNanos = context.nowNanos;
                 removeSent(sent, current.endpoint());
@@ -329,6 +333,7 @@ final class DatagramForwarder {
         context.failed = failed.endpoint();
         context.sent.onFailed(failed.endpoint(), context.nowNanos);
         context.count(directors(), Outcome.POSSIBLY_LOST, datagrams);
+        context.sent.onPossiblyLost(datagrams);
         if (session != null) {
             session.countLost(datagrams);
         }

@@ -14,7 +14,6 @@ import dev.usher.gateway.data.state.EndpointHealth;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,8 +35,6 @@ public final class DatagramRelay {
     private final FlowProtocol flow;
     private final boolean hasSessions;
     private final boolean portMatters;
-    /// The sessions that got datagrams in the current round.
-    private final List<DatagramSession> uncounted = new ArrayList<>();
 
     /// Null until the start, and for a copy.
     private @Nullable ListeningSocket listener;
@@ -90,8 +87,7 @@ public final class DatagramRelay {
 
     /// Counts and sends the datagrams since the last call.
     public void endRound() {
-        uncounted.forEach(DatagramSession::count);
-        uncounted.clear();
+        context.countReceived();
         context.unflushed.forEach(DatagramForwarder::onEndOfRound);
         context.unflushed.clear();
     }
@@ -147,9 +143,7 @@ public final class DatagramRelay {
     }
 
     private void relay(DatagramSession session, ByteBuf datagram) {
-        if (!session.hasUncounted()) {
-            uncounted.add(session);
-        }
+
         session.relay(datagram, session.forwarder == null ? sharedOf(session).next() : session.forwarder);
     }
 

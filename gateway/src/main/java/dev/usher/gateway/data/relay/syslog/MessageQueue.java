@@ -2,6 +2,7 @@ package dev.usher.gateway.data.relay.syslog;
 
 import dev.usher.gateway.data.relay.device.MessageAccounting;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import dev.usher.gateway.data.state.MessageLedger.Place;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.util.ArrayDeque;
@@ -90,6 +91,14 @@ final class MessageQueue {
         Batch removeFirst() {
             size -= list.getFirst().size();
             return list.removeFirst();
+        }
+
+        long messages() {
+            long messages = 0;
+            for (var batch : list) {
+                messages += batch.messages;
+            }
+            return messages;
         }
 
         /// Moves all batches to the beginning of `other`.
@@ -192,6 +201,7 @@ final class MessageQueue {
 
     /// Records that the Director has read all that was written.
     void confirm() {
+        leaveToDirector(unconfirmed.messages());
         while (unconfirmed.size > 0) {
             var batch = unconfirmed.removeFirst();
             batch.brokenConnections = 0;
@@ -211,11 +221,12 @@ final class MessageQueue {
             var batch = unconfirmed.removeFirst();
             (batch.resentForDoubt ? confirmed : doubted).addLast(batch);
         }
+        leaveToDirector(confirmed.messages());
         return doubted.size > 0;
     }
 
     void forgetDoubted() {
-        releaseAll(doubted);
+        leaveToDirector(releaseAll(doubted));
     }
 
     void resendDoubted() {
@@ -231,6 +242,7 @@ final class MessageQueue {
     ///
     /// @return how many they were
     long forgetUnconfirmed() {
+        leaveToDirector(unconfirmed.messages());
         return releaseAll(unconfirmed);
     }
 
@@ -249,12 +261,14 @@ final class MessageQueue {
                 lost += release(batch);
             }
         }
+        leaveToDirector(lost);
         accounting.count(Outcome.POSSIBLY_LOST, lost);
         return lost;
     }
 
     /// Lets all that was written wait again, before the messages that are waiting already.
     void resendWritten() {
+        accounting.move(Place.DIRECTOR, Place.MEMORY, confirmed.messages());
         unconfirmed.prependTo(waiting);
         confirmed.prependTo(waiting);
     }
@@ -267,10 +281,15 @@ final class MessageQueue {
         unconfirmed.prependTo(waiting);
         while (waiting.size > 0) {
             var batch = waiting.removeFirst();
+            leaveToDirector(batch.written ? batch.messages : 0);
             accounting.count(batch.written ? Outcome.POSSIBLY_LOST : Outcome.DROPPED, batch.messages);
             lost += release(batch);
         }
         return lost;
+    }
+
+    private void leaveToDirector(long messages) {
+        accounting.move(Place.MEMORY, Place.DIRECTOR, messages);
     }
 
     private long releaseAll(Batches batches) {
