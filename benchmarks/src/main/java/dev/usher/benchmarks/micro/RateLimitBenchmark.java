@@ -1,5 +1,6 @@
 package dev.usher.benchmarks.micro;
 
+import dev.usher.gateway.core.config.listener.DeviceRates;
 import dev.usher.gateway.core.config.listener.RateLimitSettings;
 import dev.usher.gateway.core.exchange.HashKeys;
 import dev.usher.gateway.core.model.TokenDigest;
@@ -27,7 +28,7 @@ public class RateLimitBenchmark {
     private static final int STRIDE = 7919;
 
     private final ListenerRateLimiters limiters =
-            new ListenerRateLimiters(new RateLimitSettings(100, 100, 100, 100, 100));
+            new ListenerRateLimiters(new RateLimitSettings(100, 100, 100, 100, 100, DeviceRates.NONE));
     private final IpAddress[] sources =
             IntStream.range(0, CLIENTS).mapToObj(IpAddress::v4).toArray(IpAddress[]::new);
     private final TokenDigest[] tokens = IntStream.range(0, CLIENTS)

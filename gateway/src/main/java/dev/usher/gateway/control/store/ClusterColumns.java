@@ -49,6 +49,7 @@ final class ClusterColumns implements RowFormat.Columns {
         var policies = new JsonObject().put(SIDECAR_REVISION, settings.revision());
         Since.stored(ClusterPolicies.KEYS, settings.policies().withSecrets(ClusterColumns::ciphertext))
                 .forEach(policies::put);
+        var growth = row.growth() == null ? null : row.growth().encode();
         return RowFormat.columns(
                 "name", row.name(),
                 "type", StoredType.column(settings.type()),
@@ -65,7 +66,8 @@ final class ClusterColumns implements RowFormat.Columns {
                 "tokens_demanded", settings.access().tokens().enabled(),
                 "settings", StoredType.settings(settings.type(), policies.encode()),
                 "revision", row.revision(),
-                "created", row.createdEpochMillis());
+                "created", row.createdEpochMillis(),
+                "growth", growth);
     }
 
     private static HeaderSource ciphertext(String path, HeaderSource.Secret secret) {
@@ -80,14 +82,17 @@ final class ClusterColumns implements RowFormat.Columns {
     }
 
     private ClusterRow row() {
-        var row = new ClusterRow(settings(), number("revision"), number("created"));
+        var growth = value("growth") == null
+                ? null
+                : understood("growth", ClusterGrowth::decode).orElse(null);
+        var row = new ClusterRow(settings(), null, growth, number("revision"), number("created"));
         if (problems.isEmpty()) {
             return row;
         }
         var columns = write(row);
         columns.replaceAll((name, _) -> value(name));
         var unreadable = new ClusterRow.Unreadable(String.join("; ", problems), policiesUsable, columns);
-        return new ClusterRow(row.settings(), unreadable, row.revision(), row.createdEpochMillis());
+        return new ClusterRow(row.settings(), unreadable, growth, row.revision(), row.createdEpochMillis());
     }
 
     private ClusterSettings settings() {

@@ -10,10 +10,12 @@ import java.util.concurrent.atomic.AtomicLong;
 final class RateLimiter {
     private static final long BURST_NANOS = Duration.ofSeconds(1).toNanos();
 
+    private final int perSecond;
     private final long costNanos;
     private final AtomicLong usedUntilNanos;
 
     RateLimiter(int perSecond, long nowNanos) {
+        this.perSecond = perSecond;
         this.costNanos = BURST_NANOS / perSecond;
         this.usedUntilNanos = new AtomicLong(nowNanos);
     }
@@ -29,6 +31,13 @@ final class RateLimiter {
                 return true;
             }
         }
+    }
+
+    /// Counts `amount` even beyond the allowance, and returns how long it takes until that excess is made up for.
+    long charge(int amount, long nowNanos) {
+        long nanos = amount * BURST_NANOS / perSecond;
+        long until = usedUntilNanos.updateAndGet(before -> nowNanos + Math.max(0, before - nowNanos) + nanos);
+        return Math.max(0, until - nowNanos - BURST_NANOS);
     }
 
     /// Undoes a [#tryAcquire].

@@ -25,6 +25,17 @@ final class RateLimiterTable {
     /// Counts one for `key` and returns null, or returns which limit is reached. A null key has no limit.
     @Nullable
     String count(@Nullable Object key, long nowNanos) {
+        var limiter = limiterOf(key, nowNanos);
+        return limiter == null || limiter.tryAcquire(nowNanos) ? null : refusal;
+    }
+
+    /// See [RateLimiter#charge].
+    long charge(Object key, int amount, long nowNanos) {
+        var limiter = limiterOf(key, nowNanos);
+        return limiter == null ? 0 : limiter.charge(amount, nowNanos);
+    }
+
+    private @Nullable RateLimiter limiterOf(@Nullable Object key, long nowNanos) {
         if (perSecond == RateLimitSettings.UNLIMITED || key == null) {
             return null;
         }
@@ -32,7 +43,7 @@ final class RateLimiterTable {
         if (limiter == null && limiters.size() < KEYS_MAX) {
             limiter = limiters.computeIfAbsent(key, _ -> new RateLimiter(perSecond, nowNanos));
         }
-        return limiter == null || limiter.tryAcquire(nowNanos) ? null : refusal;
+        return limiter;
     }
 
     /// What [#count] would say.

@@ -6,6 +6,7 @@ import dev.usher.gateway.data.admit.ConnectionAdmission;
 import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.loop.EventLoops;
+import dev.usher.gateway.data.relay.syslog.ReadTurns;
 import dev.usher.gateway.data.relay.syslog.SyslogReplay;
 import dev.usher.gateway.data.relay.tcp.ByteRelay;
 import dev.usher.gateway.data.relay.tcp.ProxyHeader;
@@ -85,6 +86,8 @@ public final class TcpPipeline {
         channel.config().setOption(EpollChannelOption.TCP_KEEPCNT, KEEPALIVE_PROBES);
         if (setup.settings().tcp().syslog() == null) {
             ByteRelay.configureReads(channel, setup.certificates() != null);
+        } else {
+            channel.config().setRecvByteBufAllocator(new ReadTurns());
         }
         if (!listener.sendsProxyHeaders(ConnectionAdmission.peer(channel))) {
             newSetup(listener, channel, ProxyHeaderHandler.socketAddresses(channel))

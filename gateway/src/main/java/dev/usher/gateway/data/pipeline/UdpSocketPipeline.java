@@ -172,6 +172,13 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     }
 
     @Override
+    public @Nullable String checkRate(IpAddress source, int bytes, long nowNanos) {
+        return listener.settings().limits().rates().devices().isLimited()
+                ? listener.rates().countDatagram(source, bytes, nowNanos)
+                : null;
+    }
+
+    @Override
     public void removeSession(IpAddress source) {
         listener.limiter.remove(source, 1);
         openFiles.release(filesPerSession);

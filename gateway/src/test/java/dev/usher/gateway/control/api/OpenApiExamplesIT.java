@@ -67,6 +67,9 @@ class OpenApiExamplesIT {
             "getToken",
             "updateToken",
             "revokeToken",
+            "startGrowth",
+            "getGrowth",
+            "cancelGrowth",
             "startRollout",
             "pauseRollout",
             "resumeRollout",
@@ -94,7 +97,8 @@ class OpenApiExamplesIT {
 
     OpenApiExamplesIT(@TempDir Path folder) throws Exception {
         estate = new StoredTestEstate(folder);
-        List.of("north-1", "north-2", "north-3").forEach(name -> estate.director(name, name.charAt(6) - '0'));
+        List.of("north-1", "north-2", "north-3", "north-6", "north-7")
+                .forEach(name -> estate.director(name, name.charAt(6) - '0'));
         server = new TestAdminServer(estate);
     }
 

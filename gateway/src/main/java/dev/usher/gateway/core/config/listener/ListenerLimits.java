@@ -69,6 +69,11 @@ public record ListenerLimits(
         this(connections, connectionsPerSource, headerBytes, bodyBytes, BODY_RATE_DEFAULT, RateLimitSettings.NONE);
     }
 
+    public static ListenerLimits ofUdp(int sessions, int sessionsPerSource, DeviceRates rates) {
+        return new ListenerLimits(
+                sessions, sessionsPerSource, 0, Long.MAX_VALUE, BODY_RATE_DEFAULT, RateLimitSettings.of(rates));
+    }
+
     private static String format(long bytes) {
         return bytes == Long.MAX_VALUE ? UNLIMITED : DurationAndSizeFormat.format(bytes);
     }

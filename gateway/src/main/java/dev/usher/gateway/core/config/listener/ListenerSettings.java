@@ -219,6 +219,12 @@ public record ListenerSettings(
     }
 
     private static void checkLimits(ListenerLimits limits, Values values) {
+        var devices = limits.rates().devices();
+        if (devices.isLimited() && values.find(SyslogSettings.FRAMING) == SyslogSettings.Framing.NONE) {
+            var key = devices.messages() > 0 ? DeviceRates.MESSAGES : DeviceRates.BYTES;
+            values.mistake(
+                    "limits", key + " has no effect (expected: together with framing: lf, octet_counted or auto)");
+        }
         if (limits.rates().handshakes() > 0 && !values.has("tls")) {
             values.mistake("limits", RateLimitSettings.HANDSHAKES + " has no effect (expected: together with tls)");
         }

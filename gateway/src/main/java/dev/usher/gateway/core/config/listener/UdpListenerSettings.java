@@ -3,6 +3,7 @@ package dev.usher.gateway.core.config.listener;
 import static dev.usher.foundation.configreader.ConfigMistakeWording.lowerCaseName;
 import static dev.usher.foundation.setting.Keys.choice;
 import static dev.usher.foundation.setting.Keys.duration;
+import static dev.usher.foundation.setting.Keys.flat;
 import static dev.usher.foundation.setting.Keys.intSize;
 import static dev.usher.foundation.setting.Keys.integer;
 import static dev.usher.foundation.setting.Keys.section;
@@ -63,7 +64,7 @@ public record UdpListenerSettings(
             SpoolSettings.UDP);
 
     /// As the file has them; the session limits in force are those of [ListenerLimits].
-    record Limits(int sessions, int sessionsPerSource, int queueSize) {
+    record Limits(int sessions, int sessionsPerSource, int queueSize, DeviceRates rates) {
         static final Section<Limits> KEYS = Section.of(
                 Limits.class,
                 integer("sessions", 10_000, 1, 1_000_000)
@@ -75,7 +76,9 @@ public record UdpListenerSettings(
                         .doc("How many sessions one address may have."),
                 intSize("queue_size", "8MiB", "512KiB", "1GiB")
                         .doc("How many bytes of datagrams may wait for Directors, for each event loop. One session may"
-                                + " use a quarter of it."));
+                                + " use a quarter of it. All UDP listeners together use about an eighth of the"
+                                + " heap at most."),
+                flat("rates", DeviceRates.UDP));
     }
 
     record Timeouts(Duration idle, Duration reply, Duration queue) {
@@ -151,7 +154,7 @@ public record UdpListenerSettings(
     }
 
     ListenerLimits listenerLimits() {
-        return new ListenerLimits(limits.sessions, limits.sessionsPerSource, 0, Long.MAX_VALUE);
+        return ListenerLimits.ofUdp(limits.sessions, limits.sessionsPerSource, limits.rates);
     }
 
     ListenerTimeouts listenerTimeouts() {

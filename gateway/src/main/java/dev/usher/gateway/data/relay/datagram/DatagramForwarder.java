@@ -21,6 +21,8 @@ final class DatagramForwarder {
     private static final int FLUSH_BYTES = 64 << 10;
     /// One forwarder that waits may take this part of the room that all have.
     private static final int QUEUE_SHARE = 4;
+    /// With a spool, datagrams wait in only this part of that room.
+    private static final int SPILL_SHARE = 8;
     /// How many Directors one flush tries; the next periodic run goes on.
     private static final int ATTEMPTS_MAX = 4;
 
@@ -93,7 +95,10 @@ final class DatagramForwarder {
         if (hasQueued() && (writable ? queue.usedBytes() >= FLUSH_BYTES : !listedAsUnflushed || !hasRoom(length))) {
             flush();
         }
-        if (!hasRoom(length) && (isBehindSpool() || !connect())) {
+        // With a spool each queue takes one datagram, as the queues that fill the room are spooled after this round.
+        if (!hasRoom(length)
+                && (spill == null || hasQueued() || !spill.queue(directors()).hasRoom(context.closing))
+                && (isBehindSpool() || !connect())) {
             if (spill != null) {
                 spill.queue(directors()).countDropped(1);
             }
@@ -106,7 +111,7 @@ final class DatagramForwarder {
             listedAsUnflushed = true;
             context.unflushed.add(this);
         }
-        context.queuedBytes += length + DatagramQueue.OVERHEAD_BYTES;
+        context.addQueuedBytes((long) length + DatagramQueue.OVERHEAD_BYTES);
         if (spill != null) {
             spill.onAppended(from.key);
         }
@@ -116,7 +121,8 @@ final class DatagramForwarder {
     /// The limits hold only for datagrams that have to wait, so a Director that is stuck costs the others nothing.
     private boolean hasRoom(int length) {
         int limit = context.settings.queueBytes();
-        return queue.usedBytes() + length <= limit / QUEUE_SHARE && context.queuedBytes + length <= limit;
+        return queue.usedBytes() + length <= limit / QUEUE_SHARE
+                && context.queuedBytes + length <= context.queuedBytesMax();
     }
 
     /// Why datagrams have to wait.
@@ -143,7 +149,8 @@ final class DatagramForwarder {
         if (spill != null
                 && hasQueued()
                 && (context.closing
-                        || !spill.mayWait(directors(), context.nowNanos - waitingSinceNanos, context.queuedBytes))) {
+                        || context.queuedBytes >= context.queuedBytesMax() / SPILL_SHARE
+                        || !spill.mayWait(directors(), context.nowNanos - waitingSinceNanos))) {
             spill(false);
         }
     }
@@ -400,6 +407,6 @@ final class DatagramForwarder {
         if (spill != null) {
             spill.onRemoved(count);
         }
-        context.queuedBytes -= before - queue.usedBytes();
+        context.addQueuedBytes((long) queue.usedBytes() - before);
     }
 }

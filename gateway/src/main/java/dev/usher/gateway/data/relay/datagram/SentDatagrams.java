@@ -22,6 +22,7 @@ final class SentDatagrams {
     /// When each endpoint has failed last.
     private final Map<EndpointHealth, Long> failures = new HashMap<>();
 
+    private final DatagramHeapBudget.Share heap = DatagramHeapBudget.SENT.new Share();
     private final long bytesMax;
     private final Predicate<EndpointHealth> hasFailed;
     private long bytes;
@@ -47,9 +48,15 @@ final class SentDatagrams {
     void add(Entry entry) {
         entries.add(entry);
         bytes += entry.bytes();
-        while (bytes > bytesMax) {
+        while (bytes > heap.limit(bytesMax)) {
             bytes -= entries.removeFirst().bytes();
         }
+        heap.setUsed(bytes);
+    }
+
+    /// Returns its part of the heap, as its socket has ended.
+    void release() {
+        heap.setUsed(0);
     }
 
     void onFailed(EndpointHealth endpoint, long nowNanos) {
@@ -64,6 +71,7 @@ final class SentDatagrams {
         while (!entries.isEmpty() && nowNanos - entries.getFirst().nanos >= KEEP_NANOS) {
             bytes -= entries.removeFirst().bytes();
         }
+        heap.setUsed(bytes);
     }
 
     /// To be called before newer datagrams are spooled.

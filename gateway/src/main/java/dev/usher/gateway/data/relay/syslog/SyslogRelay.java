@@ -48,6 +48,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
     private final Duration idleTimeout;
     private final TcpRelayCallbacks.@Nullable SpoolAccess spool;
     private final MessageAccounting accounting;
+    private final PacedInput paced;
     private final SyslogFramer framer;
     private final SyslogFrameWriter writer;
     private final ForwarderGroup forwarders;
@@ -68,6 +69,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
     private int uncountedDrops;
     private int reportedHeldBytes;
     private int retries;
+    private boolean deviceEnded;
     private boolean ended;
     private @Nullable RejectionCause cause;
     private @Nullable String detail;
@@ -95,6 +97,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
         this.idleTimeout = listener.timeouts().idle();
         this.accounting = accounting;
         this.spool = callbacks.spool();
+        this.paced = new PacedInput(callbacks, this::frame);
         this.framer = new SyslogFramer(
                 settings.framing(), settings.messageBytesMax(), device.channel().alloc(), this);
         this.writer = new SyslogFrameWriter(origin, settings);
@@ -120,27 +123,38 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
 
     @Override
     public void onData(ByteBuf data) {
+        paced.add(data);
+        onFramed();
+    }
+
+    private int frame(ByteBuf data) {
         int bytes = data.readableBytes();
         long nowNanos = callbacks.nowNanos();
         lastReadNanos = clock.at(nowNanos);
         if (!device.isPaused()) {
             waitingBytesBeforeRead = forwarders.waitingBytes();
         }
-        boolean valid;
         try {
             chooseReceivers();
-            valid = framer.read(data);
+            boolean valid = framer.read(data);
+            ReadTurns.onFramed(device.channel(), bytes, uncountedMessages);
+            return valid ? uncountedMessages : PacedInput.MALFORMED;
         } finally {
             data.release();
             countReceived(bytes, nowNanos);
         }
-        if (valid) {
-            advanceAll();
-        } else {
+    }
+
+    private void onFramed() {
+        if (paced.isMalformed()) {
             setCause(
                     RejectionCause.BAD_REQUEST,
                     "a message does not begin with its length (expected: digits and a space)");
             closeInput(false);
+        } else if (deviceEnded && paced.isEmpty()) {
+            closeInput(true);
+        } else {
+            advanceAll();
         }
     }
 
@@ -220,7 +234,8 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
 
     @Override
     public void onInputEnd() {
-        closeInput(true);
+        deviceEnded = true;
+        onFramed();
     }
 
     @Override
@@ -253,7 +268,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
         }
         chooseReceivers();
         try {
-            framer.end(orderly);
+            paced.end(this::onDataAfterClose, () -> framer.end(orderly || deviceEnded));
         } catch (OutOfMemoryError error) {
             setCause(callbacks.onInternalError(error), null);
         }
@@ -265,6 +280,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
         if (input == Input.OPEN) {
             setCause(reason, explanation);
             input = Input.CLOSING;
+            paced.lift();
             askedToCloseNanos = clock.at(callbacks.nowNanos());
             lastReadNanos = askedToCloseNanos;
             device.endTcpOutput();
@@ -275,7 +291,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
     @Override
     public void onQueueChanged() {
         if (input != Input.CLOSED) {
-            device.setReading(!isFull(forwarders.waitingBytes()) || isReadInAnyCase());
+            device.setReading(!paced.isPausing() && !isFull(forwarders.waitingBytes()) || isReadInAnyCase());
         } else if (forwarders.all.stream().allMatch(SyslogForwarder::isFinished)) {
             end();
         }
@@ -330,6 +346,10 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
             spool.place().onStillOpen(!device.isPaused());
         }
         updateForwarders();
+        if (input != Input.CLOSED && paced.isPausing()) {
+            paced.advance();
+            onFramed();
+        }
         long blockedNanos = 0;
         for (int i = 0; i < forwarders.all.size() && !ended; i++) {
             forwarders.all.get(i).runPeriodicTasks(nowNanos);
@@ -354,7 +374,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
         }
         switch (input) {
             case OPEN -> {
-                if (undeliverable && device.isPaused() && spool == null) {
+                if (undeliverable && device.isPaused() && !paced.isPausing() && spool == null) {
                     askDeviceToClose(
                             callbacks.directors().noDirectorCause(), "the queue was full for messages.queue_timeout");
                 } else if (silentNanos >= idleTimeout.toNanos()) {

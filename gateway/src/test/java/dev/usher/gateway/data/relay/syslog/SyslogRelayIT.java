@@ -30,6 +30,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The Device's side of a syslog connection: its queue, its end, and what is done to its messages.
 class SyslogRelayIT {
@@ -337,6 +339,41 @@ class SyslogRelayIT {
 
             assertThat(gateway.logEntry(0).cause()).isEqualTo(RejectionCause.IDLE_TIMEOUT);
             assertThat(gateway.directorState("director-1").requests()).isZero();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"messages_per_second_per_source: 2", "bytes_per_second_per_source: 1KiB"})
+    void aSourceAboveItsRateWaitsEvenAfterClosingUntilAReloadLiftsIt(String rate) throws IOException {
+        var lines = IntStream.range(0, 5000).mapToObj("%09d\n"::formatted).collect(Collectors.joining());
+        try (var gateway = withoutDirector(", limits: {" + rate + "}");
+                var device = connect(gateway.port())) {
+            write(device, lines);
+            device.shutdownOutput();
+            await("the first are read", () -> gateway.messages(Outcome.RECEIVED) > 0);
+            gateway.awaitReauthorised();
+            assertThat(gateway.messages(Outcome.RECEIVED)).isLessThan(5000);
+
+            gateway.updateListener(gateway(""));
+
+            await("all are read", () -> gateway.messages(Outcome.RECEIVED) == 5000);
+            gateway.setHealth("director-1", DirectorHealth.UP);
+            assertThat(director.readNextConnection()).isEqualTo(lines);
+        }
+    }
+
+    @Test
+    void whatARateHoldsBackIsDeliveredAfterAReset() throws IOException {
+        try (var gateway = withoutDirector(", limits: {messages_per_second_per_source: 1}")) {
+            try (var device = connect(gateway.port())) {
+                write(device, "<1>a\n".repeat(300));
+                await("the first are read", () -> gateway.messages(Outcome.RECEIVED) > 0);
+                device.setSoLinger(true, 0);
+            }
+
+            await("all are read", () -> gateway.messages(Outcome.RECEIVED) == 300);
+            gateway.setHealth("director-1", DirectorHealth.UP);
+            assertThat(director.readNextConnection()).isEqualTo("<1>a\n".repeat(300));
         }
     }
 

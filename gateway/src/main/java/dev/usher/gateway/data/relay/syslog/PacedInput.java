@@ -1,0 +1,116 @@
+package dev.usher.gateway.data.relay.syslog;
+
+import dev.usher.gateway.core.config.listener.DeviceRates;
+import dev.usher.gateway.data.relay.tcp.TcpRelayCallbacks;
+import io.netty.buffer.ByteBuf;
+import java.util.ArrayDeque;
+import java.util.function.ToIntFunction;
+
+/// Passes on what a Device's connection has read, no faster than the rates of its source allow.
+///
+/// Pausing the socket is not enough: one read may be minutes' worth, and Netty reads a socket to its end once the peer
+/// has closed. So the rest of a read is held here. After each slice a connection waits for the excess that its source
+/// has then, which makes the connections of one source take turns. *Confined to one event loop.*
+final class PacedInput {
+    static final int MALFORMED = -1;
+
+    private static final int SLICES_PER_SECOND = 10;
+    private static final int SHORT_MESSAGE_BYTES = 20;
+    private static final int SLICE_BYTES_MIN = 16;
+
+    private final TcpRelayCallbacks callbacks;
+    private final ToIntFunction<ByteBuf> reader;
+    private final ArrayDeque<ByteBuf> held = new ArrayDeque<>(0);
+
+    private DeviceRates rates = DeviceRates.NONE;
+    private long resumeNanos;
+    private boolean pausing;
+    private boolean lifted;
+    private boolean malformed;
+
+    /// @param reader releases its argument, and returns how many messages that completed, or [#MALFORMED]
+    PacedInput(TcpRelayCallbacks callbacks, ToIntFunction<ByteBuf> reader) {
+        this.callbacks = callbacks;
+        this.reader = reader;
+    }
+
+    /// Takes over `data`.
+    void add(ByteBuf data) {
+        if (!pausing && !callbacks.rates().isLimited()) {
+            read(data);
+            return;
+        }
+        held.add(data);
+        callbacks.addBufferedBytes(data.capacity());
+        advance();
+    }
+
+    /// Passes on what is due. The rates give way where holding more would have messages or connections refused.
+    void advance() {
+        long nowNanos = callbacks.nowNanos();
+        if (!rates.equals(callbacks.rates())) {
+            rates = callbacks.rates();
+            resumeNanos = nowNanos + callbacks.chargeRead(0, 0, nowNanos);
+        }
+        boolean all = lifted || callbacks.isMemoryShort() || callbacks.isNearConnectionLimit();
+        while (!held.isEmpty() && !malformed && (all || nowNanos - resumeNanos >= 0)) {
+            var slice = take(all ? Integer.MAX_VALUE : sliceBytes());
+            int bytes = slice.readableBytes();
+            resumeNanos = nowNanos + callbacks.chargeRead(read(slice), bytes, nowNanos);
+        }
+        pausing = !lifted && nowNanos - resumeNanos < 0;
+    }
+
+    /// Lets the next [#advance] pass on everything, as the connection is about to end.
+    void lift() {
+        lifted = true;
+    }
+
+    /// Passes on all that is held, reports the bytes for which that is impossible, and runs `then` in any case.
+    void end(IntConsumer onDiscarded, Runnable then) {
+        lift();
+        try {
+            advance();
+        } finally {
+            while (!held.isEmpty()) {
+                var rest = take(Integer.MAX_VALUE);
+                onDiscarded.accept(rest.readableBytes());
+                rest.release();
+            }
+            then.run();
+        }
+    }
+
+    boolean isPausing() {
+        return pausing;
+    }
+
+    boolean isEmpty() {
+        return held.isEmpty();
+    }
+
+    boolean isMalformed() {
+        return malformed;
+    }
+
+    private int read(ByteBuf data) {
+        int messages = reader.applyAsInt(data);
+        malformed = messages == MALFORMED;
+        return Math.max(0, messages);
+    }
+
+    private ByteBuf take(int bytesMax) {
+        var first = held.getFirst();
+        if (first.readableBytes() > bytesMax) {
+            return first.readRetainedSlice(bytesMax);
+        }
+        callbacks.addBufferedBytes(-first.capacity());
+        return held.removeFirst();
+    }
+
+    private int sliceBytes() {
+        int byMessages = rates.messages() > 0 ? rates.messages() * SHORT_MESSAGE_BYTES : Integer.MAX_VALUE;
+        int perSecond = rates.bytes() > 0 ? Math.min(rates.bytes(), byMessages) : byMessages;
+        return Math.max(SLICE_BYTES_MIN, perSecond / SLICES_PER_SECOND);
+    }
+}
