@@ -1,7 +1,9 @@
 package dev.usher.gateway.data.relay.syslog;
 
 import dev.usher.gateway.core.config.listener.SyslogSettings;
+import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.relay.device.DirectorSelector;
+import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.WeightedTurns;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +25,9 @@ final class ForwarderGroup {
     private final SyslogSettings settings;
     private final DirectorSelector directors;
     private final Supplier<SyslogForwarder> factory;
+
+    /// Any call of a forwarder may end the relay.
+    private boolean aborted;
 
     ForwarderGroup(SyslogSettings settings, DirectorSelector directors, Supplier<SyslogForwarder> factory) {
         this.settings = settings;
@@ -53,6 +58,35 @@ final class ForwarderGroup {
     /// False without a spool.
     boolean isSpoolFull() {
         return all.stream().anyMatch(forwarder -> forwarder.spill != null && !forwarder.spill.hasRoom());
+    }
+
+    void advance() {
+        for (int i = 0; i < all.size() && !aborted; i++) {
+            all.get(i).advance();
+        }
+    }
+
+    /// @return the longest time for which one has been blocked
+    long runPeriodicTasks(long nowNanos) {
+        long blockedNanos = 0;
+        for (int i = 0; i < all.size() && !aborted; i++) {
+            all.get(i).runPeriodicTasks(nowNanos);
+            blockedNanos = Math.max(blockedNanos, all.get(i).blockedNanos(nowNanos));
+        }
+        return blockedNanos;
+    }
+
+    boolean cut(DirectorRuntimeState director, RejectionCause reason) {
+        boolean connected = false;
+        for (int i = 0; i < all.size() && !aborted; i++) {
+            connected |= all.get(i).cut(director, reason);
+        }
+        return connected;
+    }
+
+    void abort() {
+        aborted = true;
+        all.forEach(SyslogForwarder::abort);
     }
 
     void clearReceivers() {

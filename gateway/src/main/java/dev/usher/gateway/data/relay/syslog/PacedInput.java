@@ -4,6 +4,7 @@ import dev.usher.gateway.core.config.listener.DeviceRates;
 import dev.usher.gateway.data.relay.tcp.TcpRelayCallbacks;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
+import java.util.function.IntConsumer;
 import java.util.function.ToIntFunction;
 
 /// Passes on what a Device's connection has read, no faster than the rates of its source allow.

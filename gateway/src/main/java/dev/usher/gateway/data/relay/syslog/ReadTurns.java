@@ -32,8 +32,8 @@ public final class ReadTurns extends DefaultMaxMessagesRecvByteBufAllocator {
         return new MaxMessageHandle() {
             @Override
             public int guess() {
-                // A second read happens only after the peer has closed, when Netty reads to the end in any case.
-                return totalBytesRead() > 0 ? BYTES_MAX : Math.min(expectedBytes, turnBytes);
+                // Reads grow within a turn only after the peer has closed, when Netty reads to the end in any case.
+                return Math.clamp(totalBytesRead(), Math.min(expectedBytes, turnBytes), BYTES_MAX);
             }
 
             @Override

@@ -112,7 +112,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
     @Override
     public void start() {
         if (spool != null) {
-            spool.place().hold(() -> device.channel().eventLoop().execute(this::advanceAll));
+            spool.place().hold(() -> device.channel().eventLoop().execute(forwarders::advance));
         }
         if (settings.spread()) {
             callbacks.onRouted(null);
@@ -154,7 +154,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
         } else if (deviceEnded && paced.isEmpty()) {
             closeInput(true);
         } else {
-            advanceAll();
+            forwarders.advance();
         }
     }
 
@@ -226,12 +226,6 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
         reportedHeldBytes = framer.heldBytes();
     }
 
-    private void advanceAll() {
-        for (int i = 0; i < forwarders.all.size() && !ended; i++) {
-            forwarders.all.get(i).advance();
-        }
-    }
-
     @Override
     public void onInputEnd() {
         deviceEnded = true;
@@ -255,7 +249,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
         }
         stopReading(orderly);
         forwarders.all.forEach(SyslogForwarder::finish);
-        advanceAll();
+        forwarders.advance();
     }
 
     private void stopReading(boolean orderly) {
@@ -343,18 +337,14 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
     public void runPeriodicTasks(long nowNanos) {
         clock.tick(nowNanos);
         if (spool != null && input != Input.CLOSED && !forwarders.isSpoolFull()) {
-            spool.place().onStillOpen(!device.isPaused());
+            spool.place().onStillOpen(!device.isPaused() || paced.isPausing() && !deviceEnded);
         }
         updateForwarders();
         if (input != Input.CLOSED && paced.isPausing()) {
             paced.advance();
             onFramed();
         }
-        long blockedNanos = 0;
-        for (int i = 0; i < forwarders.all.size() && !ended; i++) {
-            forwarders.all.get(i).runPeriodicTasks(nowNanos);
-            blockedNanos = Math.max(blockedNanos, forwarders.all.get(i).blockedNanos(nowNanos));
-        }
+        long blockedNanos = forwarders.runPeriodicTasks(nowNanos);
         if (!ended) {
             checkTimeouts(
                     clock.at(nowNanos), blockedNanos >= settings.queueTimeout().toNanos());
@@ -405,13 +395,13 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
             framer.truncateHeld();
         }
         countReceived(0, callbacks.nowNanos());
-        advanceAll();
+        forwarders.advance();
     }
 
     @Override
     public void onDirectorsChanged() {
         updateForwarders();
-        advanceAll();
+        forwarders.advance();
     }
 
     private void updateForwarders() {
@@ -422,11 +412,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
 
     @Override
     public boolean cut(DirectorRuntimeState director, RejectionCause reason) {
-        boolean connected = false;
-        for (int i = 0; i < forwarders.all.size() && !ended; i++) {
-            connected |= forwarders.all.get(i).cut(director, reason);
-        }
-        return connected;
+        return forwarders.cut(director, reason);
     }
 
     @Override
@@ -469,7 +455,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
         for (var endpoint : callbacks.directors().selectable()) {
             if (canMove() && endpoint.director().equals(target)) {
                 forwarders.all.getFirst().moveTo(endpoint);
-                advanceAll();
+                forwarders.advance();
             }
         }
     }
@@ -484,7 +470,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
     private void end() {
         if (!ended) {
             ended = true;
-            forwarders.all.forEach(SyslogForwarder::abort);
+            forwarders.abort();
             if (spool != null) {
                 spool.place().leave();
             }
