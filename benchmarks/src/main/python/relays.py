@@ -23,7 +23,7 @@ listeners:
      spool: {size: 11GiB}}
 clusters:
   - name: main
-    plaintext: accepted
+    type: pool
     health: {check: tcp, service: syslog, timeout: 2s}
     directors: [{name: one, address: 127.0.0.1, services: {syslog: $director}}]
 """,
@@ -98,7 +98,7 @@ class Relay:
         began = time.monotonic()
         with open(self.folder / "log", "w") as log:
             self.process = subprocess.Popen(self.command(), cwd=self.folder, stdout=log, stderr=log)
-        if not wait(self.is_ready, 60):
+        if not wait(lambda: self.process.poll() or self.is_ready(), 60) or self.process.poll():
             self.process.kill()
             raise SystemExit((self.folder / "log").read_text())
         return time.monotonic() - began
