@@ -34,7 +34,7 @@ never with:
   no_healthy_director: WebSocket
   no_route: UDP
   plain_http_on_tls: gRPC, WebSocket, TCP, UDP
-  rate_limited: WebSocket, UDP
+  rate_limited: WebSocket
   rebalanced: TCP, UDP
   slow_client: WebSocket, TCP, UDP
   source_limit: WebSocket
@@ -68,7 +68,7 @@ meanings:
   not_ready: The gateway has not yet loaded the cluster or checked its Directors. This also happens when it starts while the store is unreachable and it has no usable copy of the store, and when it cannot decrypt a secret of the service's headers.
   overloaded: A limit of the gateway or of the Directors is reached. The gateway sheds load, is short of buffer memory or has a full queue, or every Director has as many exchanges as `circuit_breaker.max_in_flight` allows.
   plain_http_on_tls: The client sent plain HTTP to a listener that expects TLS.
-  rate_limited: The client exceeded one of the listener's rates for connections, TLS handshakes or requests. Only requests get a status; a connection over a rate is closed.
+  rate_limited: The client exceeded one of the listener's rates for connections, TLS handshakes, requests or datagrams. Only requests get a status; a connection over a rate is closed, and a datagram is dropped.
   rebalanced: The gateway ended a long-lived stream so that its client opens it again and reaches a Director with less load.
   route_changed: The configuration changed while the exchange was open, and its route now leads to another cluster or service, its Director was removed, or a header that the service sets has another value.
   shutting_down: The gateway is stopping, or is handing its sockets to a new process. WebSockets are closed at once, and other exchanges are cut when `gateway.shutdown.drain_timeout` has passed.

@@ -46,7 +46,8 @@ final class UdpSessionLimits {
                 listener.trustedProxies(),
                 listener.tokenRequirement(),
                 listener.routes(),
-                new ListenerLimits(sessions, limits.connectionsPerSource(), limits.headerBytes(), limits.bodyBytes()),
+                ListenerLimits.ofUdp(
+                        sessions, limits.connectionsPerSource(), limits.rates().devices()),
                 listener.timeouts());
     }
 }

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.limit;
 
+import dev.usher.gateway.core.config.listener.DeviceRates;
 import dev.usher.gateway.core.config.listener.RateLimitSettings;
 import dev.usher.gateway.core.net.IpAddress;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,8 @@ public final class ListenerRateLimiters {
     private final RateLimiterTable connectionsBySource;
     private final RateLimiterTable requestsBySource;
     private final RateLimiterTable requestsByToken;
+    private final RateLimiterTable messagesBySource;
+    private final RateLimiterTable bytesBySource;
 
     public ListenerRateLimiters(RateLimitSettings settings) {
         this.connections = new RateLimiterTable(RateLimitSettings.CONNECTIONS, settings.connections());
@@ -27,6 +30,10 @@ public final class ListenerRateLimiters {
         this.requestsBySource =
                 new RateLimiterTable(RateLimitSettings.REQUESTS_PER_SOURCE, settings.requestsPerSource());
         this.requestsByToken = new RateLimiterTable(RateLimitSettings.REQUESTS_PER_TOKEN, settings.requestsPerToken());
+        this.messagesBySource =
+                new RateLimiterTable(DeviceRates.MESSAGES, settings.devices().messages());
+        this.bytesBySource =
+                new RateLimiterTable(DeviceRates.BYTES, settings.devices().bytes());
     }
 
     /// @param source null for a trusted proxy, which has no limit of its own
@@ -51,6 +58,24 @@ public final class ListenerRateLimiters {
     /// @param token identifies the token, or the certificate that takes its place; null for none
     public @Nullable String countRequest(IpAddress source, @Nullable Object token, long nowNanos) {
         return countBoth(requestsBySource, source, requestsByToken, token, nowNanos);
+    }
+
+    /// A datagram passes while any bytes are left, so that small ones do not keep large ones out.
+    public @Nullable String countDatagram(IpAddress source, int bytes, long nowNanos) {
+        var refusal = bytesBySource.peek(source, nowNanos);
+        if (refusal == null) {
+            refusal = messagesBySource.count(source, nowNanos);
+        }
+        if (refusal == null) {
+            bytesBySource.charge(source, bytes, nowNanos);
+        }
+        return refusal;
+    }
+
+    /// Counts what a connection has read already, and returns for how many nanoseconds it must now pause.
+    public long chargeRead(IpAddress source, int messages, int bytes, long nowNanos) {
+        return Math.max(
+                messagesBySource.charge(source, messages, nowNanos), bytesBySource.charge(source, bytes, nowNanos));
     }
 
     private static @Nullable String countBoth(
@@ -87,5 +112,7 @@ public final class ListenerRateLimiters {
         connectionsBySource.removeUnused(nowNanos);
         requestsBySource.removeUnused(nowNanos);
         requestsByToken.removeUnused(nowNanos);
+        messagesBySource.removeUnused(nowNanos);
+        bytesBySource.removeUnused(nowNanos);
     }
 }

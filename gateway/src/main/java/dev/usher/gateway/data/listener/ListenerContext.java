@@ -39,6 +39,7 @@ public final class ListenerContext {
     public final ConnectionLimiter limiter;
     public final LogThrottle lossWarnings;
     public final LogThrottle stallWarnings;
+    public final LogThrottle rateNotices;
     public final LogThrottle truncationWarnings;
     public final @Nullable Spool spool;
 
@@ -73,6 +74,7 @@ public final class ListenerContext {
         this.shared = shared;
         this.meters = shared.meters().listener(settings.name());
         this.lossWarnings = new LogThrottle(ticker);
+        this.rateNotices = new LogThrottle(ticker);
         this.stallWarnings = new LogThrottle(ticker);
         this.truncationWarnings = new LogThrottle(ticker);
         this.limiter = new ConnectionLimiter(settings.limits(), this::sendsProxyHeaders);

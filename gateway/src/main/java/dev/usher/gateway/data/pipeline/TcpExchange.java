@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.pipeline;
 
+import dev.usher.gateway.core.config.listener.DeviceRates;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.SourceAddressMode;
 import dev.usher.gateway.core.exchange.AccessLogEntry.DeviceConnection;
@@ -273,6 +274,30 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
         messages += completeMessages;
         counters.bytesIn.add(bytes);
         account.add(bytes, completeMessages, nowNanos);
+    }
+
+    @Override
+    public DeviceRates rates() {
+        return listener.settings().limits().rates().devices();
+    }
+
+    @Override
+    public long chargeRead(int completeMessages, int bytes, long nowNanos) {
+        long pauseNanos = listener.rates().chargeRead(source(), completeMessages, bytes, nowNanos);
+        if (pauseNanos > 0) {
+            listener.rateNotices.log(suppressed -> LOG.log(
+                    System.Logger.Level.INFO,
+                    "listener {0}: {1} exceeds its rate of messages or bytes, and is read more slowly{2}",
+                    listener.name,
+                    source(),
+                    suppressed));
+        }
+        return pauseNanos;
+    }
+
+    @Override
+    public boolean isNearConnectionLimit() {
+        return listener.limiter.isNearlyFull(source());
     }
 
     @Override

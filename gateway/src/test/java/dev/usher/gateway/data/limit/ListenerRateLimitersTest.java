@@ -3,6 +3,7 @@ package dev.usher.gateway.data.limit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.FakeTicker;
+import dev.usher.gateway.core.config.listener.DeviceRates;
 import dev.usher.gateway.core.config.listener.RateLimitSettings;
 import dev.usher.gateway.core.net.IpAddress;
 import java.time.Duration;
@@ -87,7 +88,7 @@ class ListenerRateLimitersTest {
     private ListenerRateLimiters limits(
             int all, int bySource, int handshakes, int requestsBySource, int requestsByToken) {
         return new ListenerRateLimiters(
-                new RateLimitSettings(all, bySource, handshakes, requestsBySource, requestsByToken));
+                new RateLimitSettings(all, bySource, handshakes, requestsBySource, requestsByToken, DeviceRates.NONE));
     }
 
     private static long passed(int attempts, Supplier<@Nullable String> attempt) {

@@ -1,27 +1,28 @@
 package dev.usher.gateway.core.config.listener;
 
-import static dev.usher.foundation.setting.Keys.value;
+import static dev.usher.foundation.setting.Keys.flat;
+import static dev.usher.gateway.core.config.listener.RateKey.rate;
 
-import dev.usher.foundation.configreader.TypedText;
-import dev.usher.foundation.setting.Key;
 import dev.usher.foundation.setting.Section;
 
 /// How often clients may do something at one listener of one gateway, each per second. A second's worth may be used
 /// at once.
 public record RateLimitSettings(
-        int connections, int connectionsPerSource, int handshakes, int requestsPerSource, int requestsPerToken) {
+        int connections,
+        int connectionsPerSource,
+        int handshakes,
+        int requestsPerSource,
+        int requestsPerToken,
+        DeviceRates devices) {
 
     public static final int UNLIMITED = 0;
-    public static final RateLimitSettings NONE =
-            new RateLimitSettings(UNLIMITED, UNLIMITED, UNLIMITED, UNLIMITED, UNLIMITED);
+    public static final RateLimitSettings NONE = of(DeviceRates.NONE);
 
     public static final String CONNECTIONS = "connections_per_second";
     public static final String CONNECTIONS_PER_SOURCE = "connections_per_second_per_source";
     public static final String HANDSHAKES = "handshakes_per_second";
     public static final String REQUESTS_PER_SOURCE = "requests_per_second_per_source";
     public static final String REQUESTS_PER_TOKEN = "requests_per_second_per_token";
-
-    private static final int RATE_MAX = 10_000_000;
 
     private static final Section<RateLimitSettings> COMMON = Section.of(
             RateLimitSettings.class,
@@ -35,31 +36,20 @@ public record RateLimitSettings(
                             + " theirs begins. It needs `tls`."));
 
     static final Section<RateLimitSettings> HTTP = COMMON.with(
-            rate(REQUESTS_PER_SOURCE, "requestsPerSource")
-                    .doc("How many authorised requests one address may send in a second. Further ones get 429 and"
-                            + " `Retry-After`."),
-            rate(REQUESTS_PER_TOKEN, "requestsPerToken")
-                    .doc("How many requests may come in a second with one token or, without a token, with one"
-                            + " subject of a client certificate."));
+                    rate(REQUESTS_PER_SOURCE, "requestsPerSource")
+                            .doc(
+                                    "How many authorised requests one address may send in a second. Further ones get 429 and"
+                                            + " `Retry-After`."),
+                    rate(REQUESTS_PER_TOKEN, "requestsPerToken")
+                            .doc("How many requests may come in a second with one token or, without a token, with one"
+                                    + " subject of a client certificate."))
+            .fixed("devices", DeviceRates.NONE);
 
-    static final Section<RateLimitSettings> TCP =
-            COMMON.fixed("requestsPerSource", UNLIMITED).fixed("requestsPerToken", UNLIMITED);
+    static final Section<RateLimitSettings> TCP = COMMON.with(flat("devices", DeviceRates.TCP))
+            .fixed("requestsPerSource", UNLIMITED)
+            .fixed("requestsPerToken", UNLIMITED);
 
-    private static Key<Integer> rate(String name, String component) {
-        var expected = "1.." + RATE_MAX + ", or unlimited";
-        return value(name, expected, RateLimitSettings::parseRate, rate -> rate == UNLIMITED ? "unlimited" : rate)
-                .orElse(UNLIMITED)
-                .in(component);
-    }
-
-    private static int parseRate(String text) {
-        if (text.equalsIgnoreCase("unlimited")) {
-            return UNLIMITED;
-        }
-        int rate = TypedText.parseInteger(text);
-        if (rate < 1 || rate > RATE_MAX) {
-            throw new IllegalArgumentException("out of range");
-        }
-        return rate;
+    static RateLimitSettings of(DeviceRates devices) {
+        return new RateLimitSettings(UNLIMITED, UNLIMITED, UNLIMITED, UNLIMITED, UNLIMITED, devices);
     }
 }

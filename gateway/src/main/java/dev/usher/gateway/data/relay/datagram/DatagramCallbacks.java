@@ -60,6 +60,10 @@ public interface DatagramCallbacks {
 
     void removeSession(IpAddress source);
 
+    /// Counts a datagram against the rates of its source, and returns null, or which rate is exceeded.
+    @Nullable
+    String checkRate(IpAddress source, int bytes, long nowNanos);
+
     DeviceAccount acquireAccount(IpAddress source);
 
     /// The endpoint's port is closed, or its host cannot be found or reached.

@@ -177,6 +177,7 @@ public final class DatagramRelay {
             context.checkRetiring();
             if (finishing && inFlight() == 0) {
                 shared.values().forEach(each -> each.close(RejectionCause.SHUTTING_DOWN));
+                context.sent.release();
                 context.socket.close();
             }
         });
@@ -289,6 +290,7 @@ public final class DatagramRelay {
         shared.values().forEach(each -> each.close(cause));
         context.retiring.forEach(each -> each.close(false));
         context.retiring.clear();
+        context.sent.release();
     }
 
     /// What the open sessions have relayed so far.

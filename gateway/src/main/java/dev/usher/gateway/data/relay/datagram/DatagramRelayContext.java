@@ -46,6 +46,7 @@ public final class DatagramRelayContext {
     final DatagramReader reader;
     final DatagramWriter writer;
     final SentDatagrams sent;
+    private final DatagramHeapBudget.Share heap = DatagramHeapBudget.WAITING.new Share();
     final IcmpErrorFilter icmpErrors = new IcmpErrorFilter();
     /// Each counts what one session has got in the current round of reading.
     final List<Runnable> uncounted = new ArrayList<>();
@@ -164,6 +165,16 @@ public final class DatagramRelayContext {
 
     MessageAccounting accounting(DirectorSelector directors) {
         return new MessageAccounting(messages, directors, replays);
+    }
+
+    void addQueuedBytes(long bytes) {
+        queuedBytes += bytes;
+        heap.setUsed(queuedBytes);
+    }
+
+    /// `limits.queue_size`, or less if the heap has no room for that.
+    long queuedBytesMax() {
+        return heap.limit(settings.queueBytes());
     }
 
     boolean relaysReplies() {

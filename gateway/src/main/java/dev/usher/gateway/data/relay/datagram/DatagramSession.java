@@ -112,6 +112,11 @@ final class DatagramSession {
         }
         uncountedDatagrams++;
         uncountedBytes += length;
+        var exceeded = context.callbacks.checkRate(key.source(), length, context.nowNanos);
+        if (exceeded != null) {
+            drop(datagram, RejectionCause.RATE_LIMITED, exceeded);
+            return;
+        }
         int total = origin == null ? prefix.length + length : origin.prepare(datagram, start, length);
         if (total > DatagramWriter.DATAGRAM_BYTES_MAX) {
             drop(datagram, RejectionCause.BODY_TOO_LARGE, total + " bytes to send (expected: at most 65507)");
@@ -149,9 +154,13 @@ final class DatagramSession {
 
     private void drop(ByteBuf datagram, RejectionCause cause, String detail) {
         if (templates != null) {
+            long changes = templates.cache.changes();
             templates.learn(datagram, datagram.readerIndex(), datagram.readableBytes());
+            // Otherwise all templates would precede each datagram that a rate lets pass.
+            if (cause != RejectionCause.RATE_LIMITED || changes != templates.cache.changes()) {
+                repeatTemplates();
+            }
         }
-        repeatTemplates();
         countLost(1);
         context.drop(directors, key.source(), cause, 1, detail);
     }

@@ -71,9 +71,9 @@ final class DatagramSpill {
         }
     }
 
-    /// Whether the datagrams that could not be sent are likely to be sent soon, and memory has room until then.
-    boolean mayWait(DirectorSelector directors, long waitedNanos, long allQueuedBytes) {
-        if (waitedNanos >= WAIT_NANOS || allQueuedBytes >= settings.queueBytes() / 8) {
+    /// Whether the datagrams that could not be sent are likely to be sent soon.
+    boolean mayWait(DirectorSelector directors, long waitedNanos) {
+        if (waitedNanos >= WAIT_NANOS) {
             return false;
         }
         long ahead = messagesAhead(directors);

@@ -48,6 +48,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
     private final Duration idleTimeout;
     private final TcpRelayCallbacks.@Nullable SpoolAccess spool;
     private final MessageAccounting accounting;
+    private final PacedInput paced;
     private final SyslogFramer framer;
     private final SyslogFrameWriter writer;
     private final ForwarderGroup forwarders;
@@ -70,6 +71,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
     private int uncountedMalformed;
     private int reportedHeldBytes;
     private int retries;
+    private boolean deviceEnded;
     private boolean ended;
     private @Nullable RejectionCause cause;
     private @Nullable String detail;
@@ -97,6 +99,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
         this.idleTimeout = listener.timeouts().idle();
         this.accounting = accounting;
         this.spool = callbacks.spool();
+        this.paced = new PacedInput(callbacks, this::frame);
         this.framer = new SyslogFramer(
                 settings.framing(), settings.messageBytesMax(), device.channel().alloc(), this);
         this.writer = new SyslogFrameWriter(origin, settings);
@@ -116,7 +119,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
     @Override
     public void start() {
         if (spool != null) {
-            spool.place().hold(() -> device.channel().eventLoop().execute(this::advanceAll));
+            spool.place().hold(() -> device.channel().eventLoop().execute(forwarders::advance));
         }
         if (settings.spread()) {
             callbacks.onRouted(null);
@@ -127,27 +130,38 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
 
     @Override
     public void onData(ByteBuf data) {
+        paced.add(data);
+        onFramed();
+    }
+
+    private int frame(ByteBuf data) {
         int bytes = data.readableBytes();
         long nowNanos = callbacks.nowNanos();
         lastReadNanos = clock.at(nowNanos);
         if (!device.isPaused()) {
             waitingBytesBeforeRead = forwarders.waitingBytes();
         }
-        boolean valid;
         try {
             chooseReceivers();
-            valid = framer.read(data);
+            boolean valid = framer.read(data);
+            ReadTurns.onFramed(device.channel(), bytes, uncountedMessages);
+            return valid ? uncountedMessages : PacedInput.MALFORMED;
         } finally {
             data.release();
             countReceived(bytes, nowNanos);
         }
-        if (valid) {
-            advanceAll();
-        } else {
+    }
+
+    private void onFramed() {
+        if (paced.isMalformed()) {
             setCause(
                     RejectionCause.BAD_REQUEST,
                     "a message does not begin with its length (expected: digits and a space)");
             closeInput(false);
+        } else if (deviceEnded && paced.isEmpty()) {
+            closeInput(true);
+        } else {
+            forwarders.advance();
         }
     }
 
@@ -225,15 +239,10 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
         reportedHeldBytes = framer.heldBytes();
     }
 
-    private void advanceAll() {
-        for (int i = 0; i < forwarders.all.size() && !ended; i++) {
-            forwarders.all.get(i).advance();
-        }
-    }
-
     @Override
     public void onInputEnd() {
-        closeInput(true);
+        deviceEnded = true;
+        onFramed();
     }
 
     @Override
@@ -253,7 +262,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
         }
         stopReading(orderly);
         forwarders.all.forEach(SyslogForwarder::finish);
-        advanceAll();
+        forwarders.advance();
     }
 
     private void stopReading(boolean orderly) {
@@ -266,7 +275,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
         }
         chooseReceivers();
         try {
-            framer.end(orderly);
+            paced.end(this::onDataAfterClose, () -> framer.end(orderly || deviceEnded));
         } catch (OutOfMemoryError error) {
             setCause(callbacks.onInternalError(error), null);
         }
@@ -278,6 +287,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
         if (input == Input.OPEN) {
             setCause(reason, explanation);
             input = Input.CLOSING;
+            paced.lift();
             askedToCloseNanos = clock.at(callbacks.nowNanos());
             lastReadNanos = askedToCloseNanos;
             device.endTcpOutput();
@@ -288,7 +298,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
     @Override
     public void onQueueChanged() {
         if (input != Input.CLOSED) {
-            device.setReading(!isFull(forwarders.waitingBytes()) || isReadInAnyCase());
+            device.setReading(!paced.isPausing() && !isFull(forwarders.waitingBytes()) || isReadInAnyCase());
         } else if (forwarders.all.stream().allMatch(SyslogForwarder::isFinished)) {
             end();
         }
@@ -340,14 +350,14 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
     public void runPeriodicTasks(long nowNanos) {
         clock.tick(nowNanos);
         if (spool != null && input != Input.CLOSED && !forwarders.isSpoolFull()) {
-            spool.place().onStillOpen(!device.isPaused());
+            spool.place().onStillOpen(!device.isPaused() || paced.isPausing() && !deviceEnded);
         }
         updateForwarders();
-        long blockedNanos = 0;
-        for (int i = 0; i < forwarders.all.size() && !ended; i++) {
-            forwarders.all.get(i).runPeriodicTasks(nowNanos);
-            blockedNanos = Math.max(blockedNanos, forwarders.all.get(i).blockedNanos(nowNanos));
+        if (input != Input.CLOSED && paced.isPausing()) {
+            paced.advance();
+            onFramed();
         }
+        long blockedNanos = forwarders.runPeriodicTasks(nowNanos);
         if (!ended) {
             checkTimeouts(
                     clock.at(nowNanos), blockedNanos >= settings.queueTimeout().toNanos());
@@ -367,7 +377,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
         }
         switch (input) {
             case OPEN -> {
-                if (undeliverable && device.isPaused() && spool == null) {
+                if (undeliverable && device.isPaused() && !paced.isPausing() && spool == null) {
                     askDeviceToClose(
                             callbacks.directors().noDirectorCause(), "the queue was full for messages.queue_timeout");
                 } else if (silentNanos >= idleTimeout.toNanos()) {
@@ -398,13 +408,13 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
             framer.truncateHeld();
         }
         countReceived(0, callbacks.nowNanos());
-        advanceAll();
+        forwarders.advance();
     }
 
     @Override
     public void onDirectorsChanged() {
         updateForwarders();
-        advanceAll();
+        forwarders.advance();
     }
 
     private void updateForwarders() {
@@ -415,11 +425,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
 
     @Override
     public boolean cut(DirectorRuntimeState director, RejectionCause reason) {
-        boolean connected = false;
-        for (int i = 0; i < forwarders.all.size() && !ended; i++) {
-            connected |= forwarders.all.get(i).cut(director, reason);
-        }
-        return connected;
+        return forwarders.cut(director, reason);
     }
 
     @Override
@@ -462,7 +468,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
         for (var endpoint : callbacks.directors().selectable()) {
             if (canMove() && endpoint.director().equals(target)) {
                 forwarders.all.getFirst().moveTo(endpoint);
-                advanceAll();
+                forwarders.advance();
             }
         }
     }
@@ -477,7 +483,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
     private void end() {
         if (!ended) {
             ended = true;
-            forwarders.all.forEach(SyslogForwarder::abort);
+            forwarders.abort();
             if (spool != null) {
                 spool.place().leave();
             }

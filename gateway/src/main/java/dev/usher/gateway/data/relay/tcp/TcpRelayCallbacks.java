@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.relay.tcp;
 
 import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.core.config.listener.DeviceRates;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.relay.device.RouteQueue;
 import dev.usher.gateway.data.spool.ConnectionOrder;
@@ -28,6 +29,15 @@ public interface TcpRelayCallbacks extends UpstreamCallbacks {
 
     /// Called for each read from the Device, with the number of messages that it completed.
     void onReceived(long bytes, long messages, long nowNanos);
+
+    /// The present rates for each source.
+    DeviceRates rates();
+
+    /// Counts against those rates, and returns for how many nanoseconds the connection must pause.
+    long chargeRead(int messages, int bytes, long nowNanos);
+
+    /// Whether further connections of this source will soon be refused.
+    boolean isNearConnectionLimit();
 
     /// Logs that the end of a message was lost.
     void onMessageTruncated();

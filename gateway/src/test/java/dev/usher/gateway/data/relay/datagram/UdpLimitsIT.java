@@ -13,9 +13,26 @@ import dev.usher.gateway.testkit.SampleExchanges;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Who may send, and what happens at each limit.
 class UdpLimitsIT extends UdpFixture {
+    @ParameterizedTest
+    @ValueSource(strings = {"messages_per_second_per_source: 3", "bytes_per_second_per_source: 1KiB"})
+    void datagramsAboveTheRateOfTheirSourceAreDroppedAndCounted(String rate) {
+        try (var gateway = one("session: none, limits: {" + rate + "}").start()) {
+            whileNotReading(gateway, () -> {
+                IntStream.range(0, 10).forEach(_ -> device.send(gateway, "x".repeat(400)));
+                peer("127.0.0.3", 0).send(gateway, "quiet");
+            });
+
+            assertThat(a.await(3).text()).isEqualTo("quiet");
+            awaitRefused(gateway, "rate_limited", 7);
+            assertThat(gateway.messages(Outcome.DROPPED)).isEqualTo(7);
+        }
+    }
+
     @Test
     void theAllowListRefusesEachDatagramOfAStranger() {
         try (var gateway = one("session: none").clusterAllowList("127.0.0.2").start()) {
