@@ -3,6 +3,7 @@ package dev.usher.gateway.data.decision;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.explain.Explanation.Stage;
+import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.data.state.DirectorChoice;
 import org.jspecify.annotations.Nullable;
 
@@ -12,12 +13,14 @@ import org.jspecify.annotations.Nullable;
 /// @param route the index of the route that matched; -1 if that is unknown
 /// @param restricted whether its cluster had an allow-list
 /// @param choice the last choice of a Director; null if there was none
+/// @param fallbackFrom the route's first cluster if the exchange went to its fallback; else null
 public record DecisionRecord(
         AccessLogEntry entry,
         boolean authorised,
         int route,
         boolean restricted,
-        @Nullable DirectorChoice choice) {
+        @Nullable DirectorChoice choice,
+        @Nullable ClusterName fallbackFrom) {
 
     /// The stage that gave the cause; null if there is none.
     public @Nullable Stage refusingStage() {
@@ -43,7 +46,8 @@ public record DecisionRecord(
         boolean isRequest = entry.method() != null;
         return switch (cause) {
             case ACL_DENIED -> entry.cluster() != null || isUdp() ? Stage.ALLOW_LIST : Stage.CONNECTION;
-            case TOKEN_MISSING, TOKEN_UNKNOWN, TOKEN_EXPIRED, TOKEN_REVOKED, TOKEN_SCOPE -> Stage.TOKEN;
+            case TOKEN_MISSING, TOKEN_UNKNOWN, TOKEN_EXPIRED, TOKEN_REVOKED, TOKEN_SCOPE, TOKEN_ATTRIBUTE_MISSING ->
+                Stage.TOKEN;
             case NO_ROUTE, UNKNOWN_CLUSTER, CLUSTER_DISABLED -> Stage.ROUTE;
             case NOT_READY -> isRequest ? Stage.ROUTE : Stage.CONNECTION;
             case TLS_HANDSHAKE_FAILED, PLAIN_HTTP_ON_TLS, CLIENT_CERTIFICATE_INVALID -> Stage.TLS;

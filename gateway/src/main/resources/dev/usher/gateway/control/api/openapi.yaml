@@ -60,6 +60,7 @@ paths:
         - {$ref: "#/components/parameters/ExplainListener"}
         - {$ref: "#/components/parameters/ExplainSource"}
         - {$ref: "#/components/parameters/ExplainHost"}
+        - {$ref: "#/components/parameters/ExplainMethod"}
         - {$ref: "#/components/parameters/ExplainPath"}
         - {$ref: "#/components/parameters/ExplainHeaders"}
         - {$ref: "#/components/parameters/ExplainToken"}
@@ -1036,6 +1037,35 @@ paths:
         "404": {$ref: "#/components/responses/NotFound"}
         "409": {$ref: "#/components/responses/Conflict"}
         "503": {$ref: "#/components/responses/Unavailable"}
+    patch:
+      operationId: updateToken
+      summary: Change an access token
+      description: "`attributes`, if present, replaces all attributes. The value of the token stays."
+      tags: [Access]
+      x-permissions: [CLUSTER_UPDATE]
+      parameters:
+        - {$ref: "#/components/parameters/DryRun"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/TokenChange"}
+            example: {attributes: {tenant: acme}}
+      responses:
+        "200":
+          description: The token after the change
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Token"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Conflict"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/MediaType"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "503": {$ref: "#/components/responses/Unavailable"}
     delete:
       operationId: revokeToken
       summary: Revoke an access token
@@ -1464,6 +1494,7 @@ components:
     ExplainListener: {name: listener, in: query, description: Required for a hypothetical exchange if there are several, schema: {type: string}}
     ExplainSource: {name: source, in: query, description: The IP address of the client, schema: {type: string}}
     ExplainHost: {name: host, in: query, description: "Of a hypothetical exchange: its host, or its TLS server name", schema: {type: string}}
+    ExplainMethod: {name: method, in: query, description: Of a hypothetical request, schema: {type: string, default: POST}}
     ExplainPath: {name: path, in: query, description: Of a hypothetical request, schema: {type: string, default: /}}
     ExplainHeaders: {name: headers, in: query, description: "Of a hypothetical request: one line `name: value` for each", schema: {type: string}}
     ExplainToken: {name: token, in: query, description: "The id or name of an access token, never its value", schema: {type: string}}
@@ -1987,6 +2018,11 @@ components:
       properties:
         name: {$ref: "#/components/schemas/Name"}
         # keys and defaults of token
+    TokenChange:
+      type: object
+      additionalProperties: false
+      properties:
+        # keys of token_change
     Token:
       type: object
       required: [id, name, created_at, expires_at]
@@ -2000,6 +2036,7 @@ components:
         connections: {type: [integer, "null"], description: Open connections that use the token; for other gateways as reported within the last 15 s; null if unknown}
         listeners: {type: array, items: {type: string}}
         sources: {type: array, items: {type: string}}
+        attributes: {type: object, additionalProperties: {type: string}}
         source: {enum: [api, yaml]}
     NewToken:
       allOf:
@@ -2150,6 +2187,7 @@ components:
         name: {$ref: "#/components/schemas/Name"}
         revision: {type: integer}
         created_at: {$ref: "#/components/schemas/Time"}
+        warnings: {type: array, items: {$ref: "#/components/schemas/Fault"}, readOnly: true}
         # keys of device
     DeviceAccount:
       type: object

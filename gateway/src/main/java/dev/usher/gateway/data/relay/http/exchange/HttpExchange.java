@@ -92,7 +92,11 @@ public final class HttpExchange extends RelayedExchange {
                 summary.authenticated = result;
                 summary.authorisedNanos = now();
                 if (!context.settings().http().forwardsCredentials()) {
-                    context.loop().credential.hideFromDirector(request.head(), result.token() != null);
+                    context.loop()
+                            .credential
+                            .hideFromDirector(
+                                    request.head(),
+                                    result.token() != null || result.routed().tokenWaived());
                 }
                 client.onAuthorised();
                 stages().dispatcher().connectUpstream(this);
@@ -113,6 +117,7 @@ public final class HttpExchange extends RelayedExchange {
         slot = taken;
         summary.director = taken.director();
         summary.connectedNanos = now();
+        request.head().identity = context.identities().of(authenticated());
         stream.startRequest(this, request.head(), request.heldBytes() == 0 ? bodyBytesHere : request.heldBytes());
         request.sendTo(stream, stream.reportsUnprocessed());
         client.onDirectorConnected(stream.isWritable());
