@@ -11,7 +11,6 @@ import dev.usher.gateway.testkit.UdpPeer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,30 +19,23 @@ import org.junit.jupiter.api.io.TempDir;
 /// From a change of a Device by the API to its datagrams.
 @Tag("full")
 class DeviceMoveIT {
-    private static final String YAML = """
-            store:
-            listeners:
-              - name: devices
-                protocol: udp
-                address: 127.0.0.1:%d
-                routes:
-                  - {match: {device_cluster: north}, target: {cluster: north, service: syslog}}
-                  - {target: {cluster: south, service: syslog}}
-            clusters:
-            """;
-    private static final String CLUSTER = """
-              - name: %1$s
-                health: {check: tcp, service: health}
-                directors:
-            """;
-    private static final String DIRECTOR =
-            "      - {name: %s-%d, address: 127.0.0.1, port: %d, services: {syslog: %d, health: %d}}\n";
 
     private final LocalPorts ports = new LocalPorts();
 
     @Test
     void aSessionFollowsTheAssignmentAndAMoveWithoutARouteWarns(@TempDir Path folder) {
         var listener = new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.reserveConsecutive(1));
+        var yaml = """
+                store:
+                listeners:
+                  - name: devices
+                    protocol: udp
+                    address: 127.0.0.1:%d
+                    routes:
+                      - {match: {device_cluster: north}, target: {cluster: north, service: syslog}}
+                      - {target: {cluster: south, service: syslog}}
+                clusters:
+                """.formatted(listener.getPort());
         try (var north = new UdpPeer();
                 var south = new UdpPeer();
                 var device = new UdpPeer("127.0.0.2", 0);
@@ -52,9 +44,7 @@ class DeviceMoveIT {
                         folder,
                         ports,
                         "{ready_delay: 0s}",
-                        YAML.formatted(listener.getPort())
-                                + cluster("north", north, health)
-                                + cluster("south", south, health))) {
+                        yaml + cluster("north", north, health) + cluster("south", south, health))) {
             var api = gateway.awaitReady().adminApi();
             var created =
                     api.post("/api/v1/devices", "{\"name\": \"fw\", \"type\": \"fw\", \"address\": \"127.0.0.2\"}");
@@ -76,8 +66,10 @@ class DeviceMoveIT {
     }
 
     private String cluster(String name, UdpPeer collector, StubDirector health) {
-        return IntStream.rangeClosed(1, 3)
-                .mapToObj(number -> DIRECTOR.formatted(name, number, ports.findFree(), collector.port(), health.port()))
-                .collect(Collectors.joining("", CLUSTER.formatted(name), ""));
+        var directors = IntStream.rangeClosed(1, 3)
+                .mapToObj(number -> "{name: %s-%d, address: 127.0.0.1, port: %d, services: {syslog: %d, health: %d}}"
+                        .formatted(name, number, ports.findFree(), collector.port(), health.port()))
+                .toList();
+        return "  - {name: %s, health: {check: tcp, service: health}, directors: %s}\n".formatted(name, directors);
     }
 }
