@@ -90,7 +90,8 @@ public class IdentityBenchmark {
                 Long.MAX_VALUE,
                 Set.of(),
                 null,
-                Map.of("tenant", "acme"));
+                Map.of("tenant", "acme"),
+                0);
         return new StageResult.Passed<>(new AuthenticatedExchange(
                 TokenBenchmark.exchangeFor(TokenDigestIndex.EMPTY, Map.of(new ServiceName("http"), service)), token));
     }

@@ -209,7 +209,9 @@ class TokenRevocationIT {
                 Set.of(),
                 List.of(),
                 null,
-                Map.of()));
+                Map.of(),
+                0,
+                null));
         Eventually.holds(
                 "accepted on both gateways",
                 LIMIT,

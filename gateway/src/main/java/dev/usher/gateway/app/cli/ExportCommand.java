@@ -42,8 +42,10 @@ final class ExportCommand extends ApiCommand {
         for (var kind : only == null ? ResourceKind.OBJECTS : List.of(only)) {
             var objects = names.isEmpty()
                     ? reader.all(kind).stream()
-                            .filter(object ->
-                                    !"yaml".equals(object.getValue("source")) && object.getValue("revoked_at") == null)
+                            .filter(object -> kind != ResourceKind.DIRECTOR || !ResourceSettings.isPool(object))
+                            .filter(object -> !"yaml".equals(object.getValue("source"))
+                                    && object.getValue("revoked_at") == null
+                                    && object.getValue("replaced_by") == null)
                             .filter(object -> !ResourceSettings.hasExpired(
                                     object, context().ticker()))
                     : reader.named(kind, names).stream();

@@ -7,7 +7,8 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.app.client.AdminApiException;
 import dev.usher.gateway.control.token.AccessTokenRequestBody;
-import dev.usher.gateway.core.config.cluster.TokenAttributes;
+import dev.usher.gateway.control.token.TokenChange;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.pointer.JsonPointer;
 import java.io.IOException;
@@ -86,7 +87,7 @@ final class ManifestPlanner {
             body.remove("cluster");
         }
         if (entry.kind() == ResourceKind.CLUSTER) {
-            completeDirectors(entry, body);
+            completeDirectors(entry, body, JsonObject.of());
         }
         var awaited = new ArrayList<String>();
         try {
@@ -107,16 +108,16 @@ final class ManifestPlanner {
                 entry, null, body, SettingsDifference.lines(JsonObject.of(), entry.settings()), awaited);
     }
 
-    /// Gives a new cluster what the manifest says about its Directors, which the dry run cannot know yet.
-    private void completeDirectors(ManifestEntry cluster, JsonObject body) {
+    /// Gives a cluster what the manifest says about its new Directors, which the dry run cannot know yet.
+    private void completeDirectors(ManifestEntry cluster, JsonObject body, JsonObject current) {
+        boolean pool = ResourceSettings.isPool(body) || ResourceSettings.isPool(current);
+        var inherited = pool ? ResourceSettings.INHERITED.without("port") : ResourceSettings.INHERITED;
         for (var member : AdminApiClient.objects(body, "directors")) {
             var director = entries.get("director " + member.getValue("name"));
-            if (director != null) {
-                ResourceSettings.pick(director.settings(), ResourceSettings.INHERITED)
-                        .getMap()
-                        .forEach(member.getMap()::putIfAbsent);
+            if (director != null && !ResourceSettings.directors(current).containsKey(director.name())) {
+                ResourceSettings.pick(director.settings(), inherited).getMap().forEach(member.getMap()::putIfAbsent);
                 var type = Objects.toString(body.getValue("type"), "self_managed");
-                if (director.settings().getValue("type") instanceof String own && !own.equals(type)) {
+                if (!pool && director.settings().getValue("type") instanceof String own && !own.equals(type)) {
                     mistakes.add(director.mistake("/type", own + " (expected: " + type + ", like " + cluster + ")"));
                 }
             }
@@ -152,12 +153,17 @@ final class ManifestPlanner {
         }
         if (kind == ResourceKind.DIRECTOR && current.getValue("cluster") != null) {
             before.mergeIn(ResourceSettings.pick(current, ResourceSettings.INHERITED));
+            // In a pool, its own coordination port is neither used nor shown.
+            before.getMap().putIfAbsent("port", entry.settings().getValue("port"));
             checkUnchanged(
                     entry, before.mergeIn(ResourceSettings.pick(current, "enabled")), current.getString("cluster"));
             return new PlannedChange(entry, current, null, List.of(), List.of());
         }
         var body = entry.settings().copy();
         var enabled = kind.hasTraffic() && body.getValue("enabled") instanceof Boolean ? body.remove("enabled") : null;
+        if (kind == ResourceKind.CLUSTER && ResourceSettings.isPool(current)) {
+            completeDirectors(entry, body, current);
+        }
         var result = dryRun(entry, current, body);
         var after = ResourceSettings.of(kind, result);
         boolean changed = result.getBoolean("changed", true);
@@ -173,12 +179,21 @@ final class ManifestPlanner {
     }
 
     private PlannedChange tokenChange(ManifestEntry entry, JsonObject current, JsonObject before) throws IOException {
-        var body = ResourceSettings.pick(entry.settings(), TokenAttributes.CHANGE);
-        checkUnchanged(entry, before.copy().mergeIn(body), current.getString("cluster"));
-        var old = ResourceSettings.pick(before, TokenAttributes.CHANGE);
+        var body = ResourceSettings.pick(entry.settings(), TokenChange.KEYS);
+        var digest = ResourceSettings.pick(entry.settings(), "digest");
+        if (!digest.isEmpty()) {
+            // The API shows no digests, but refuses to import another one under the same name.
+            var token =
+                    ResourceSettings.pick(before, AccessTokenRequestBody.KEYS).mergeIn(digest);
+            client.post(
+                    "/clusters/" + current.getString("cluster") + "/import-tokens" + DRY_RUN,
+                    JsonObject.of("tokens", JsonArray.of(token)));
+        }
+        checkUnchanged(entry, before.copy().mergeIn(body).mergeIn(digest), current.getString("cluster"));
+        var old = ResourceSettings.pick(before, TokenChange.KEYS);
         var next = body.isEmpty() || body.equals(old)
                 ? old
-                : ResourceSettings.pick(dryRun(entry, current, body), TokenAttributes.CHANGE);
+                : ResourceSettings.pick(dryRun(entry, current, body), TokenChange.KEYS);
         return new PlannedChange(entry, current, body, SettingsDifference.lines(old, next), List.of());
     }
 

@@ -14,7 +14,6 @@ import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.config.cluster.Since;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,14 +40,7 @@ final class ResourceSettings {
                 // A cluster enables and disables its Directors.
                 yield object.getValue("cluster") == null ? director.mergeIn(pick(object, "enabled")) : director;
             }
-            case CLUSTER -> {
-                var directors = AdminApiClient.objects(object, "directors").stream()
-                        .map(director -> pick(director, DirectorSettings.KEYS));
-                yield pick(object, "name", "type", "enabled")
-                        .mergeIn(pick(object, ClusterSettings.API_KEYS))
-                        .put("tls", pick(object.getJsonObject("tls"), ClusterTls.API_KEYS))
-                        .put("directors", new JsonArray(directors.toList()));
-            }
+            case CLUSTER -> ofCluster(object);
             case DEVICE -> pick(object, DeviceRow.KEYS);
             case TOKEN ->
                 pick(object, "name", "cluster")
@@ -56,6 +48,37 @@ final class ResourceSettings {
                         .put("expires", validity(object));
             case ACTIVITY, STATUS -> throw new IllegalArgumentException("kind: " + kind + " (expected: an object)");
         };
+    }
+
+    private static JsonObject ofCluster(JsonObject cluster) {
+        var directors =
+                AdminApiClient.objects(cluster, "directors").stream().map(director -> ofMember(director, cluster));
+        var settings = pick(cluster, "name", "type", "enabled")
+                .mergeIn(pick(cluster, ClusterSettings.API_KEYS))
+                .put("tls", pick(cluster.getJsonObject("tls"), ClusterTls.API_KEYS))
+                .put("directors", new JsonArray(directors.toList()));
+        settings.remove(cluster.getValue("discover") == null ? "discover" : "directors");
+        if (isPool(cluster)) {
+            List.of("port", "plaintext", "tls", "update").forEach(settings::remove);
+        }
+        return settings;
+    }
+
+    /// A disabled pool does not show which of its Directors are disabled themselves.
+    private static JsonObject ofMember(JsonObject director, JsonObject cluster) {
+        var settings = pick(director, DirectorSettings.KEYS);
+        return isPool(cluster) && cluster.getBoolean("enabled")
+                ? settings.mergeIn(pick(director, "enabled"))
+                : settings;
+    }
+
+    /// Whether an object or a manifest entry has the type `pool`, by name, by `discover` or by a Director in the short
+    /// form.
+    static boolean isPool(JsonObject object) {
+        return "pool".equals(object.getValue("type"))
+                || object.getValue("discover") != null
+                || (object.getValue("directors") instanceof JsonArray list
+                        && list.stream().anyMatch(String.class::isInstance));
     }
 
     /// The settings without the ports that Directors have from their cluster, so that they follow a change of it.
@@ -84,11 +107,12 @@ final class ResourceSettings {
         if (kind != ResourceKind.CLUSTER) {
             return entry;
         }
-        var values = Since.withoutNewDefaults(ClusterSettings.API_KEYS, entry.getMap(), Since.LAST_RELEASE);
+        // This comes first, as a section equals its default only while it has all of its keys.
+        var values = entry.getMap();
         if (values.get("balancing") instanceof Map<?, ?> balancing) {
             values.put("balancing", Since.withoutNewDefaults(BalancingSettings.KEYS, balancing, Since.FIRST_RELEASE));
         }
-        return new JsonObject(values);
+        return new JsonObject(Since.withoutNewDefaults(ClusterSettings.API_KEYS, values, Since.LAST_RELEASE));
     }
 
     /// JSON pointers to the values that `after` leaves out, and that the API would therefore keep.
@@ -173,7 +197,8 @@ final class ResourceSettings {
                 && token.getValue("created_at") instanceof String start)) {
             return "unlimited";
         }
-        long days = Duration.between(Instant.parse(start), Instant.parse(end)).toDays();
-        return days <= 31 ? "1_month" : days <= 92 ? "3_months" : "1_year";
+        return AccessTokenRequestBody.Validity.between(
+                        Instant.parse(start).toEpochMilli(), Instant.parse(end).toEpochMilli())
+                .toString();
     }
 }

@@ -7,6 +7,7 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
+import dev.usher.gateway.core.model.TokenTraffic;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,6 +58,17 @@ public interface ReadTransaction {
     boolean hasUnrevokedToken(ClusterName cluster, TokenName name);
 
     Optional<TokenRow> token(String id);
+
+    Optional<TokenRow> tokenWithDigest(TokenDigest digest);
+
+    /// Whether the digest is that of a revoked or rotated token whose row was deleted.
+    boolean isRetiredToken(TokenDigest digest);
+
+    /// Milliseconds since the epoch, for those of a few thousand tokens at most that were used.
+    Map<String, Long> tokenLastUses(List<String> ids);
+
+    /// The sums over all gateways, for those of a few thousand tokens at most that had traffic.
+    Map<TokenDigest, TokenTraffic> tokenTraffic(List<TokenDigest> digests);
 
     /// The tokens with these ids, of which there are a few thousand at most, in no order.
     List<TokenRow> tokensWithIds(List<String> ids);

@@ -102,7 +102,10 @@ public record RowFormat<T>(
             if (json == null) {
                 return base;
             }
-            var parsed = ConfigReader.parseStoredJson(json, section -> DIRECTOR_JSON.readOver(base, section));
+            var parsed = ConfigReader.parseStoredJson(json, section -> {
+                StoredType.POOL.read(section);
+                return DIRECTOR_JSON.readOver(base, section);
+            });
             parsed.mistakes().forEach(mistake -> report("settings." + mistake.path() + ": " + mistake.problem()));
             return Objects.requireNonNullElse(parsed.value(), base);
         }
@@ -129,6 +132,9 @@ public record RowFormat<T>(
 
         /// A type that this version does not know counts as self-managed, whose sidecars it leaves alone.
         default ManagementMode managementMode() {
+            if (StoredType.isPool(textOrNull("settings"))) {
+                return ManagementMode.POOL;
+            }
             var type = text("type");
             for (var mode : ManagementMode.values()) {
                 if (mode.name().equals(type)) {
@@ -185,7 +191,7 @@ public record RowFormat<T>(
             "name",
             row -> columns(
                     "name", row.name(),
-                    "type", row.type(),
+                    "type", StoredType.column(row.type()),
                     "address", row.address(),
                     "port", row.port(),
                     "services", row.services(),
@@ -194,7 +200,7 @@ public record RowFormat<T>(
                     "delivered", row.configurationDelivered(),
                     "revision", row.revision(),
                     "created", row.createdEpochMillis(),
-                    "settings", directorJson(row.settings())),
+                    "settings", StoredType.settings(row.type(), directorJson(row.settings()))),
             columns -> new DirectorRow(
                     columns.director("name").withEnabled(columns.flag("enabled")),
                     columns.managementMode(),
@@ -207,6 +213,7 @@ public record RowFormat<T>(
     public static final RowFormat<ClusterRow> CLUSTER =
             new RowFormat<>("cluster", "name", ClusterColumns::write, ClusterColumns::read);
 
+    /// The table demands a port also of a pool's member, which ignores it.
     public static final RowFormat<MemberRow> MEMBER = new RowFormat<>(
             "member",
             "cluster, position",
@@ -215,7 +222,7 @@ public record RowFormat<T>(
                     "position", row.position,
                     "director", row.director.name(),
                     "address", row.director.address(),
-                    "port", row.director.coordinationPort(),
+                    "port", Math.max(1, row.director.coordinationPort()),
                     "weight", row.director.weight(),
                     "services", row.director.services(),
                     "zone", row.director.zone(),
@@ -259,7 +266,11 @@ public record RowFormat<T>(
                     "last_used",
                     row.lastUsedEpochMillis(),
                     "attributes",
-                    row.attributesJson()),
+                    row.attributesJson(),
+                    "bytes_per_second",
+                    row.bytesPerSecond() == 0 ? null : (Long) row.bytesPerSecond(),
+                    "replaced_by",
+                    row.replacedBy()),
             RowFormat::token);
 
     public static final RowFormat<DeviceRow> DEVICE = new RowFormat<>(
@@ -382,7 +393,9 @@ public record RowFormat<T>(
                 columns.value("attributes") == null
                         ? Map.of()
                         : columns.understood("attributes", RowFormat::attributes)
-                                .orElse(Map.of()));
+                                .orElse(Map.of()),
+                columns.value("bytes_per_second") == null ? 0 : columns.number("bytes_per_second"),
+                columns.value("replaced_by") == null ? null : columns.text("replaced_by"));
     }
 
     private static Map<String, String> attributes(String json) {

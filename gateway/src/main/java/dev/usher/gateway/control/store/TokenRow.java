@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// @param listeners listeners that accept it; empty for all
 /// @param sources addresses from which it is accepted; empty for all
 /// @param lastUsedEpochMillis null if never used; written up to a minute late
+/// @param bytesPerSecond 0 for no limit
+/// @param replacedBy the id of its successor; null unless it was rotated
 public record TokenRow(
         String id,
         ClusterName cluster,
@@ -31,7 +33,9 @@ public record TokenRow(
         Set<ListenerName> listeners,
         List<String> sources,
         @Nullable Long lastUsedEpochMillis,
-        Map<String, String> attributes) {
+        Map<String, String> attributes,
+        long bytesPerSecond,
+        @Nullable String replacedBy) {
 
     public TokenRow {
         listeners = Set.copyOf(listeners);
@@ -52,18 +56,37 @@ public record TokenRow(
     public TokenRow withLastUse(@Nullable Long epochMillis) {
         return Objects.equals(epochMillis, lastUsedEpochMillis)
                 ? this
-                : with(revokedEpochMillis, epochMillis, attributes);
+                : with(revokedEpochMillis, epochMillis, attributes, bytesPerSecond);
     }
 
-    public TokenRow withAttributes(Map<String, String> next) {
-        return with(revokedEpochMillis, lastUsedEpochMillis, next);
+    public TokenRow withSettings(Map<String, String> next, long rate) {
+        return with(revokedEpochMillis, lastUsedEpochMillis, next, rate);
     }
 
     public TokenRow revokedAt(long epochMillis) {
-        return with(epochMillis, lastUsedEpochMillis, attributes);
+        return with(epochMillis, lastUsedEpochMillis, attributes, bytesPerSecond);
     }
 
-    private TokenRow with(@Nullable Long revoked, @Nullable Long lastUsed, Map<String, String> newAttributes) {
+    /// This token after a rotation, which never prolongs its life.
+    public TokenRow replaced(String successor, TokenName newName, long end) {
+        return new TokenRow(
+                id,
+                cluster,
+                newName,
+                digest,
+                createdEpochMillis,
+                Math.min(end, endEpochMillis()),
+                revokedEpochMillis,
+                listeners,
+                sources,
+                lastUsedEpochMillis,
+                attributes,
+                bytesPerSecond,
+                successor);
+    }
+
+    private TokenRow with(
+            @Nullable Long revoked, @Nullable Long lastUsed, Map<String, String> newAttributes, long rate) {
         return new TokenRow(
                 id,
                 cluster,
@@ -75,7 +98,9 @@ public record TokenRow(
                 listeners,
                 sources,
                 lastUsed,
-                newAttributes);
+                newAttributes,
+                rate,
+                replacedBy);
     }
 
     /// The attributes as they are stored; null for none, as in a row that an older gateway wrote.

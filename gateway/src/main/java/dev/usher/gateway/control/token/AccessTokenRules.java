@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Rules for new tokens: limits, unique names, listeners, expiry. Pure functions.
@@ -56,43 +57,49 @@ public final class AccessTokenRules {
         return end == null ? null : end.toInstant().toEpochMilli();
     }
 
+    /// @param unrevoked how many tokens that are not revoked the cluster would have
+    static void checkCount(int unrevoked, RuleViolationCollector violations) {
+        if (unrevoked > VALID_MAX) {
+            violations.add("", Code.LIMIT_REACHED, VALID_MAX + " tokens (expected: at most " + VALID_MAX + ")");
+        }
+    }
+
     /// Adds a violation for each rule that `body` breaks.
     ///
-    /// @param unrevoked how many tokens of the cluster are not revoked
-    /// @param nameTaken whether one of those has the name
+    /// @param at what comes before the keys of `body` in the paths of violations
+    /// @param nameTaken whether a token of the cluster that is not revoked has the name
     /// @param listeners all configured listeners
     static void check(
             AccessTokenRequestBody body,
-            int unrevoked,
+            String at,
             boolean nameTaken,
             Set<ListenerName> listeners,
             RuleViolationCollector violations) {
-        if (unrevoked >= VALID_MAX) {
-            violations.add("", Code.LIMIT_REACHED, VALID_MAX + " tokens (expected: at most " + VALID_MAX + ")");
-        }
         if (nameTaken) {
             violations.addAt(
-                    "name",
+                    at + "name",
                     Code.NAME_TAKEN,
                     body.name() + " (expected: a unique name; another token of the cluster has it and is not revoked)");
         }
-        checkListeners(body.listeners(), listeners, violations);
+        checkListeners(at, body.listeners(), listeners, violations);
     }
 
-    /// Refuses attributes while a gateway runs that would not see them.
-    static void checkAttributes(
-            Map<String, String> attributes, ReadTransaction records, RuleViolationCollector violations) {
-        if (!attributes.isEmpty()) {
+    /// Refuses `keys` while a gateway runs that would not see them.
+    static void checkGateways(Collection<String> keys, ReadTransaction records, RuleViolationCollector violations) {
+        if (!keys.isEmpty()) {
             OlderGatewayRule.check(
-                    records.runningGateways(), Map.of(), Map.of("attributes", TokenAttributes.LEVEL), violations);
+                    records.runningGateways(),
+                    Map.of(),
+                    keys.stream().collect(Collectors.toMap(key -> key, _ -> TokenAttributes.LEVEL)),
+                    violations);
         }
     }
 
     private static void checkListeners(
-            List<ListenerName> requested, Set<ListenerName> listeners, RuleViolationCollector violations) {
+            String at, List<ListenerName> requested, Set<ListenerName> listeners, RuleViolationCollector violations) {
         var seen = new HashSet<ListenerName>();
         for (int i = 0; i < requested.size(); i++) {
-            var path = "listeners[" + i + "]";
+            var path = at + "listeners[" + i + "]";
             var listener = requested.get(i);
             if (!listeners.contains(listener)) {
                 violations.addAt(path, Code.LISTENER_UNKNOWN, listener + " (expected: the name of a listener)");

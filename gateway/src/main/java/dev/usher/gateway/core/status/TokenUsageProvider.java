@@ -1,6 +1,7 @@
 package dev.usher.gateway.core.status;
 
 import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.gateway.core.model.TokenTraffic;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -8,6 +9,9 @@ import java.util.concurrent.CompletableFuture;
 /// Provides the data plane's use of access tokens to the control plane. *Thread-safe;* a future completes
 /// when every event loop has answered.
 public interface TokenUsageProvider {
+
+    /// For how many tokens traffic is kept in memory.
+    int COUNTED_TOKENS_MAX = 500_000;
 
     /// How many exchanges are in flight, by the token that authorised them.
     CompletableFuture<Map<TokenDigest, Integer>> inFlightExchanges();
@@ -18,4 +22,7 @@ public interface TokenUsageProvider {
 
     /// Which tokens authorised an exchange since the last call.
     CompletableFuture<Set<TokenDigest>> takeUsedTokens();
+
+    /// The traffic since the last call. Its senders, also those of silent streams, count as seen at `nowMillis`.
+    CompletableFuture<Map<TokenDigest, TokenTraffic>> takeTraffic(long nowMillis);
 }

@@ -6,6 +6,7 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.environment.DataPlaneOptions;
 import dev.usher.gateway.data.limit.OverloadGuard;
+import dev.usher.gateway.data.limit.TokenByteLimiter;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.security.SecureRandom;
@@ -19,6 +20,7 @@ public final class ProcessCondition {
 
     public final BufferMemoryMonitor memory;
     public final OverloadGuard overload;
+    public final TokenByteLimiter tokenBytes;
     private final LogThrottle internalErrors;
     private volatile boolean shuttingDown;
 
@@ -26,6 +28,7 @@ public final class ProcessCondition {
         this.memory = new BufferMemoryMonitor(bufferBytes, ticker);
         this.overload = new OverloadGuard(
                 options.loadShedding(), options.heapExceedsPercent(), new SecureRandom(), new ThreadCpuClock()::nanos);
+        this.tokenBytes = new TokenByteLimiter(ticker.nanos());
         this.internalErrors = new LogThrottle(ticker);
     }
 

@@ -123,6 +123,7 @@ final class TcpExchange implements TcpRelayCallbacks {
     void start() {
         directors.count(Count.STREAMS_IN, 1);
         registry.add(this);
+        state.tokenTraffic.count(authenticated, 1, 0, startedNanos);
         client.connection().handOverTo(relay);
         client.connection().channel().closeFuture().addListener(_ -> onConnectionClosed());
         relay.start();
@@ -169,6 +170,9 @@ final class TcpExchange implements TcpRelayCallbacks {
     }
 
     void runPeriodicTasks(long nowNanos, long nowMillis) {
+        if (client.connection().isThrottled()) {
+            meterToken(0, nowNanos);
+        }
         var expiry = refused ? null : authoriser.expiry(authenticated, nowMillis);
         if (expiry != null) {
             refuse(expiry, authoriser.detail(expiry));
@@ -303,6 +307,12 @@ final class TcpExchange implements TcpRelayCallbacks {
         messages += completeMessages;
         counters.bytesIn.add(bytes);
         account.add(bytes, completeMessages, nowNanos);
+        meterToken(bytes, nowNanos);
+    }
+
+    private void meterToken(long bytes, long nowNanos) {
+        boolean aboveLimit = state.tokenTraffic.count(authenticated, 0, bytes, nowNanos);
+        client.connection().setThrottled(aboveLimit && !state.condition.shuttingDown());
     }
 
     @Override

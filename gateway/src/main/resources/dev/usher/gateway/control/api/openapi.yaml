@@ -615,7 +615,7 @@ paths:
     post:
       operationId: createCluster
       summary: Create a cluster
-      description: Needs $CLUSTER_SIZE Directors of the type of the cluster, which are connected, in no other cluster and not configured yet. They cannot be changed while they are in the cluster.
+      description: Needs $CLUSTER_SIZE Directors of the type of the cluster, which are connected, in no other cluster and not configured yet. They cannot be changed while they are in the cluster. A pool takes 1 to 64 Directors, each a standalone one of any type, a new one with `address` and `services`, or `host:port`.
       tags: [Clusters]
       x-permissions: [CLUSTER_CREATE]
       parameters:
@@ -671,7 +671,7 @@ paths:
     patch:
       operationId: updateCluster
       summary: Change a cluster
-      description: Missing keys stay unchanged; the sections balancing, health, retry, services and update are replaced as a whole. `directors`, if present, must list all Directors of the cluster. These, the name and the type cannot be changed.
+      description: Missing keys stay unchanged; the sections balancing, health, retry, services and update are replaced as a whole. `directors`, if present, must list all Directors of the cluster. Only in a pool can that list add or remove Directors; those that leave are drained. The name and the type cannot be changed.
       tags: [Clusters]
       x-permissions: [CLUSTER_UPDATE]
       parameters:
@@ -994,6 +994,78 @@ paths:
           application/json:
             schema: {$ref: "#/components/schemas/TokenCreate"}
             example: {name: branch-offices, expires: 3_months, sources: [10.0.0.0/8]}
+      responses:
+        "201":
+          description: The new token; its value is shown only now
+          headers:
+            Location: {$ref: "#/components/headers/Location"}
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/NewToken"}
+        "200":
+          description: The result of the dry run
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/DryRun"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Conflict"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/MediaType"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+  /clusters/{name}/import-tokens:
+    parameters:
+      - {$ref: "#/components/parameters/Cluster"}
+    post:
+      operationId: importTokens
+      summary: Import access tokens by their digests
+      description: Imports all or none. Tokens that the cluster has with the same settings are left alone. The digest of a revoked token is refused.
+      tags: [Access]
+      x-permissions: [CLUSTER_UPDATE]
+      parameters:
+        - {$ref: "#/components/parameters/DryRun"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/TokenImport"}
+            example: {tokens: [{name: hec-1, expires: unlimited, digest: "sha256:5e88c1f05e88c1f05e88c1f05e88c1f05e88c1f05e88c1f05e88c1f05e88c1f0"}]}
+      responses:
+        "200":
+          description: How many were new
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/TokensImported"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Conflict"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/MediaType"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+  /clusters/{name}/tokens/{id}/rotate:
+    parameters:
+      - {$ref: "#/components/parameters/Cluster"}
+      - {$ref: "#/components/parameters/TokenId"}
+    post:
+      operationId: rotateToken
+      summary: Rotate an access token
+      description: The new token takes the name, scope, attributes and limit. The old one is renamed, and expires after the overlap.
+      tags: [Access]
+      x-permissions: [CLUSTER_UPDATE]
+      parameters:
+        - {$ref: "#/components/parameters/DryRun"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/TokenRotation"}
+            example: {overlap: 24h}
       responses:
         "201":
           description: The new token; its value is shown only now
@@ -1561,7 +1633,7 @@ components:
       minLength: 3
       maxLength: 64
       pattern: "^[A-Za-z0-9][A-Za-z0-9._-]*$"
-    Type: {enum: [managed, self_managed], description: Whether the gateway (managed) or the operator (self_managed) configures the sidecars}
+    Type: {enum: [managed, self_managed, pool], description: "Whether the gateway (managed) or the operator (self_managed) configures the sidecars. A pool has none; a Director of that type exists only as a member of its pool"}
     Time: {type: string, format: date-time}
     OptionalTime: {type: [string, "null"], format: date-time}
     Port: {type: integer, minimum: 1, maximum: 65535}
@@ -1796,7 +1868,7 @@ components:
             installation_type: {enum: [standalone, cluster]}
             cluster: {type: [string, "null"]}
             configured: {type: boolean}
-            source: {enum: [api, yaml]}
+            source: {enum: [api, yaml, discovery]}
             revision: {type: [integer, "null"]}
             created_at: {$ref: "#/components/schemas/OptionalTime"}
     NewDirector:
@@ -1834,7 +1906,7 @@ components:
       additionalProperties: false
       properties:
         name: {$ref: "#/components/schemas/Name"}
-        type: {$ref: "#/components/schemas/Type"}
+        type: {enum: [managed, self_managed], description: Who configures its sidecar}
         port: {$ref: "#/components/schemas/Port"}
         services: {$ref: "#/components/schemas/Services"}
         # keys of director
@@ -1910,6 +1982,12 @@ components:
       additionalProperties: false
       properties:
         # keys and defaults of cluster.retry
+    Discover:
+      type: [object, "null"]
+      description: How a pool finds its Directors in DNS, in place of `directors`; a request replaces the whole section
+      additionalProperties: false
+      properties:
+        # keys and defaults of cluster.discover
     Update:
       type: [object, "null"]
       description: Rolling updates, which bring one Director at a time to `version`
@@ -1937,7 +2015,7 @@ components:
         condition: {$ref: "#/components/schemas/Condition"}
         name: {$ref: "#/components/schemas/Name"}
         type: {$ref: "#/components/schemas/Type"}
-        port: {$ref: "#/components/schemas/Port"}
+        port: {type: integer, minimum: 0, maximum: 65535, description: The coordination port; 0 for a pool}
         source: {enum: [api, yaml]}
         revision: {type: integer}
         config_revision: {type: [integer, "null"], description: Revision of the configuration that its sidecars should run}
@@ -1950,10 +2028,32 @@ components:
           required: [have, need, ok, forming]
           properties:
             have: {type: integer}
-            need: {type: integer}
+            need: {type: integer, description: 0 for a pool}
             ok: {type: boolean}
             forming: {type: boolean, description: Whether this gateway has not seen a majority yet}
         roster: {type: [object, "null"]}
+        discover: {$ref: "#/components/schemas/Discover"}
+        discovery:
+          type: [object, "null"]
+          description: What DNS last answered this gateway; null without `discover`
+          required: [state, problem, name, answered_at, addresses, ignored]
+          properties:
+            state: {enum: [pending, ok, failing]}
+            problem: {type: [string, "null"], description: Why the last look-up failed}
+            name: {type: [string, "null"], description: The full name that had the last good answer}
+            answered_at: {$ref: "#/components/schemas/OptionalTime"}
+            addresses: {type: array, items: {type: string}, description: Those of that answer that are in use}
+            ignored: {type: integer, description: How many further addresses it had}
+        leaving:
+          type: array
+          description: Directors that were removed from the pool, and that this gateway has not drained yet
+          items:
+            type: object
+            required: [name, address, in_flight]
+            properties:
+              name: {$ref: "#/components/schemas/Name"}
+              address: {type: string}
+              in_flight: {type: integer}
         tls:
           type: object
           required: [enabled, certificate, not_after, private_key_set]
@@ -1991,14 +2091,15 @@ components:
         directors:
           type: array
           items:
-            type: object
+            type: [object, string]
+            description: In a pool with one service also `host:port`
             additionalProperties: false
             required: [name]
             properties:
               name: {$ref: "#/components/schemas/Name"}
               port: {$ref: "#/components/schemas/Port"}
               services: {$ref: "#/components/schemas/Services"}
-              enabled: {type: boolean, description: "Only for an existing cluster: true enables a Director that was disabled when it joined"}
+              enabled: {type: boolean, description: "In a pool, whether it gets traffic. Otherwise only for an existing cluster: true enables a Director that was disabled when it joined"}
               # keys of cluster.directors
         access: {$ref: "#/components/schemas/Access"}
         services: {$ref: "#/components/schemas/ServiceSettings"}
@@ -2006,11 +2107,12 @@ components:
         balancing: {$ref: "#/components/schemas/Balancing"}
         health: {$ref: "#/components/schemas/Health"}
         retry: {$ref: "#/components/schemas/Retry"}
+        discover: {$ref: "#/components/schemas/Discover"}
         # keys of cluster
     ClusterCreate:
       allOf:
         - $ref: "#/components/schemas/ClusterUpdate"
-        - {type: object, required: [name, directors], properties: {name: {$ref: "#/components/schemas/NewName"}}}
+        - {type: object, required: [name], properties: {name: {$ref: "#/components/schemas/NewName"}}}
     TokenCreate:
       type: object
       additionalProperties: false
@@ -2023,6 +2125,23 @@ components:
       additionalProperties: false
       properties:
         # keys of token_change
+    TokenRotation:
+      type: object
+      additionalProperties: false
+      properties:
+        # keys and defaults of token_rotation
+    TokenImport:
+      type: object
+      additionalProperties: false
+      required: [tokens]
+      properties:
+        tokens: {type: array, minItems: 1, maxItems: 1000, items: {$ref: "#/components/schemas/TokenCreate"}, description: Each needs a digest}
+    TokensImported:
+      type: object
+      required: [imported, unchanged]
+      properties:
+        imported: {type: integer}
+        unchanged: {type: integer}
     Token:
       type: object
       required: [id, name, created_at, expires_at]
@@ -2037,11 +2156,22 @@ components:
         listeners: {type: array, items: {type: string}}
         sources: {type: array, items: {type: string}}
         attributes: {type: object, additionalProperties: {type: string}}
+        bytes_per_second: {type: string, description: Absent if unlimited}
+        requests: {type: [integer, "null"], description: "Requests, streams and TCP connections at all gateways; null if unknown"}
+        bytes: {type: [integer, "null"], description: What they sent without headers; null if unknown}
+        replaced_by: {type: string, description: "Of a rotated token: the id of its successor"}
+        senders:
+          type: array
+          description: "Of a rotated token: up to 20 addresses that have used it, latest first"
+          items: {type: object, properties: {address: {type: string}, last_seen_at: {$ref: "#/components/schemas/Time"}}}
         source: {enum: [api, yaml]}
     NewToken:
       allOf:
         - $ref: "#/components/schemas/Token"
-        - {type: object, required: [value], properties: {value: {type: string}}}
+        - type: object
+          properties:
+            value: {type: string, description: Absent only if the request had a digest}
+            replaces: {type: object, description: The rotated token, properties: {id: {type: string}, name: {type: string}, expires_at: {$ref: "#/components/schemas/Time"}}}
     Revoked:
       type: object
       required: [connections_closed, gateways_unreachable]

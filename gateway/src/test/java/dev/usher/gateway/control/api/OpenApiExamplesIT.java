@@ -66,6 +66,8 @@ class OpenApiExamplesIT {
             "listTokens",
             "getToken",
             "updateToken",
+            "importTokens",
+            "rotateToken",
             "revokeToken",
             "startRollout",
             "pauseRollout",

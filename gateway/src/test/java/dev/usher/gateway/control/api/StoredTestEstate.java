@@ -24,6 +24,7 @@ import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.gateway.core.model.TokenTraffic;
 import dev.usher.gateway.core.status.TokenUsageProvider;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -133,6 +134,11 @@ public final class StoredTestEstate implements AutoCloseable {
 
         @Override
         public CompletableFuture<Map<TokenDigest, Integer>> takeCutExchanges(Set<TokenDigest> tokens) {
+            return CompletableFuture.completedFuture(Map.of());
+        }
+
+        @Override
+        public CompletableFuture<Map<TokenDigest, TokenTraffic>> takeTraffic(long nowMillis) {
             return CompletableFuture.completedFuture(Map.of());
         }
 

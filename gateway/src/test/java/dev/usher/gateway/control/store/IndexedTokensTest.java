@@ -55,6 +55,8 @@ class IndexedTokensTest {
                 Set.of(),
                 List.of(),
                 null,
-                Map.of());
+                Map.of(),
+                0,
+                null);
     }
 }

@@ -44,7 +44,19 @@ class RowFormatTest {
     void aRevocationNeedsNothingButItsDigest(String column, String value) {
         var digest = new TokenDigest(1, 2, 3, 4);
         var token = new TokenRow(
-                "a1", CLUSTER.name(), new TokenName("ci"), digest, 1, null, 2L, Set.of(), List.of(), null, Map.of());
+                "a1",
+                CLUSTER.name(),
+                new TokenName("ci"),
+                digest,
+                1,
+                null,
+                2L,
+                Set.of(),
+                List.of(),
+                null,
+                Map.of(),
+                0,
+                null);
         var columns = new HashMap<>(RowFormat.TOKEN.toColumns().apply(token));
         columns.put(column, value);
         var reader = new TolerantRowReader();

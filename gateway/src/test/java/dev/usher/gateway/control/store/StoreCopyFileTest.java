@@ -203,7 +203,9 @@ class StoreCopyFileTest {
                                 Set.of(),
                                 List.of(),
                                 null,
-                                Map.of()),
+                                Map.of(),
+                                0,
+                                null),
                         new TokenRow(
                                 "b2",
                                 EAST,
@@ -215,7 +217,9 @@ class StoreCopyFileTest {
                                 Set.of(new ListenerName("agents"), new ListenerName("other")),
                                 List.of("192.0.2.1"),
                                 11L,
-                                Map.of())),
+                                Map.of(),
+                                0,
+                                null)),
                 List.of(
                         new DeviceRow("fw-1", "firewall", null, null, WEST, 1, 12),
                         new DeviceRow("fw-2", "firewall", null, director, null, 1, 13)),

@@ -12,6 +12,7 @@ import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.control.store.sql.SqlStore;
 import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.gateway.core.model.TokenTraffic;
 import dev.usher.gateway.core.status.TokenUsageProvider;
 import dev.usher.gateway.data.state.FallbackSwitch.Availability;
 import dev.usher.gateway.testkit.ConnectionFaults;
@@ -164,6 +165,11 @@ class TokenConnectionCountsIT {
         @Override
         public CompletableFuture<Map<TokenDigest, Integer>> takeCutExchanges(Set<TokenDigest> tokens) {
             throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public CompletableFuture<Map<TokenDigest, TokenTraffic>> takeTraffic(long nowMillis) {
+            return CompletableFuture.completedFuture(Map.of());
         }
 
         @Override

@@ -12,6 +12,7 @@ import dev.usher.gateway.control.store.SettingsLevels;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.gateway.core.model.TokenTraffic;
 import java.util.Collection;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -62,11 +63,12 @@ final class SqlInternalStateTransaction extends SqlReadTransaction implements In
     /// Does not increment the tokens' counter, so that gateways do not read all tokens again.
     @Override
     public void recordTokenUses(Map<String, Long> lastUses) {
-        lastUses.forEach((id, used) -> sql.update(
-                "update token set last_used = ? where id = ? and (last_used is null or last_used < ?)",
-                used,
-                id,
-                used));
+        new SqlTokenUsage(sql).recordUses(lastUses);
+    }
+
+    @Override
+    public void addTokenTraffic(Map<TokenDigest, TokenTraffic> traffic) {
+        new SqlTokenUsage(sql).addTraffic(traffic);
     }
 
     @Override

@@ -3,7 +3,6 @@ package dev.usher.gateway.core.config.cluster;
 import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.setting.Key;
 import dev.usher.foundation.setting.Keys;
-import dev.usher.foundation.setting.Section;
 import dev.usher.foundation.setting.Values;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -28,9 +27,6 @@ public final class TokenAttributes {
             .removable()
             .doc("Up to " + COUNT_MAX + " named texts, such as `tenant: acme`, which a service's `headers` can send to"
                     + " Directors. They are not secret.");
-
-    /// A request that changes a token.
-    public static final Section<Map<String, String>> CHANGE = Section.around(KEY);
 
     private TokenAttributes() {}
 

@@ -32,7 +32,9 @@ abstract class AnyStoreCopyIT extends AnyStoreActivityLogIT {
                 Set.of(new ListenerName("x"), new ListenerName("y")),
                 List.of("::1", "10.0.0.0/8"),
                 null,
-                Map.of());
+                Map.of(),
+                0,
+                null);
         var used = token("c", "west", "used", 2);
         var leaked = token("d", "west", "leaked", 3);
         var added = token("a", "west", "added", 4);

@@ -26,7 +26,9 @@ import dev.usher.gateway.control.store.TokenSilence;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.EncryptedSecret;
+import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
+import dev.usher.gateway.core.model.TokenTraffic;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,6 +45,17 @@ import org.junit.jupiter.api.Test;
 abstract class AnyStoreIT extends AnyStoreCopyIT {
 
     // ---- Reading and writing rows.
+
+    @Test
+    void addsUpTheTrafficOfTokens() {
+        var digest = new TokenDigest(1, 2, 3, 4);
+        for (var senders : List.of(Map.of("::1", 5L), Map.of("10.0.0.1", 6L), Map.<String, Long>of())) {
+            writeInternalState(state -> state.addTokenTraffic(Map.of(digest, new TokenTraffic(1, 1L << 40, senders))));
+        }
+
+        writeInternalState(state -> assertThat(state.tokenTraffic(List.of(digest)))
+                .containsEntry(digest, new TokenTraffic(3, 3L << 40, Map.of("::1", 5L, "10.0.0.1", 6L))));
+    }
 
     @Test
     void rowsComeBackAsTheyWerePut() throws Exception {

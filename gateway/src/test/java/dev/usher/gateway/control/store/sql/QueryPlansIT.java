@@ -22,6 +22,7 @@ import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.EncryptedSecret;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
+import dev.usher.gateway.core.model.TokenTraffic;
 import dev.usher.gateway.testkit.TestPostgresql;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -166,6 +167,7 @@ class QueryPlansIT {
         state.removeSession("s");
         state.removeSessions(1, 1);
         state.recordTokenUses(Map.of("t", 5L));
+        state.addTokenTraffic(Map.of(new TokenDigest(1, 2, 3, 4), TokenTraffic.NONE));
         state.put(new CertificateAuthorityAndEnrolmentRows.EstateRow("estate", 1));
         state.put(
                 new CertificateAuthorityAndEnrolmentRows.CertificateAuthorityRow("channel", "c", EncryptedSecret.NONE));
@@ -197,6 +199,11 @@ class QueryPlansIT {
         records.revokedTokens();
         records.tokens(cluster);
         records.token("t");
+        var digest = new TokenDigest(1, 2, 3, 4);
+        records.tokenWithDigest(digest);
+        records.isRetiredToken(digest);
+        records.tokenTraffic(List.of(digest));
+        records.tokenLastUses(List.of("t"));
         records.tokensReusing(List.of());
         records.unrevokedTokenCount(cluster);
         records.hasUnrevokedToken(cluster, new TokenName("ci"));

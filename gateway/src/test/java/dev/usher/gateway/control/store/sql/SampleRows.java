@@ -88,7 +88,9 @@ public final class SampleRows {
                 Set.of(),
                 List.of("10.0.0.0/8"),
                 null,
-                Map.of());
+                Map.of(),
+                0,
+                null);
     }
 
     static TokenRow revoked(TokenRow token, long at) {
@@ -103,7 +105,9 @@ public final class SampleRows {
                 token.listeners(),
                 token.sources(),
                 token.lastUsedEpochMillis(),
-                Map.of());
+                Map.of(),
+                0,
+                null);
     }
 
     static ActivityLogEntry entry(String type, String object, String action, String description) {

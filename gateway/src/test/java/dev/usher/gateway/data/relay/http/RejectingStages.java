@@ -101,6 +101,11 @@ public class RejectingStages implements AcceptedConnection, RequestAuthoriser, R
     }
 
     @Override
+    public boolean countForToken(AuthenticatedExchange exchange, int requests, long bytes) {
+        return false;
+    }
+
+    @Override
     public void onEnded(ExchangeSummary summary) {}
 
     @Override

@@ -24,9 +24,11 @@ import dev.usher.gateway.control.store.StoreCopy;
 import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.control.token.AccessTokenLifecycle;
 import dev.usher.gateway.control.token.TokenListItem;
+import dev.usher.gateway.core.config.cluster.TokenByteRate;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
+import dev.usher.gateway.core.model.TokenTraffic;
 import io.vertx.core.Future;
 import java.util.Comparator;
 import java.util.List;
@@ -52,6 +54,7 @@ public record TokenApiHandlers(
     private static final String TOKEN = TOKENS + "/{id}";
     private static final String SHOWN_ONCE = "The value is shown this once.";
     private static final long COUNT_TIMEOUT_SECONDS = 1;
+    private static final long TRAFFIC_TIMEOUT_SECONDS = 3;
 
     private record TokenResponse(
             String id,
@@ -64,7 +67,16 @@ public record TokenApiHandlers(
             @Nullable Integer connections,
             Set<ListenerName> listeners,
             List<String> sources,
-            Map<String, String> attributes) {}
+            Map<String, String> attributes,
+            @OmittedIfNull @Nullable String bytesPerSecond,
+            @Nullable Long requests,
+            @Nullable Long bytes,
+            @OmittedIfNull @Nullable String replacedBy,
+            @OmittedIfNull @Nullable List<Sender> senders) {}
+
+    private record Sender(String address, long lastSeenEpochMillis) {}
+
+    private record OldToken(String id, TokenName name, long expiresEpochMillis) {}
 
     /// A dry run has no id, value or note.
     private record NewToken(
@@ -76,6 +88,8 @@ public record TokenApiHandlers(
             Set<ListenerName> listeners,
             List<String> sources,
             Map<String, String> attributes,
+            @OmittedIfNull @Nullable String bytesPerSecond,
+            @OmittedIfNull @Nullable OldToken replaces,
             @OmittedIfNull @Nullable String note) {}
 
     private record TokenToRevoke(String id, TokenName name) {}
@@ -88,6 +102,8 @@ public record TokenApiHandlers(
         return List.of(
                 get(TOKENS, read, reader.readHandler(this::list)).withPages(ApiListFilter.SEARCH),
                 post(TOKENS, update, create()).withDryRun(),
+                post("/clusters/{name}/import-tokens", update, importAll()).withDryRun(),
+                post(TOKEN + "/rotate", update, rotate()).withDryRun(),
                 get(TOKEN, read, reader.readHandler(this::show)),
                 patch(TOKEN, update, change()).withDryRun(),
                 delete(TOKEN, update, revoke()).withDryRun());
@@ -104,7 +120,8 @@ public record TokenApiHandlers(
                 row -> filter.matches(row.name().value()),
                 pagination.limit() + 1);
         var connections = openConnections();
-        return pagination.firstPage(tokens, TokenListItem::sortKey, token -> toResponse(token, connections));
+        var traffic = traffic(tokens, view);
+        return pagination.firstPage(tokens, TokenListItem::sortKey, token -> toResponse(token, connections, traffic));
     }
 
     private JsonResponse show(ApiRequest request, InventoryView view) {
@@ -112,7 +129,7 @@ public record TokenApiHandlers(
         var id = request.pathParameter("id");
         return tokens(cluster, view, "", row -> row.id().equals(id), 1).stream()
                 .findFirst()
-                .map(token -> JsonResponse.ok(toResponse(token, openConnections())))
+                .map(token -> JsonResponse.ok(toResponse(token, openConnections(), traffic(List.of(token), view))))
                 .orElseThrow(() -> tokenNotFound(request));
     }
 
@@ -144,7 +161,8 @@ public record TokenApiHandlers(
             var rows = copy.matches(transaction.changeCounters())
                     ? chosen
                     : choose.apply(copyCache.readAllRows(transaction));
-            return transaction.tokensWithIds(rows.stream().map(TokenRow::id).toList());
+            var uses = transaction.tokenLastUses(rows.stream().map(TokenRow::id).toList());
+            return rows.stream().map(row -> row.withLastUse(uses.get(row.id()))).toList();
         })));
     }
 
@@ -160,14 +178,35 @@ public record TokenApiHandlers(
                 (store, request) -> store.tokens()
                         .create(request.author(), request.clusterName(), request.bodyText(), request.dryRun()),
                 ApiRequest::clusterNotFound,
-                TokenApiHandlers::created);
+                token -> created(token, null));
     }
 
-    private static JsonResponse created(AccessTokenLifecycle.CreatedToken created) {
+    private ApiOperation.RequestHandler importAll() {
+        return storeHandlers.changeHandler(
+                (store, request) -> store.tokens()
+                        .importAll(request.author(), request.clusterName(), request.bodyText(), request.dryRun()),
+                ApiRequest::clusterNotFound,
+                JsonResponse::ok);
+    }
+
+    private ApiOperation.RequestHandler rotate() {
+        return storeHandlers.changeHandler(
+                (store, request) -> store.tokens()
+                        .rotate(
+                                request.author(),
+                                request.clusterName(),
+                                request.pathParameter("id"),
+                                request.bodyText(),
+                                request.dryRun()),
+                this::notFound,
+                rotated -> created(rotated.successor(), rotated.old()));
+    }
+
+    private static JsonResponse created(AccessTokenLifecycle.CreatedToken created, @Nullable TokenRow old) {
         var token = created.token();
         var value = created.value();
         var body = new NewToken(
-                value == null ? null : token.id(),
+                created.dryRun() ? null : token.id(),
                 token.name(),
                 value == null ? null : value.reveal(),
                 token.createdEpochMillis(),
@@ -175,6 +214,8 @@ public record TokenApiHandlers(
                 new TreeSet<>(token.listeners()),
                 token.sources(),
                 new TreeMap<>(token.attributes()),
+                limit(token),
+                old == null ? null : new OldToken(old.id(), old.name(), old.endEpochMillis()),
                 value == null ? null : SHOWN_ONCE);
         return JsonResponse.ok(body).createdAt("/clusters/" + token.cluster() + "/tokens/" + token.id());
     }
@@ -189,7 +230,7 @@ public record TokenApiHandlers(
                                 request.bodyText(),
                                 request.dryRun()),
                 this::notFound,
-                row -> JsonResponse.ok(toResponse(new TokenListItem(row, false), null)));
+                row -> JsonResponse.ok(toResponse(new TokenListItem(row, false), null, null)));
     }
 
     /// Responds when all gateways have reported the connections that they closed, or did not in time.
@@ -238,6 +279,23 @@ public record TokenApiHandlers(
                 .join();
     }
 
+    /// The traffic of `tokens` at all gateways; null without the store. Waits for the event loops and the store.
+    private @Nullable Function<TokenDigest, TokenTraffic> traffic(List<TokenListItem> tokens, InventoryView view) {
+        if (storeDependencies == null || view.age() != null) {
+            return null;
+        }
+        var here = storeDependencies.tokenUses().traffic();
+        var digests = tokens.stream().map(token -> token.row().digest()).toList();
+        return here.collect()
+                .thenCombine(storeDependencies.store().read(rows -> rows.tokenTraffic(digests)), (_, stored) -> stored)
+                .<@Nullable Function<TokenDigest, TokenTraffic>>handle((stored, _) -> stored == null
+                        ? null
+                        : digest ->
+                                stored.getOrDefault(digest, TokenTraffic.NONE).plus(here.unwritten(digest)))
+                .completeOnTimeout(null, TRAFFIC_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .join();
+    }
+
     /// The last use; what this gateway has not saved yet may be newer than the store.
     private @Nullable Long lastUsed(TokenRow row) {
         var stored = row.lastUsedEpochMillis();
@@ -246,8 +304,12 @@ public record TokenApiHandlers(
         return stored == null || recent != null && recent > stored ? recent : stored;
     }
 
-    private TokenResponse toResponse(TokenListItem token, @Nullable Map<TokenDigest, Integer> connections) {
+    private TokenResponse toResponse(
+            TokenListItem token,
+            @Nullable Map<TokenDigest, Integer> connections,
+            @Nullable Function<TokenDigest, TokenTraffic> traffic) {
         var row = token.row();
+        var sent = traffic == null ? null : traffic.apply(row.digest());
         return new TokenResponse(
                 row.id(),
                 row.name(),
@@ -259,6 +321,24 @@ public record TokenApiHandlers(
                 connections == null ? null : connections.getOrDefault(row.digest(), 0),
                 new TreeSet<>(row.listeners()),
                 row.sources(),
-                new TreeMap<>(row.attributes()));
+                new TreeMap<>(row.attributes()),
+                limit(row),
+                sent == null ? null : (Long) sent.requests(),
+                sent == null ? null : (Long) sent.bytes(),
+                row.replacedBy(),
+                sent == null || row.replacedBy() == null ? null : senders(sent));
+    }
+
+    private static @Nullable String limit(TokenRow row) {
+        return row.bytesPerSecond() == TokenByteRate.UNLIMITED ? null : TokenByteRate.format(row.bytesPerSecond());
+    }
+
+    private static List<Sender> senders(TokenTraffic traffic) {
+        return traffic.senders().entrySet().stream()
+                .map(each -> new Sender(each.getKey(), each.getValue()))
+                .sorted(Comparator.comparingLong(Sender::lastSeenEpochMillis)
+                        .reversed()
+                        .thenComparing(Sender::address))
+                .toList();
     }
 }

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.relay.http.exchange;
 
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.decision.DecisionRecord;
 
@@ -16,6 +17,9 @@ public interface ExchangeRecorder {
     ///
     /// @return the cause by which the exchange ends
     RejectionCause onInternalError(Throwable error);
+
+    /// Adds to the traffic of the exchange's token, and returns whether that is above its limit now.
+    boolean countForToken(AuthenticatedExchange exchange, int requests, long bytes);
 
     /// Counts and logs an ended exchange.
     void onEnded(ExchangeSummary summary);

@@ -206,6 +206,7 @@ public final class HttpExchange extends RelayedExchange {
 
     @Override
     public void checkDeadlines(long now) {
+        meterToken();
         boolean onlyWaits = request.complete() && state != State.RESPONDING;
         request.expireCopy(now);
         if (slot != null && director != null) {
@@ -296,7 +297,12 @@ public final class HttpExchange extends RelayedExchange {
     @Override
     protected void finish(boolean directorFailed, boolean reusable) {
         state = State.ENDED;
-        recordEnd(client.receivedBytes(), directorFailed, reusable);
+        recordEnd(directorFailed, reusable);
+    }
+
+    @Override
+    protected long bytesFromClient() {
+        return client.receivedBytes();
     }
 
     @Override

@@ -37,6 +37,12 @@ public abstract class RelayedExchange {
 
     private long cutNanos;
 
+    /// How many of the client's bytes were counted for its token; negative until the request itself is counted.
+    private long countedBytes = -1;
+
+    /// Whether the client is not read, as its token is above its limit.
+    private boolean throttled;
+
     RelayedExchange(ClientStream client, ClientConnectionContext context, long startedNanos, long headCompleteNanos) {
         this.client = client;
         this.context = context;
@@ -55,6 +61,7 @@ public abstract class RelayedExchange {
         this.director = handshake.director;
         this.cutCause = handshake.cutCause;
         this.cutNanos = handshake.cutNanos;
+        this.countedBytes = Math.min(0, handshake.countedBytes);
     }
 
     /// Whether it is an open WebSocket, event stream or gRPC stream.
@@ -80,6 +87,8 @@ public abstract class RelayedExchange {
 
     /// Enters the last state and calls [#recordEnd]; called exactly once.
     protected abstract void finish(boolean directorFailed, boolean reusable);
+
+    protected abstract long bytesFromClient();
 
     protected abstract long bytesFromDirector(DirectorStream stream);
 
@@ -127,7 +136,43 @@ public abstract class RelayedExchange {
     public void flushToDirector() {
         if (director != null) {
             director.flush();
+            var token = authenticated().token();
+            if (token != null && token.hasByteLimit() && !throttled) {
+                meterToken();
+            }
         }
+    }
+
+    /// Resumes or pauses reading from the client when the Director's writability changes.
+    public void setClientReading(boolean enabled) {
+        client.setReading(enabled && !throttled);
+    }
+
+    /// Counts what has arrived, and pauses a stream while its token is above its limit. A body of known length is not
+    /// paused, as its Director would wait for it; later requests are refused in its place.
+    protected void meterToken() {
+        if (director == null) {
+            return;
+        }
+        boolean pause = countForToken()
+                && summary.cause == null
+                && (isWebSocket() || (!request.complete() && request.head().contentLength <= 0));
+        if (pause || throttled) {
+            throttled = pause;
+            setClientReading(director.isWritable());
+        }
+    }
+
+    /// Only what has reached a Director counts, so that the retries of refused requests use up no allowance.
+    private boolean countForToken() {
+        var token = summary.director == null ? null : authenticated().token();
+        long before = countedBytes;
+        if (token == null || (before == bytesFromClient() && !throttled)) {
+            return false;
+        }
+        countedBytes = bytesFromClient();
+        return stages().recorder()
+                .countForToken(authenticated(), before < 0 ? 1 : 0, countedBytes - Math.max(0, before));
     }
 
     /// Bytes received from the client that the Director has not got yet.
@@ -270,7 +315,9 @@ public abstract class RelayedExchange {
     /// @param heldBack whether the client is not being read, because the Director does not take the body
     public void onTimeout(RejectionCause cause, boolean heldBack) {
         boolean noResponse = cause == RejectionCause.DIRECTOR_TIMEOUT;
-        if (noResponse || heldBack && !responseStarted()) {
+        if (throttled && !noResponse) {
+            reject(RejectionCause.RATE_LIMITED, "paused too long by bytes_per_second of the token");
+        } else if (noResponse || heldBack && !responseStarted()) {
             summary.detail = noResponse ? "no response in time" : "stopped reading the request";
             reportFailure(summary.detail);
             reject(RejectionCause.DIRECTOR_TIMEOUT);
@@ -330,9 +377,10 @@ public abstract class RelayedExchange {
     }
 
     /// Logs the exchange and releases its Director.
-    protected void recordEnd(long bytesFromClient, boolean directorFailed, boolean reusable) {
+    protected void recordEnd(boolean directorFailed, boolean reusable) {
         detach(reusable);
-        summary.bytesIn = bytesFromClient;
+        summary.bytesIn = bytesFromClient();
+        countForToken();
         summary.onEnd(now());
         stages().recorder().onEnded(summary);
         request.release();

@@ -280,7 +280,7 @@ final class Http1UpstreamHandler extends SimpleChannelInboundHandler<ByteBuf> im
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext ctx) {
         if (exchange != null) {
-            exchange.client().setReading(ctx.channel().isWritable());
+            exchange.setClientReading(ctx.channel().isWritable());
         }
         ctx.fireChannelWritabilityChanged();
     }

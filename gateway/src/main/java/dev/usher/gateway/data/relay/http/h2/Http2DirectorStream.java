@@ -190,7 +190,7 @@ final class Http2DirectorStream extends Http2Stream implements DirectorStream {
     @Override
     void onWritabilityChange(boolean writable) {
         if (exchange != null) {
-            exchange.client().setReading(writable);
+            exchange.setClientReading(writable);
         }
     }
 

@@ -64,6 +64,8 @@ class TokensIT {
                         .putNull("revoked_at")
                         .putNull("last_used_at")
                         .put("connections", 0)
+                        .put("requests", 0)
+                        .put("bytes", 0)
                         .put("listeners", new JsonArray().add("agents"))
                         .put("sources", new JsonArray().add("10.0.0.0/8"))
                         .put("attributes", new JsonObject()));

@@ -1,0 +1,151 @@
+// The dialogs that create, import, change and rotate access tokens.
+import { ApiError, send } from '../api.js';
+import { count, time } from '../format.js';
+import { html } from '../lit.js';
+import { field } from '../ui/form.js';
+import { openDialog, toast } from '../ui/overlays.js';
+import { EXPIRIES } from './cluster-fields.js';
+
+/**
+ * @typedef {import('../ui/form.js').Form} Form
+ * @typedef {{id: string, name: string, attributes?: Record<string, string>, bytes_per_second?: string}} Token
+ */
+
+const OVERLAPS = { '0s': 'Now', '1h': 'In 1 hour', '24h': 'In 1 day', '168h': 'In 7 days', '720h': 'In 30 days' };
+
+/** @param {Token} token */
+export const attributeTexts = (token) => Object.entries(token.attributes ?? {}).map((pair) => pair.join('='));
+
+/**
+ * @param {string} path that of the cluster's tokens
+ * @param {Set<object>} created gets the new token, whose value is shown once
+ */
+export const askForToken = (path, created) =>
+  openDialog({
+    title: 'Create token',
+    values: { '/expires': '3_months' },
+    body: (/** @type {Form} */ form) => html`
+      ${field(form, '/name', 'Token name', { hint: 'Shown in the access log, such as branch-offices' })}
+      ${scopeFields(form)} ${changeableFields(form)}
+    `,
+    confirm: 'Create token',
+    async run(/** @type {Form} */ form) {
+      created.add(await send('POST', path, { body: { name: form.text('/name'), ...scope(form), ...changes(form) } }));
+    },
+  });
+
+/** @param {string} cluster */
+export const askToImport = (cluster) =>
+  openDialog({
+    title: 'Import tokens',
+    values: { '/expires': '3_months' },
+    body: (/** @type {Form} */ form) => html`
+      ${field(form, 'lines', 'Names and digests', {
+        rows: 6,
+        hint: 'Up to 1,000 lines, each with a name, the SHA-256 of the token, and any attributes such as tenant=acme',
+      })}
+      ${scopeFields(form)}
+    `,
+    confirm: 'Import tokens',
+    async run(/** @type {Form} */ form) {
+      const tokens = lines(form, 'lines').map((line) => {
+        const [name, digest, ...pairs] = line.split(/\s+/);
+        return { name, digest, attributes: attributes(pairs), ...scope(form) };
+      });
+      const { imported, unchanged } = await send('POST', `/clusters/${cluster}/import-tokens`, { body: { tokens } });
+      toast(`${count(imported, 'token')} imported, ${unchanged} unchanged`);
+    },
+  });
+
+/**
+ * @param {string} path
+ * @param {Token} token
+ */
+export const askToEditToken = (path, token) =>
+  openDialog({
+    title: `Edit ${token.name}`,
+    values: { '/attributes': attributeTexts(token).join('\n'), '/bytes_per_second': token.bytes_per_second ?? '' },
+    body: changeableFields,
+    confirm: 'Save',
+    async run(/** @type {Form} */ form) {
+      await send('PATCH', `${path}/${encodeURIComponent(token.id)}`, { body: changes(form) });
+      toast(`${token.name} is saved`);
+    },
+  });
+
+/**
+ * @param {string} path
+ * @param {Token} token
+ * @param {Set<object>} created
+ */
+export const askToRotate = (path, { id, name }, created) =>
+  openDialog({
+    title: `Rotate ${name}?`,
+    values: { '/overlap': '168h' },
+    body: (/** @type {Form} */ form) => html`
+      <p>A new token takes its name, scope, attributes and limit. The list shows who still uses the old one.</p>
+      ${field(form, '/overlap', 'The old token ends', { options: OVERLAPS })}
+    `,
+    confirm: `Rotate ${name}`,
+    async run(/** @type {Form} */ form) {
+      const body = { overlap: form.get('/overlap') };
+      const token = await send('POST', `${path}/${encodeURIComponent(id)}/rotate`, { body });
+      created.add(token);
+      toast(`${name} is rotated. End of the old token: ${time(token.replaces.expires_at)}`);
+    },
+  });
+
+/** @param {Form} form */
+const scopeFields = (form) => html`
+  ${field(form, '/expires', 'Expiration', { options: EXPIRIES })}
+  ${field(form, '/sources', 'Only from these sources', {
+    hint: 'Optional. Addresses, ranges or CIDR blocks, with commas',
+  })}
+  ${field(form, '/listeners', 'Only on these listeners', { hint: 'Optional. Names, with commas' })}
+`;
+
+/** @param {Form} form */
+function scope(form) {
+  // A space separates items too, but not beside the dash of a range or before a mask.
+  const items = (/** @type {string} */ pointer) =>
+    form
+      .text(pointer)
+      ?.split(/\s*[,;]\s*|(?<![\s/\p{Pd}])\s+(?![\s/\p{Pd}]|255\.|0\.[\d.]+(?:$|[\s,;]))/u)
+      .filter(Boolean);
+  return { expires: form.get('/expires'), sources: items('/sources'), listeners: items('/listeners') };
+}
+
+/** @param {Form} form */
+const changeableFields = (form) => html`
+  ${field(form, '/attributes', 'Attributes', { rows: 2, hint: 'Optional. One on each line, such as tenant=acme' })}
+  ${field(form, '/bytes_per_second', 'Bytes a second', { hint: 'Optional. A limit at each gateway, such as 10MiB' })}
+`;
+
+/** @param {Form} form */
+const changes = (form) => ({
+  attributes: attributes(lines(form, '/attributes')),
+  bytes_per_second: form.text('/bytes_per_second') ?? 'unlimited',
+});
+
+/**
+ * @param {Form} form
+ * @param {string} pointer
+ */
+const lines = (form, pointer) =>
+  String(form.get(pointer) ?? '')
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => line && !line.startsWith('#'));
+
+/** @param {string[]} pairs */
+function attributes(pairs) {
+  const byName = new Map();
+  for (const pair of pairs) {
+    const [, name, value] = pair.match(/^(.+?)\s*=\s*(.*)$/) ?? [];
+    if (!name || byName.has(name)) {
+      throw new ApiError(422, { detail: `Attribute ${pair} (expected: name=value, each name once)` });
+    }
+    byName.set(name, value);
+  }
+  return Object.fromEntries(byName);
+}
