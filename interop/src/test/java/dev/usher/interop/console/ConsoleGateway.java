@@ -30,7 +30,7 @@ final class ConsoleGateway implements AutoCloseable {
                     ConsoleUser.PASSWORD, new PasswordHash.Cost(8, 1, 1), new SecureRandom())
             .reveal();
 
-    private static final String NO_TARGET = "{cluster: none, service: http}";
+    private static final String NO_TARGET = "target: {cluster: none, service: http}";
 
     private final ScratchFolder folder = new ScratchFolder();
     private final TokenValue apiToken = TokenValue.generate(new SecureRandom());
@@ -84,10 +84,19 @@ final class ConsoleGateway implements AutoCloseable {
 
     /// Makes one service of `cluster` the target of the listener.
     void route(String cluster, String service) {
-        reconfigure("{cluster: \"%s\", service: %s}".formatted(cluster, service), declarations);
+        reconfigure("target: {cluster: \"%s\", service: %s}".formatted(cluster, service), declarations);
     }
 
-    /// Puts `yaml`, such as a `clusters` section, at the end of the configuration file.
+    /// Like [#route], but `OPTIONS` needs no token.
+///
+/// @return the URL of the listener
+String routeWithPreflights(String cluster) {
+var to = "target: {cluster: %s, service: http}".formatted(cluster);
+reconfigure("routes: [{match: {method: [OPTIONS]}, token: not_required, %s}, {%s}]".formatted(to, to), declarations);
+return "http://127.0.0.1:" + agentPort;
+}
+
+/// Puts `yaml`, such as a `clusters` section, at the end of the configuration file.
     void declare(String yaml) {
         reconfigure(target, yaml);
     }
@@ -180,7 +189,7 @@ final class ConsoleGateway implements AutoCloseable {
                   users: %s
                 control: {address: "127.0.0.1:%d", advertise: localhost, tls: {cert_file: gateway.crt, key_file: gateway.key}}
                 log: {access: {file: access.log}}
-                listeners: [{name: agents, address: "127.0.0.1:%d", target: %s}, %s]
+                listeners: [{name: agents, address: "127.0.0.1:%d", %s}, %s]
                 %s""".formatted(
                         database(),
                         adminPort,

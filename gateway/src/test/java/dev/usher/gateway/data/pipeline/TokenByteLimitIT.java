@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.pipeline;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;

@@ -47,7 +47,7 @@ abstract class AnyStoreIT extends AnyStoreCopyIT {
     // ---- Reading and writing rows.
 
     @Test
-    void addsUpTheTrafficOfTokens() {
+    void addsUpTheTrafficOfTokens() throws Exception {
         var digest = new TokenDigest(1, 2, 3, 4);
         for (var senders : List.of(Map.of("::1", 5L), Map.of("10.0.0.1", 6L), Map.<String, Long>of())) {
             writeInternalState(state -> state.addTokenTraffic(Map.of(digest, new TokenTraffic(1, 1L << 40, senders))));
