@@ -61,6 +61,10 @@ public record RolloutEditor(Store store, RolloutRepository repository, ClusterOb
                         name + " is a pool (expected: a managed or self_managed cluster; " + PoolKeys.NO_ROLLOUTS
                                 + ")")));
             }
+            var growing = RolloutRepository.checkNotGrowing(transaction, name);
+            if (!growing.isEmpty() && (action == Action.START || action == Action.UNDO)) {
+                return new ChangeResult.Rejected<>(growing);
+            }
             var stored = StoredClusterUpdate.read(transaction, name, ticker);
             var observed = observer.observe(cluster, stored, transaction);
             long now = stored.readMillis();

@@ -229,6 +229,7 @@ class ClusterMergerTest {
         return new ClusterRow(
                 settings(STORED, ClusterPolicies.DEFAULTS),
                 new ClusterRow.Unreadable("no JSON", false, Map.of()),
+                null,
                 2,
                 1);
     }

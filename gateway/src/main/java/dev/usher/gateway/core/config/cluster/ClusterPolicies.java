@@ -63,6 +63,10 @@ public record ClusterPolicies(
         return ConfigReader.parseStoredJson(json, KEYS::read);
     }
 
+    ClusterPolicies withHealth(HealthSettings value) {
+        return new ClusterPolicies(balancing, value, retry, services, update, discover);
+    }
+
     /// The same with each secret of the services' headers replaced.
     ///
     /// @param change also gets the key path of the secret
@@ -77,10 +81,6 @@ public record ClusterPolicies(
     public HealthSettings.CheckKind sidecarCheck() {
         var service = services.getOrDefault(health.service(), ServiceSettings.DEFAULT);
         return service.headers().healthChecks() ? HealthSettings.CheckKind.TCP : health.check();
-    }
-
-    ClusterPolicies withHealth(HealthSettings value) {
-        return new ClusterPolicies(balancing, value, retry, services, update, discover);
     }
 
     /// Whether the sidecars' health checks use TLS, as requests to the checked service do. With `check: tcp`
