@@ -143,7 +143,7 @@ function attributes(pairs) {
   for (const pair of pairs) {
     const [, name, value] = pair.match(/^(.+?)\s*=\s*(.*)$/) ?? [];
     if (!name || byName.has(name)) {
-      throw new ApiError(422, { detail: `Attribute ${pair} (expected: name=value, each name once)` });
+      throw new ApiError(422, { code: 'invalid', detail: `Attribute ${pair} (expected: name=value, each name once)` });
     }
     byName.set(name, value);
   }
