@@ -88,15 +88,17 @@ final class ConsoleGateway implements AutoCloseable {
     }
 
     /// Like [#route], but `OPTIONS` needs no token.
-///
-/// @return the URL of the listener
-String routeWithPreflights(String cluster) {
-var to = "target: {cluster: %s, service: http}".formatted(cluster);
-reconfigure("routes: [{match: {method: [OPTIONS]}, token: not_required, %s}, {%s}]".formatted(to, to), declarations);
-return "http://127.0.0.1:" + agentPort;
-}
+    ///
+    /// @return the URL of the listener
+    String routeWithPreflights(String cluster) {
+        var to = "target: {cluster: %s, service: http}".formatted(cluster);
+        reconfigure(
+                "routes: [{match: {method: [OPTIONS]}, token: not_required, %s}, {%s}]".formatted(to, to),
+                declarations);
+        return "http://127.0.0.1:" + agentPort;
+    }
 
-/// Puts `yaml`, such as a `clusters` section, at the end of the configuration file.
+    /// Puts `yaml`, such as a `clusters` section, at the end of the configuration file.
     void declare(String yaml) {
         reconfigure(target, yaml);
     }

@@ -1,6 +1,7 @@
 package dev.usher.gateway.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.usher.gateway.control.store.ActivityLogEntry;
 import dev.usher.gateway.core.model.TokenTraffic;
 import dev.usher.gateway.core.model.TokenValue;

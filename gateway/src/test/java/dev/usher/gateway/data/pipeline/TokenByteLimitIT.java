@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
@@ -67,10 +68,11 @@ class TokenByteLimitIT {
                 client.reply(true);
                 client.socket().getOutputStream().write(HexFormat.of().parseHex("82fe100000000000"));
             }
-            client.send("first");
-            readUntil(upstream, "first");
-            client.send(DATA);
-            readUntil(upstream, DATA);
+            // The piece that crosses the limit is small enough for one read.
+            for (var piece : List.of("a".repeat(1000), "b".repeat(30))) {
+                client.send(piece);
+                readUntil(upstream, piece);
+            }
             assertThat(take(gateway).bytes()).isGreaterThan(1024);
 
             client.send("more");
