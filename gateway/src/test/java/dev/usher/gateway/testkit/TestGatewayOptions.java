@@ -62,6 +62,7 @@ public final class TestGatewayOptions {
     LoadSheddingSettings loadShedding = new LoadSheddingSettings(Duration.ZERO, 0);
     AtomicBoolean heapFull = new AtomicBoolean();
     int explainHistory = GatewayProcessSettings.EXPLAIN_HISTORY_DEFAULT;
+    Path dataDir = Path.of("target", "data");
 
     @Nullable
     RequestTracer tracer;
@@ -176,6 +177,11 @@ public final class TestGatewayOptions {
 
     public TestGatewayOptions eventLoops(int count) {
         eventLoops = count;
+        return this;
+    }
+
+    public TestGatewayOptions dataDir(Path folder) {
+        dataDir = folder;
         return this;
     }
 
