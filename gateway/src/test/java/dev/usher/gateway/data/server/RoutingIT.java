@@ -104,7 +104,8 @@ class RoutingIT {
                     Long.MAX_VALUE,
                     Set.of(),
                     null,
-                    Map.of("tenant", "acme"));
+                    Map.of("tenant", "acme"),
+                    0);
             gateway.changeAccess(null, TokenDigestIndex.of(List.of(token)));
 
             assertThat(status(gateway, "GET /", TOKEN + "X-Tenant: forged\r\nX-Key: forged\r\n"))
