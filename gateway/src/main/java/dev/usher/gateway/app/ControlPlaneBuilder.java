@@ -101,6 +101,7 @@ final class ControlPlaneBuilder {
         discovery.awaitFirstLookups();
         if (heartbeat != null) {
             heartbeat.start(timers, data.shutdown()::isReplaced, inTakeover);
+            context.onStop(heartbeat.useRecorder().traffic()::flushAtStop);
         }
         holds.start(timers);
         publisher.start(timers);

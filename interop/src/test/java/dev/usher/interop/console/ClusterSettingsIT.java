@@ -125,6 +125,37 @@ class ClusterSettingsIT extends BrowserTestCase {
     }
 
     @Test
+    void anImportedTokenIsCountedEditedAndRotated() {
+        var guid = "B5A79AAD-D822-46CC-80D1-819F80D7BFB0";
+        var path = createCluster("hec");
+        api().patch(path, "{\"access\": {\"tokens\": {\"enabled\": true}}}");
+        gateway().route("hec");
+        var page = open(path + "/access");
+        var form = new FormPage(page);
+
+        form.click("Import…");
+        form.fill(
+                "Names and digests",
+                "office a6988e09e34553cd67da5ff2252bf767ad679629dbf077823a4a14e0eff0803f tenant=acme");
+        form.confirm("Import tokens");
+        form.click("Edit office");
+        form.fill("Bytes a second", "1MiB");
+        form.confirm("Save");
+        form.click("Rotate office");
+        form.confirm("Rotate office");
+        var next = form.copy("Copy");
+        form.click("I have saved it");
+
+        api().await(path, _ -> gateway().send("/", next) == 200);
+        assertThat(gateway().send("/", guid)).isEqualTo(200);
+        page.reload();
+        List.of("1 request", "tenant=acme", "At most 1MiB a second", "Rotated; used by 127.0.0.1")
+                .forEach(form::assertShows);
+        screenshot(page, "tokens");
+        form.assertAccessibleAndFitsAPhone();
+    }
+
+    @Test
     void aTokenIsShownOnceAndWorksUntilItIsRevoked() {
         var path = createCluster("tok");
         gateway().route("tok");

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -64,26 +65,38 @@ public final class AccessTokenCommands {
                 description = "An attribute, such as tenant=acme; may be repeated.")
         private List<String> attributes = new ArrayList<>();
 
+        @Option(
+                names = "--bytes-per-second",
+                paramLabel = "SIZE",
+                description = "Its limit at each gateway, such as 10MiB. Default: unlimited.")
+        private @Nullable String bytesPerSecond;
+
         final JsonObject create(String cluster, String name) throws IOException {
+            var token = apiClient().post("/clusters/" + cluster + "/tokens", body(name, List.of()));
+            AdminApiClient.requireText(token, "value");
+            return token;
+        }
+
+        /// @param ownAttributes as `NAME=VALUE`; they go before those of the options
+        final JsonObject body(String name, List<String> ownAttributes) {
             var body = new JsonObject()
                     .put("name", name)
                     .put("expires", expires.toString())
                     .put("listeners", new JsonArray(listeners))
                     .put("sources", new JsonArray(sources));
-            if (!attributes.isEmpty()) {
-                body.put("attributes", attributesByName());
+            var all = byName("--attribute", attributes).mergeIn(byName("attribute of " + name, ownAttributes));
+            if (!all.isEmpty()) {
+                body.put("attributes", all);
             }
-            var token = apiClient().post("/clusters/" + cluster + "/tokens", body);
-            AdminApiClient.requireText(token, "value");
-            return token;
+            return bytesPerSecond == null ? body : body.put("bytes_per_second", bytesPerSecond);
         }
 
-        private JsonObject attributesByName() {
+        private JsonObject byName(String field, List<String> pairs) {
             var byName = new JsonObject();
-            for (var attribute : attributes) {
+            for (var attribute : pairs) {
                 var parts = attribute.split("=", 2);
                 if (parts.length < 2 || byName.containsKey(parts[0].strip())) {
-                    throw wrongUsage("--attribute: " + attribute + " (expected: NAME=VALUE, each name once)");
+                    throw wrongUsage(field + ": " + attribute + " (expected: NAME=VALUE, each name once)");
                 }
                 byName.put(parts[0].strip(), parts[1]);
             }

@@ -21,6 +21,8 @@ public final class ApiVerbs {
                 new ManifestCommand.Apply(),
                 new ManifestCommand.Diff(),
                 new ExportCommand(),
+                new ImportCommand(),
+                new RotateCommand(),
                 new WaitCommand(),
                 new PoolCommand(),
                 new ClusterCommand.DownloadConfig(),

@@ -320,8 +320,23 @@ final class CreateCommand {
                 description = "Its cluster.")
         private String cluster = "";
 
+        @Option(
+                names = "--digest",
+                paramLabel = "DIGEST",
+                description = "Imports the existing token that has this SHA-256.")
+        private @Nullable String digest;
+
         @Override
         public Integer call() throws IOException {
+            if (digest != null) {
+                var imported = apiClient()
+                        .post(
+                                "/clusters/" + cluster + "/tokens",
+                                body(name, List.of()).put("digest", digest));
+                note("token " + name + " imported; expires: "
+                        + Objects.toString(imported.getValue("expires_at"), "never"));
+                return print(imported, _ -> "");
+            }
             var token = create(cluster, name);
             note("token " + name + " created; expires: " + Objects.toString(token.getValue("expires_at"), "never")
                     + ". Its value is shown this once.");

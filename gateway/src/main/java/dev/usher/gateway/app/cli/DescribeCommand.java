@@ -62,12 +62,30 @@ final class DescribeCommand extends NamedObjectsCommand {
             text.append(
                     related("Traffic at this gateway", kind, reader, DeviceAccountPrinter.PATH + "?device=" + name));
         }
-        if (kind != ResourceKind.TOKEN) {
+        if (kind == ResourceKind.TOKEN) {
+            text.append(tokenSections(object));
+        } else {
             var type = kind.name().charAt(0) + kind.toString().substring(1);
             text.append(related(
                     "Activity", ResourceKind.ACTIVITY, reader, "/activity?object_type=" + type + "&object=" + name));
         }
         return text.toString();
+    }
+
+    private static String tokenSections(JsonObject token) {
+        var traffic = ResourceSettings.pick(token, "requests", "bytes", "bytes_per_second");
+        var text = traffic.isEmpty() ? "" : section("Traffic", TextTable.format(traffic));
+        if (token.getValue("attributes") instanceof JsonObject attributes && !attributes.isEmpty()) {
+            text += section("Attributes", TextTable.format(attributes));
+        }
+        if (token.containsKey("senders")) {
+            var senders = new JsonObject();
+            AdminApiClient.objects(token, "senders")
+                    .forEach(each -> senders.put(each.getString("address"), each.getValue("last_seen_at")));
+            text += section(
+                    "Still used by", senders.isEmpty() ? "nobody since its rotation\n" : TextTable.format(senders));
+        }
+        return text;
     }
 
     private static String poolSections(JsonObject cluster) {

@@ -43,8 +43,9 @@ final class ExportCommand extends ApiCommand {
             var objects = names.isEmpty()
                     ? reader.all(kind).stream()
                             .filter(object -> kind != ResourceKind.DIRECTOR || !ResourceSettings.isPool(object))
-                            .filter(object ->
-                                    !"yaml".equals(object.getValue("source")) && object.getValue("revoked_at") == null)
+                            .filter(object -> !"yaml".equals(object.getValue("source"))
+                                    && object.getValue("revoked_at") == null
+                                    && object.getValue("replaced_by") == null)
                             .filter(object -> !ResourceSettings.hasExpired(
                                     object, context().ticker()))
                     : reader.named(kind, names).stream();

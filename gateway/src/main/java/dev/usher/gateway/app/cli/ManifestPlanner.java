@@ -7,7 +7,8 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.app.client.AdminApiException;
 import dev.usher.gateway.control.token.AccessTokenRequestBody;
-import dev.usher.gateway.core.config.cluster.TokenAttributes;
+import dev.usher.gateway.control.token.TokenChange;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.pointer.JsonPointer;
 import java.io.IOException;
@@ -178,12 +179,21 @@ final class ManifestPlanner {
     }
 
     private PlannedChange tokenChange(ManifestEntry entry, JsonObject current, JsonObject before) throws IOException {
-        var body = ResourceSettings.pick(entry.settings(), TokenAttributes.CHANGE);
-        checkUnchanged(entry, before.copy().mergeIn(body), current.getString("cluster"));
-        var old = ResourceSettings.pick(before, TokenAttributes.CHANGE);
+        var body = ResourceSettings.pick(entry.settings(), TokenChange.KEYS);
+        var digest = ResourceSettings.pick(entry.settings(), "digest");
+        if (!digest.isEmpty()) {
+            // The API shows no digests, but refuses to import another one under the same name.
+            var token =
+                    ResourceSettings.pick(before, AccessTokenRequestBody.KEYS).mergeIn(digest);
+            client.post(
+                    "/clusters/" + current.getString("cluster") + "/import-tokens" + DRY_RUN,
+                    JsonObject.of("tokens", JsonArray.of(token)));
+        }
+        checkUnchanged(entry, before.copy().mergeIn(body).mergeIn(digest), current.getString("cluster"));
+        var old = ResourceSettings.pick(before, TokenChange.KEYS);
         var next = body.isEmpty() || body.equals(old)
                 ? old
-                : ResourceSettings.pick(dryRun(entry, current, body), TokenAttributes.CHANGE);
+                : ResourceSettings.pick(dryRun(entry, current, body), TokenChange.KEYS);
         return new PlannedChange(entry, current, body, SettingsDifference.lines(old, next), List.of());
     }
 

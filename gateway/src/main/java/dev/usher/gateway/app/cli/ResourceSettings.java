@@ -14,7 +14,6 @@ import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.config.cluster.Since;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -198,7 +197,8 @@ final class ResourceSettings {
                 && token.getValue("created_at") instanceof String start)) {
             return "unlimited";
         }
-        long days = Duration.between(Instant.parse(start), Instant.parse(end)).toDays();
-        return days <= 31 ? "1_month" : days <= 92 ? "3_months" : "1_year";
+        return AccessTokenRequestBody.Validity.between(
+                        Instant.parse(start).toEpochMilli(), Instant.parse(end).toEpochMilli())
+                .toString();
     }
 }

@@ -161,6 +161,7 @@ public final class SnapshotBuilder {
                 expires == null ? Long.MAX_VALUE : expires.toEpochMilli(),
                 settings.listeners(),
                 sources.isEmpty() ? null : IpAllowList.of(sources),
-                settings.attributes());
+                settings.attributes(),
+                settings.bytesPerSecond());
     }
 }

@@ -186,7 +186,8 @@ final class ClusterMerger {
                     expires == null ? null : Instant.ofEpochMilli(expires),
                     token.sources().stream().map(IpRange::parse).toList(),
                     token.listeners(),
-                    token.attributes()));
+                    token.attributes(),
+                    token.bytesPerSecond()));
         } catch (IllegalArgumentException _) {
             // The store copy has it among its problems.
             return Optional.empty();

@@ -6,6 +6,7 @@ import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows.Esta
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.gateway.core.model.TokenTraffic;
 import java.util.Collection;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,9 @@ public interface InternalStateTransaction extends ReadTransaction {
     ///
     /// @param lastUses milliseconds since the epoch, by token id
     void recordTokenUses(Map<String, Long> lastUses);
+
+    /// Adds to the traffic of one to a few thousand tokens.
+    void addTokenTraffic(Map<TokenDigest, TokenTraffic> traffic);
 
     /// Stores the hash of the first user's password unless there is one already.
     ///

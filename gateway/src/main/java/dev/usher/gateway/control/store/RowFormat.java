@@ -266,7 +266,11 @@ public record RowFormat<T>(
                     "last_used",
                     row.lastUsedEpochMillis(),
                     "attributes",
-                    row.attributesJson()),
+                    row.attributesJson(),
+                    "bytes_per_second",
+                    row.bytesPerSecond() == 0 ? null : (Long) row.bytesPerSecond(),
+                    "replaced_by",
+                    row.replacedBy()),
             RowFormat::token);
 
     public static final RowFormat<DeviceRow> DEVICE = new RowFormat<>(
@@ -389,7 +393,9 @@ public record RowFormat<T>(
                 columns.value("attributes") == null
                         ? Map.of()
                         : columns.understood("attributes", RowFormat::attributes)
-                                .orElse(Map.of()));
+                                .orElse(Map.of()),
+                columns.value("bytes_per_second") == null ? 0 : columns.number("bytes_per_second"),
+                columns.value("replaced_by") == null ? null : columns.text("replaced_by"));
     }
 
     private static Map<String, String> attributes(String json) {

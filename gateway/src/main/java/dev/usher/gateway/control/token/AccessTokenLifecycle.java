@@ -14,7 +14,7 @@ import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.core.config.cluster.AccessTokenSettings;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
-import dev.usher.gateway.core.config.cluster.TokenAttributes;
+import dev.usher.gateway.core.config.cluster.TokenByteRate;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.TokenValue;
@@ -22,15 +22,18 @@ import dev.usher.gateway.core.net.IpRange;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Creates, changes and revokes access tokens. *Thread-safe;* rules are checked within the store's transactions.
+/// Creates, imports, changes, rotates and revokes access tokens. *Thread-safe;*
+/// rules are checked within the store's transactions.
 ///
 /// A token is part of its cluster: the activity log has its changes as `UpdatedCluster` of that cluster.
 /// They do not change the cluster's revision, so that edits of a cluster do not conflict with new tokens.
@@ -63,8 +66,10 @@ public record AccessTokenLifecycle(
 
     /// A new token and its value, which is never shown again.
     ///
-    /// @param value null after a dry run
-    public record CreatedToken(TokenRow token, @Nullable TokenValue value) {}
+    /// @param value null after a dry run or an import
+    public record CreatedToken(TokenRow token, @Nullable TokenValue value, boolean dryRun) {}
+
+    public record RotatedToken(CreatedToken successor, TokenRow old) {}
 
     public CompletableFuture<ChangeResult<CreatedToken>> create(
             ChangeAuthor author, ClusterName cluster, String json, boolean dryRun) {
@@ -83,25 +88,26 @@ public record AccessTokenLifecycle(
             var body = violations.read(json, AccessTokenRequestBody::read);
             if (body != null) {
                 boolean nameTaken = body.name() != null && transaction.hasUnrevokedToken(cluster, body.name());
-                int unrevoked = transaction.unrevokedTokenCount(cluster);
-                AccessTokenRules.check(body, unrevoked, nameTaken, configuration.listeners(), violations);
-                AccessTokenRules.checkAttributes(body.attributes(), transaction, violations);
+                AccessTokenRules.checkCount(transaction.unrevokedTokenCount(cluster) + 1, violations);
+                AccessTokenRules.check(body, "", nameTaken, configuration.listeners(), violations);
+                AccessTokenRules.checkGateways(body.newKeys(), transaction, violations);
+                if (body.digest() != null) {
+                    new TokenImport(transaction, configuration.clusters(), configuration.listeners(), violations)
+                            .checkDigest("", body.digest());
+                }
             }
             if (body == null || body.name() == null || !violations.hasNoErrors()) {
                 return ChangePlan.rejected(violations.errors());
             }
-            var expires = AccessTokenRules.expiry(now, body.validity());
-            var end = expires == null ? null : Instant.ofEpochMilli(expires);
-            var token = new AccessTokenSettings(
-                    body.name(), value.digest(), end, body.sources(), Set.copyOf(body.listeners()), body.attributes());
-            var row = toRow(cluster, id, token, now);
+            boolean imported = body.digest() != null;
+            var row = body.toRow(cluster, id, Objects.requireNonNullElse(body.digest(), value.digest()), now);
             var revoked = transaction.revokedTokens().stream()
                     .filter(old -> old.cluster().equals(cluster))
                     .toList();
             return ChangePlan.changed(
-                    new CreatedToken(row, dryRun ? null : value),
+                    new CreatedToken(row, dryRun || imported ? null : value, dryRun),
                     List.of(),
-                    entry(author, cluster, "created token " + describe(row)),
+                    entry(author, cluster, (imported ? "imported token " : "created token ") + describe(row)),
                     List.of(changes -> {
                         changes.put(row);
                         AccessTokenRules.revokedToDelete(revoked).forEach(old -> changes.removeToken(old.id()));
@@ -109,9 +115,82 @@ public record AccessTokenLifecycle(
         });
     }
 
-    /// Replaces the attributes of a stored token, if `json` has that key.
+    /// Imports all tokens in `json`, or none.
+    public CompletableFuture<ChangeResult<TokenImport.Outcome>> importAll(
+            ChangeAuthor author, ClusterName cluster, String json, boolean dryRun) {
+        long now = ticker.epochMillis();
+        return ChangePlan.execute(store, dryRun, transaction -> {
+            var configuration = declared.get();
+            if (configuration.cluster(cluster) != null) {
+                return declaredInFile(cluster);
+            }
+            if (transaction.cluster(cluster).isEmpty()) {
+                return ChangePlan.notFound();
+            }
+            var violations = new RuleViolationCollector();
+            var bodies = violations.read(json, body -> TokenImport.KEYS.read(body));
+            if (bodies == null || !violations.hasNoErrors()) {
+                return ChangePlan.rejected(violations.errors());
+            }
+            var rows = new TokenImport(transaction, configuration.clusters(), configuration.listeners(), violations)
+                    .newRows(cluster, bodies, this::newId, now);
+            if (!violations.hasNoErrors()) {
+                return ChangePlan.rejected(violations.errors());
+            }
+            var outcome = new TokenImport.Outcome(rows.size(), bodies.size() - rows.size());
+            return rows.isEmpty()
+                    ? ChangePlan.unchanged(outcome, List.of())
+                    : ChangePlan.changed(
+                            outcome,
+                            List.of(),
+                            entry(author, cluster, TokenImport.describe(rows)),
+                            List.of(changes -> rows.forEach(changes::put)));
+        });
+    }
+
+    /// Creates the successor of a stored token, and lets the old one expire after the overlap.
+    public CompletableFuture<ChangeResult<RotatedToken>> rotate(
+            ChangeAuthor author, ClusterName cluster, String id, String json, boolean dryRun) {
+        var value = TokenValue.generate(random);
+        var nextId = newId();
+        long now = ticker.epochMillis();
+        return changeStored(cluster, id, dryRun, (transaction, row) -> {
+            var violations = new RuleViolationCollector();
+            var rotation = violations.read(json, body -> TokenRotation.KEYS.read(body));
+            TokenRotation.check(row, transaction, violations);
+            if (rotation == null || !violations.hasNoErrors()) {
+                return ChangePlan.rejected(violations.errors());
+            }
+            var next = rotation.successor(row, nextId, value.digest(), now);
+            var old = rotation.predecessor(row, nextId, now);
+            var description = "rotated token " + describe(next) + "; old token: " + old.name() + " (" + old.id()
+                    + "), until " + Instant.ofEpochMilli(old.endEpochMillis());
+            return ChangePlan.changed(
+                    new RotatedToken(new CreatedToken(next, dryRun ? null : value, dryRun), old),
+                    List.of(),
+                    entry(author, cluster, description),
+                    List.of(changes -> changes.put(old), changes -> changes.put(next)));
+        });
+    }
+
+    /// Replaces those settings of a stored token whose keys `json` has.
     public CompletableFuture<ChangeResult<TokenRow>> update(
             ChangeAuthor author, ClusterName cluster, String id, String json, boolean dryRun) {
+        return changeStored(cluster, id, dryRun, (transaction, row) -> {
+            var violations = new RuleViolationCollector();
+            var before = TokenChange.of(row);
+            var change = violations.read(json, body -> TokenChange.KEYS.readOver(before, body));
+            if (change != null && !change.equals(before)) {
+                AccessTokenRules.checkGateways(change.newKeys(), transaction, violations);
+            }
+            return change == null || !violations.hasNoErrors()
+                    ? ChangePlan.rejected(violations.errors())
+                    : updatePlan(author, row, row.withSettings(change.attributes(), change.bytesPerSecond()));
+        });
+    }
+
+    private <T> CompletableFuture<ChangeResult<T>> changeStored(
+            ClusterName cluster, String id, boolean dryRun, BiFunction<ReadTransaction, TokenRow, ChangePlan<T>> plan) {
         return ChangePlan.execute(store, dryRun, transaction -> {
             if (declared.get().cluster(cluster) != null) {
                 return declaredInFile(cluster);
@@ -120,18 +199,10 @@ public record AccessTokenLifecycle(
             if (row == null || !row.cluster().equals(cluster)) {
                 return ChangePlan.notFound();
             }
-            if (row.revokedEpochMillis() != null) {
-                return ChangePlan.rejected(
-                        Code.INVALID_VALUE, "token " + row.name() + " is revoked (expected: a token that is not)");
-            }
-            var violations = new RuleViolationCollector();
-            var attributes = violations.read(json, body -> TokenAttributes.CHANGE.readOver(row.attributes(), body));
-            if (attributes != null && !attributes.equals(row.attributes())) {
-                AccessTokenRules.checkAttributes(attributes, transaction, violations);
-            }
-            return attributes == null || !violations.hasNoErrors()
-                    ? ChangePlan.rejected(violations.errors())
-                    : updatePlan(author, row, row.withAttributes(attributes));
+            return row.revokedEpochMillis() == null
+                    ? plan.apply(transaction, row)
+                    : ChangePlan.rejected(
+                            Code.INVALID_VALUE, "token " + row.name() + " is revoked (expected: a token that is not)");
         });
     }
 
@@ -140,7 +211,7 @@ public record AccessTokenLifecycle(
             return ChangePlan.unchanged(before, List.of());
         }
         var description = new ChangeDescription().addText("changed token " + before.name() + " (" + before.id() + ")");
-        Difference.between(TokenAttributes.CHANGE, before.attributes(), after.attributes())
+        Difference.between(TokenChange.KEYS, TokenChange.of(before), TokenChange.of(after))
                 .forEach(each -> description.addChange(each.key(), each.before(), each.after()));
         return ChangePlan.changed(
                 after,
@@ -168,11 +239,16 @@ public record AccessTokenLifecycle(
                 return ChangePlan.unchanged(row, List.of());
             }
             var revoked = row.revokedAt(now);
+            // The file may declare a digest that was imported before. The store has one row for a digest.
+            var twin = transaction
+                    .tokenWithDigest(row.digest())
+                    .map(TokenRow::id)
+                    .filter(other -> !other.equals(row.id()));
             return ChangePlan.changed(
                     revoked,
                     List.of(),
                     entry(author, cluster, "revoked token " + row.name() + " (" + row.id() + ")"),
-                    List.of(changes -> changes.put(revoked)));
+                    List.of(changes -> twin.ifPresent(changes::removeToken), changes -> changes.put(revoked)));
         });
     }
 
@@ -212,7 +288,9 @@ public record AccessTokenLifecycle(
                 token.listeners(),
                 token.sources().stream().map(IpRange::text).toList(),
                 null,
-                token.attributes());
+                token.attributes(),
+                token.bytesPerSecond(),
+                null);
     }
 
     private static ActivityLogEntry entry(ChangeAuthor author, ClusterName cluster, String description) {
@@ -227,7 +305,10 @@ public record AccessTokenLifecycle(
                 + (expires == null ? "never" : Instant.ofEpochMilli(expires))
                 + (listeners.isEmpty() ? "" : "; listeners: " + listeners)
                 + (row.sources().isEmpty() ? "" : "; sources: " + String.join(", ", row.sources()))
-                + (row.attributes().isEmpty() ? "" : "; attributes: " + new TreeMap<>(row.attributes()));
+                + (row.attributes().isEmpty() ? "" : "; attributes: " + new TreeMap<>(row.attributes()))
+                + (row.bytesPerSecond() == TokenByteRate.UNLIMITED
+                        ? ""
+                        : "; bytes_per_second: " + TokenByteRate.format(row.bytesPerSecond()));
     }
 
     private String newId() {

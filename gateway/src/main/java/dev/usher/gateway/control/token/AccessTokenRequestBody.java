@@ -3,16 +3,26 @@ package dev.usher.gateway.control.token;
 import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.foundation.configreader.TypedText;
 import dev.usher.foundation.setting.Key;
+import dev.usher.foundation.setting.Keys;
 import dev.usher.foundation.setting.Section;
 import dev.usher.foundation.setting.Shape;
+import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.core.config.cluster.AccessTokenSettings;
 import dev.usher.gateway.core.config.cluster.TokenAttributes;
+import dev.usher.gateway.core.config.cluster.TokenByteRate;
+import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.net.IpRange;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Parsed body of an API request that creates an access token.
@@ -20,12 +30,15 @@ import org.jspecify.annotations.Nullable;
 /// @param name null when it is missing or invalid
 /// @param listeners the listeners at which the token is valid; empty for all
 /// @param sources the source addresses from which it is valid; empty for all
+/// @param digest that of an existing token, which is imported; null to generate one
 public record AccessTokenRequestBody(
         @Nullable TokenName name,
         Validity validity,
         List<ListenerName> listeners,
         List<IpRange> sources,
-        Map<String, String> attributes) {
+        Map<String, String> attributes,
+        long bytesPerSecond,
+        @Nullable TokenDigest digest) {
 
     /// How long a new token is valid.
     public enum Validity {
@@ -38,6 +51,15 @@ public record AccessTokenRequestBody(
 
         Validity(String text) {
             this.text = text;
+        }
+
+        /// The one with which a token was created; `end` is null for never.
+        public static Validity between(long start, @Nullable Long end) {
+            if (end == null) {
+                return UNLIMITED;
+            }
+            long days = Duration.ofMillis(end - start).toDays();
+            return days <= 31 ? ONE_MONTH : days <= 92 ? THREE_MONTHS : ONE_YEAR;
         }
 
         private static Validity parse(String requested) {
@@ -58,19 +80,34 @@ public record AccessTokenRequestBody(
     private static final Shape.Scalar EXPIRES =
             new Shape.Scalar(Shape.Kind.CHOICE, String.join(", ", VALIDITIES), VALIDITIES, Object::toString);
 
+    static final Key<Validity> VALIDITY = new Key<Validity>(
+                    "expires",
+                    EXPIRES,
+                    (values, key) -> values.source().optional(key, EXPIRES.expected(), Validity::parse))
+            .in("validity");
+
+    private static final String DIGEST_EXPECTED = "the 64 hex digits of a SHA-256, with or without sha256:";
+
+    /// Mistakes do not show its value, which may be the token itself.
+    private static final Key<TokenDigest> DIGEST = new Key<TokenDigest>(
+                    "digest",
+                    Keys.text(DIGEST_EXPECTED),
+                    (values, key) -> values.source().containsKey(key)
+                            ? values.source()
+                                    .redactedValue(key, DIGEST_EXPECTED, AccessTokenRequestBody::parseDigest)
+                                    .orNull()
+                            : null)
+            .doc("SHA-256 of a token that senders already have. Without it, a value is generated.");
+
     public static final Section<AccessTokenRequestBody> KEYS = Section.of(
             AccessTokenRequestBody.class,
             AccessTokenSettings.NAME,
-            new Key<Validity>(
-                            "expires",
-                            EXPIRES,
-                            (values, key) -> values.source().optional(key, EXPIRES.expected(), Validity::parse))
-                    .orElse(Validity.THREE_MONTHS)
-                    .in("validity")
-                    .doc("How long it is valid."),
+            VALIDITY.orElse(Validity.THREE_MONTHS).doc("How long it is valid."),
             AccessTokenSettings.LISTENERS,
             AccessTokenSettings.SOURCES,
-            TokenAttributes.KEY);
+            TokenAttributes.KEY,
+            TokenByteRate.KEY,
+            DIGEST);
 
     public AccessTokenRequestBody {
         listeners = List.copyOf(listeners);
@@ -82,5 +119,36 @@ public record AccessTokenRequestBody(
     public static AccessTokenRequestBody read(ConfigSection section) {
         AccessTokenSettings.NAME.required().read(section);
         return KEYS.read(section);
+    }
+
+    private static TokenDigest parseDigest(String text) {
+        var digits = text.strip().toLowerCase(Locale.ROOT);
+        return TokenDigest.parse(digits.startsWith("sha256:") ? digits : "sha256:" + digits);
+    }
+
+    /// The keys in use that need all gateways to be new.
+    List<String> newKeys() {
+        var keys = new ArrayList<>(new TokenChange(attributes, bytesPerSecond).newKeys());
+        if (digest != null) {
+            keys.add(DIGEST.name());
+        }
+        return keys;
+    }
+
+    TokenRow toRow(ClusterName cluster, String id, TokenDigest tokenDigest, long now) {
+        return new TokenRow(
+                id,
+                cluster,
+                Objects.requireNonNull(name),
+                tokenDigest,
+                now,
+                AccessTokenRules.expiry(now, validity),
+                null,
+                Set.copyOf(listeners),
+                sources.stream().map(IpRange::text).toList(),
+                null,
+                attributes,
+                bytesPerSecond,
+                null);
     }
 }

@@ -38,6 +38,7 @@ public final class TokenUseRecorder {
     private final @Nullable StoreCopyCache copies;
     private final TokenUsageProvider tokenUsage;
     private final Ticker ticker;
+    private final TokenTrafficRecorder traffic;
     private final AtomicBoolean writing = new AtomicBoolean();
     private final Map<TokenDigest, LastUse> lastUses = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
@@ -72,6 +73,11 @@ public final class TokenUseRecorder {
         this.copies = copies;
         this.tokenUsage = tokenUsage;
         this.ticker = ticker;
+        this.traffic = new TokenTrafficRecorder(store, copies, tokenUsage, ticker);
+    }
+
+    public TokenTrafficRecorder traffic() {
+        return traffic;
     }
 
     public Timers.ScheduledTask start(Timers timers) {
@@ -79,6 +85,7 @@ public final class TokenUseRecorder {
     }
 
     void update() {
+        traffic.update();
         // A WebSocket or stream shows its token once, and may then send for days.
         tokenUsage.takeUsedTokens().thenAcceptBoth(tokenUsage.inFlightExchanges(), (digests, inFlight) -> {
             recordUses(digests);

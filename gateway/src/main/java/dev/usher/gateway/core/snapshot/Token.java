@@ -13,26 +13,32 @@ import org.jspecify.annotations.Nullable;
 /// @param expiresAtMillis when it expires, milliseconds since the epoch; [Long#MAX_VALUE] for never
 /// @param listeners the listeners at which it is valid; empty for all
 /// @param sources the source addresses from which it is valid; null for all
+/// @param bytesPerSecond 0 for no limit
 public record Token(
         TokenName name,
         TokenDigest digest,
         long expiresAtMillis,
         Set<ListenerName> listeners,
         @Nullable IpAllowList sources,
-        Map<String, String> attributes) {
+        Map<String, String> attributes,
+        long bytesPerSecond) {
 
     public Token {
         listeners = Set.copyOf(listeners);
         attributes = Map.copyOf(attributes);
     }
 
-    /// A token without attributes.
+    /// A token without attributes or a limit.
     public Token(
             TokenName name,
             TokenDigest digest,
             long expiresAtMillis,
             Set<ListenerName> listeners,
             @Nullable IpAllowList sources) {
-        this(name, digest, expiresAtMillis, listeners, sources, Map.of());
+        this(name, digest, expiresAtMillis, listeners, sources, Map.of(), 0);
+    }
+
+    public boolean hasByteLimit() {
+        return bytesPerSecond > 0;
     }
 }

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.admit;
 
+import dev.usher.gateway.core.config.cluster.TokenByteRate;
 import dev.usher.gateway.core.config.listener.TcpListenerSettings;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.PresentedToken;
@@ -116,7 +117,11 @@ public final class Authoriser implements RequestAuthoriser {
     /// @return which limit is reached, for people; null if none is
     public @Nullable String checkRate(AuthenticatedExchange exchange, long nowNanos) {
         var source = exchange.routed().source();
-        var digest = exchange.token() == null ? null : exchange.token().digest();
+        var token = exchange.token();
+        if (token != null && condition.tokenBytes.isExhausted(token, nowNanos)) {
+            return "bytes_per_second of the token is " + TokenByteRate.format(token.bytesPerSecond());
+        }
+        var digest = token == null ? null : token.digest();
         if (connection == null) {
             return listener.rates().peekRequest(source, digest, nowNanos);
         }

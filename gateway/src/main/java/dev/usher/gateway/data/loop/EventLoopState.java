@@ -46,6 +46,7 @@ public final class EventLoopState {
     public final HttpRelay http;
     public final TokenAuthenticationStage tokenStage = new TokenAuthenticationStage();
     public final EventLoopTokenUsage tokenUsage = new EventLoopTokenUsage();
+    public final EventLoopTokenTraffic tokenTraffic;
     public final DecisionHistory served;
     public final ProcessCondition condition;
     private final BufferMemoryMonitor memory;
@@ -66,6 +67,7 @@ public final class EventLoopState {
         this.ticker = shared.ticker();
         this.condition = condition;
         this.memory = condition.memory;
+        this.tokenTraffic = new EventLoopTokenTraffic(condition.tokenBytes);
         this.eventLoop = eventLoop;
         this.served = new DecisionHistory(shared.options().explainHistory());
         this.lag = condition.overload.addEventLoop(ticker.nanos() + PERIOD.toNanos());

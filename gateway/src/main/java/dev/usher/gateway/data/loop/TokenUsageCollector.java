@@ -2,11 +2,14 @@ package dev.usher.gateway.data.loop;
 
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.gateway.core.model.TokenTraffic;
 import dev.usher.gateway.core.status.TokenUsageProvider;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Collects token use and connection counts from all event loops. *Thread-safe:* each is read on its own
 /// thread.
@@ -35,6 +38,26 @@ public record TokenUsageCollector(EventLoops loops) implements TokenUsageProvide
             one.addAll(other);
             return one;
         });
+    }
+
+    @Override
+    public CompletableFuture<Map<TokenDigest, TokenTraffic>> takeTraffic(long nowMillis) {
+        return loops.collect(
+                        state -> {
+                            long now = state.http.loop.lastNanos();
+                            state.http
+                                    .clients
+                                    .liveExchanges()
+                                    .forEach(each -> state.tokenTraffic.count(each.authenticated(), 0, 0, now));
+                            state.forEachTcpRelay((exchange, _) -> state.tokenTraffic.count(exchange, 0, 0, now));
+                            return Stream.of(state.tokenTraffic.take());
+                        },
+                        Stream::concat)
+                .thenApplyAsync(taken -> taken.flatMap(counts -> counts.entrySet().stream())
+                        .collect(Collectors.toMap(
+                                each -> each.getKey().digest(),
+                                each -> each.getValue().toTraffic(nowMillis),
+                                TokenTraffic::plus)));
     }
 
     private static void count(AuthenticatedExchange exchange, Map<TokenDigest, Integer> counts) {

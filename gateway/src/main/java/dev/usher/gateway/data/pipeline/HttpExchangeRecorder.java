@@ -2,6 +2,7 @@ package dev.usher.gateway.data.pipeline;
 
 import dev.usher.gateway.core.exchange.AccessLogEntry.DeviceConnection;
 import dev.usher.gateway.core.exchange.AccessLogEntry.Timings;
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.admit.Authoriser;
 import dev.usher.gateway.data.decision.DecisionRecord;
@@ -21,6 +22,11 @@ record HttpExchangeRecorder(
     @Override
     public boolean recordsRequests() {
         return connection.listener().recordsExchanges();
+    }
+
+    @Override
+    public boolean countForToken(AuthenticatedExchange exchange, int requests, long bytes) {
+        return state.tokenTraffic.count(exchange, requests, bytes, state.http.loop.lastNanos());
     }
 
     @Override

@@ -130,6 +130,7 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
         directors.count(Count.STREAMS_IN, 1);
         registry.add(this);
         updateCopy();
+        state.tokenTraffic.count(authenticated, 1, 0, startedNanos);
         client.connection().handOverTo(relay);
         client.connection().channel().closeFuture().addListener(_ -> onConnectionClosed());
         relay.start();
@@ -194,6 +195,9 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
     }
 
     void runPeriodicTasks(long nowNanos, long nowMillis) {
+        if (client.connection().isThrottled()) {
+            meterToken(0, nowNanos);
+        }
         var expiry = refused ? null : authoriser.expiry(authenticated, nowMillis);
         if (expiry != null) {
             refuse(expiry, authoriser.detail(expiry));
@@ -274,6 +278,12 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
         messages += completeMessages;
         counters.bytesIn.add(bytes);
         account.add(bytes, completeMessages, nowNanos);
+        meterToken(bytes, nowNanos);
+    }
+
+    private void meterToken(long bytes, long nowNanos) {
+        boolean aboveLimit = state.tokenTraffic.count(authenticated, 0, bytes, nowNanos);
+        client.connection().setThrottled(aboveLimit && !state.condition.shuttingDown());
     }
 
     @Override

@@ -1131,6 +1131,78 @@ paths:
         "415": {$ref: "#/components/responses/MediaType"}
         "422": {$ref: "#/components/responses/Invalid"}
         "503": {$ref: "#/components/responses/Unavailable"}
+  /clusters/{name}/import-tokens:
+    parameters:
+      - {$ref: "#/components/parameters/Cluster"}
+    post:
+      operationId: importTokens
+      summary: Import access tokens by their digests
+      description: Imports all or none. Tokens that the cluster has with the same settings are left alone. The digest of a revoked token is refused.
+      tags: [Access]
+      x-permissions: [CLUSTER_UPDATE]
+      parameters:
+        - {$ref: "#/components/parameters/DryRun"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/TokenImport"}
+            example: {tokens: [{name: hec-1, expires: unlimited, digest: "sha256:5e88c1f05e88c1f05e88c1f05e88c1f05e88c1f05e88c1f05e88c1f05e88c1f0"}]}
+      responses:
+        "200":
+          description: How many were new
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/TokensImported"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Conflict"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/MediaType"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+  /clusters/{name}/tokens/{id}/rotate:
+    parameters:
+      - {$ref: "#/components/parameters/Cluster"}
+      - {$ref: "#/components/parameters/TokenId"}
+    post:
+      operationId: rotateToken
+      summary: Rotate an access token
+      description: The new token takes the name, scope, attributes and limit. The old one is renamed, and expires after the overlap.
+      tags: [Access]
+      x-permissions: [CLUSTER_UPDATE]
+      parameters:
+        - {$ref: "#/components/parameters/DryRun"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/TokenRotation"}
+            example: {overlap: 24h}
+      responses:
+        "201":
+          description: The new token; its value is shown only now
+          headers:
+            Location: {$ref: "#/components/headers/Location"}
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/NewToken"}
+        "200":
+          description: The result of the dry run
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/DryRun"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Conflict"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/MediaType"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "503": {$ref: "#/components/responses/Unavailable"}
   /clusters/{name}/tokens/{id}:
     parameters:
       - {$ref: "#/components/parameters/Cluster"}
@@ -2175,6 +2247,23 @@ components:
       additionalProperties: false
       properties:
         # keys of token_change
+    TokenRotation:
+      type: object
+      additionalProperties: false
+      properties:
+        # keys and defaults of token_rotation
+    TokenImport:
+      type: object
+      additionalProperties: false
+      required: [tokens]
+      properties:
+        tokens: {type: array, minItems: 1, maxItems: 1000, items: {$ref: "#/components/schemas/TokenCreate"}, description: Each needs a digest}
+    TokensImported:
+      type: object
+      required: [imported, unchanged]
+      properties:
+        imported: {type: integer}
+        unchanged: {type: integer}
     Token:
       type: object
       required: [id, name, created_at, expires_at]
@@ -2189,11 +2278,22 @@ components:
         listeners: {type: array, items: {type: string}}
         sources: {type: array, items: {type: string}}
         attributes: {type: object, additionalProperties: {type: string}}
+        bytes_per_second: {type: string, description: Absent if unlimited}
+        requests: {type: [integer, "null"], description: "Requests, streams and TCP connections at all gateways; null if unknown"}
+        bytes: {type: [integer, "null"], description: What they sent without headers; null if unknown}
+        replaced_by: {type: string, description: "Of a rotated token: the id of its successor"}
+        senders:
+          type: array
+          description: "Of a rotated token: up to 20 addresses that have used it, latest first"
+          items: {type: object, properties: {address: {type: string}, last_seen_at: {$ref: "#/components/schemas/Time"}}}
         source: {enum: [api, yaml]}
     NewToken:
       allOf:
         - $ref: "#/components/schemas/Token"
-        - {type: object, required: [value], properties: {value: {type: string}}}
+        - type: object
+          properties:
+            value: {type: string, description: Absent only if the request had a digest}
+            replaces: {type: object, description: The rotated token, properties: {id: {type: string}, name: {type: string}, expires_at: {$ref: "#/components/schemas/Time"}}}
     Revoked:
       type: object
       required: [connections_closed, gateways_unreachable]

@@ -51,6 +51,8 @@ class AuthorisationIT {
             Map.entry("PUT /clusters/{name}/access-restriction", "CLUSTER_UPDATE"),
             Map.entry("GET /clusters/{name}/tokens", "CLUSTER_READ"),
             Map.entry("POST /clusters/{name}/tokens", "CLUSTER_UPDATE"),
+            Map.entry("POST /clusters/{name}/import-tokens", "CLUSTER_UPDATE"),
+            Map.entry("POST /clusters/{name}/tokens/{id}/rotate", "CLUSTER_UPDATE"),
             Map.entry("GET /clusters/{name}/tokens/{id}", "CLUSTER_READ"),
             Map.entry("PATCH /clusters/{name}/tokens/{id}", "CLUSTER_UPDATE"),
             Map.entry("DELETE /clusters/{name}/tokens/{id}", "CLUSTER_UPDATE"),

@@ -253,7 +253,19 @@ class ClusterMergerTest {
 
     private static TokenRow token(@Nullable Long lastUsed) {
         return new TokenRow(
-                "a1", STORED, new TokenName("ci"), VALID, 1, null, null, Set.of(), List.of(), lastUsed, Map.of());
+                "a1",
+                STORED,
+                new TokenName("ci"),
+                VALID,
+                1,
+                null,
+                null,
+                Set.of(),
+                List.of(),
+                lastUsed,
+                Map.of(),
+                0,
+                null);
     }
 
     private static TokenRow revoked(TokenDigest digest) {
@@ -268,6 +280,8 @@ class ClusterMergerTest {
                 Set.of(),
                 List.of(),
                 null,
-                Map.of());
+                Map.of(),
+                0,
+                null);
     }
 }

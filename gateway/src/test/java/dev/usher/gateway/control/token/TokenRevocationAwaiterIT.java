@@ -19,6 +19,7 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ManagementMode;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
+import dev.usher.gateway.core.model.TokenTraffic;
 import dev.usher.gateway.core.status.TokenUsageProvider;
 import java.nio.file.Path;
 import java.sql.DriverManager;
@@ -73,6 +74,11 @@ class TokenRevocationAwaiterIT {
             var cut = new HashMap<>(counts);
             cut.keySet().retainAll(tokens);
             return CompletableFuture.completedFuture(cut);
+        }
+
+        @Override
+        public CompletableFuture<Map<TokenDigest, TokenTraffic>> takeTraffic(long nowMillis) {
+            return CompletableFuture.completedFuture(Map.of());
         }
 
         @Override
@@ -248,7 +254,9 @@ class TokenRevocationAwaiterIT {
                 Set.of(),
                 List.of(),
                 null,
-                Map.of());
+                Map.of(),
+                0,
+                null);
     }
 
     private static <T> T join(CompletableFuture<T> result) {

@@ -13,6 +13,7 @@ import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
+import dev.usher.gateway.core.model.TokenTraffic;
 import dev.usher.gateway.core.status.TokenUsageProvider;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import java.nio.file.Path;
@@ -23,10 +24,13 @@ import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -40,6 +44,7 @@ class TokenUseRecorderIT {
     private final FakeTicker time = new FakeTicker();
     private final Queue<Set<TokenDigest>> usedTokens = new ArrayDeque<>();
     private final Map<TokenDigest, Integer> inFlight = new HashMap<>();
+    private final Queue<Map<TokenDigest, TokenTraffic>> traffic = new ConcurrentLinkedQueue<>();
     private final Path file;
     private final Store store;
     private final TokenUseRecorder recorder;
@@ -70,6 +75,11 @@ class TokenUseRecorderIT {
                     }
 
                     @Override
+                    public CompletableFuture<Map<TokenDigest, TokenTraffic>> takeTraffic(long nowMillis) {
+                        return CompletableFuture.completedFuture(Objects.requireNonNullElse(traffic.poll(), Map.of()));
+                    }
+
+                    @Override
                     public CompletableFuture<Set<TokenDigest>> takeUsedTokens() {
                         var tokens = usedTokens.poll();
                         return CompletableFuture.completedFuture(tokens == null ? Set.of() : tokens);
@@ -81,6 +91,25 @@ class TokenUseRecorderIT {
     @AfterEach
     void close() {
         store.close();
+    }
+
+    @Test
+    void trafficIsAddedOnceAndKeptWhileTheStoreIsAway() {
+        var sent = new TokenTraffic(1, 10, Map.of());
+        var all = IntStream.range(0, TOKENS).boxed().collect(Collectors.toMap(number -> digest(number), _ -> sent));
+        traffic.addAll(List.of(all, all, all));
+
+        join(recorder.traffic().flush());
+        join(recorder.traffic().flush());
+
+        assertThat(join(store.read(rows -> rows.tokenTraffic(List.copyOf(all.keySet()))))
+                        .values())
+                .hasSize(TOKENS)
+                .containsOnly(sent.plus(sent));
+        store.close();
+        join(recorder.traffic().flush());
+        assertThat(all.keySet())
+                .allMatch(token -> recorder.traffic().unwritten(token).equals(sent));
     }
 
     @Test
@@ -185,7 +214,9 @@ class TokenUseRecorderIT {
                 Set.of(),
                 List.of(),
                 null,
-                Map.of());
+                Map.of(),
+                0,
+                null);
     }
 
     private static TokenDigest digest(long number) {

@@ -141,10 +141,7 @@ final class SqlChangeTransaction extends SqlReadTransaction implements ChangeTra
     @Override
     public void removeCluster(ClusterName name) {
         new SqlRolloutRowWriter(sql, counters, ticker).removeAll(name);
-        sql.update("delete from closure where token in (select id from token where cluster = ?)", name);
-        if (sql.update("delete from token where cluster = ?", name) > 0) {
-            counters.markTokensChanged();
-        }
+        removeTokens("cluster", name);
         sql.update("delete from drain where director in (select director from member where cluster = ?)", name);
         sql.update("delete from member where cluster = ?", name);
         if (sql.update("delete from cluster where name = ?", name) > 0) {
@@ -154,8 +151,18 @@ final class SqlChangeTransaction extends SqlReadTransaction implements ChangeTra
 
     @Override
     public void removeToken(String id) {
-        sql.update("delete from closure where token = ?", id);
-        if (sql.update("delete from token where id = ?", id) > 0) {
+        removeTokens("id", id);
+    }
+
+    private void removeTokens(String column, Object value) {
+        var rows = " from token where " + column + " = ?";
+        sql.update(
+                "insert into retired_token (digest) select digest" + rows
+                        + " and (revoked is not null or replaced_by is not null) on conflict do nothing",
+                value);
+        sql.update("delete from token_traffic where digest in (select digest" + rows + ")", value);
+        sql.update("delete from closure where token in (select id" + rows + ")", value);
+        if (sql.update("delete" + rows, value) > 0) {
             counters.markTokensChanged();
         }
     }

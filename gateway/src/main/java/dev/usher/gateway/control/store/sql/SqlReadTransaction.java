@@ -28,6 +28,7 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
+import dev.usher.gateway.core.model.TokenTraffic;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -183,6 +184,27 @@ class SqlReadTransaction implements ReadTransaction {
     @Override
     public final Optional<TokenRow> token(String id) {
         return find(RowFormat.TOKEN, "id", id);
+    }
+
+    @Override
+    public final Optional<TokenRow> tokenWithDigest(TokenDigest digest) {
+        return find(RowFormat.TOKEN, "digest", digest);
+    }
+
+    @Override
+    public final boolean isRetiredToken(TokenDigest digest) {
+        return sql.findFirst("select digest from retired_token where digest = ?", _ -> true, digest)
+                .isPresent();
+    }
+
+    @Override
+    public final Map<String, Long> tokenLastUses(List<String> ids) {
+        return new SqlTokenUsage(sql).lastUses(ids);
+    }
+
+    @Override
+    public final Map<TokenDigest, TokenTraffic> tokenTraffic(List<TokenDigest> digests) {
+        return new SqlTokenUsage(sql).traffic(digests);
     }
 
     @Override

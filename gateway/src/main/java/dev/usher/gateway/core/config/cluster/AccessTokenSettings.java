@@ -32,7 +32,8 @@ public record AccessTokenSettings(
         @Nullable Instant expires,
         List<IpRange> sources,
         Set<ListenerName> listeners,
-        Map<String, String> attributes) {
+        Map<String, String> attributes,
+        long bytesPerSecond) {
 
     private static final String EXPIRES_EXPECTED = "a date and time such as 2027-02-22T00:00:00Z, or unlimited";
 
@@ -64,7 +65,8 @@ public record AccessTokenSettings(
                     LISTENERS
                             .check(AccessTokenSettings::checkListeners)
                             .map(Set::copyOf, names -> names.stream().sorted().toList()),
-                    TokenAttributes.KEY)
+                    TokenAttributes.KEY,
+                    TokenByteRate.KEY)
             .derive("expires", values -> values.get(EXPIRES).orElse(null))
             .getter("expires", token -> Optional.ofNullable(token.expires));
 

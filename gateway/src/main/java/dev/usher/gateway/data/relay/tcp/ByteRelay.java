@@ -115,7 +115,7 @@ public final class ByteRelay implements TcpRelay {
     @Override
     public void onReadComplete() {
         var target = connectedDirector();
-        if (target != null) {
+        if (target != null && !device.isThrottled()) {
             splice(device, target, bytes -> callbacks.onReceived(bytes, 0, lastActivityNanos));
         }
     }
@@ -185,6 +185,9 @@ public final class ByteRelay implements TcpRelay {
 
     @Override
     public void runPeriodicTasks(long nowNanos) {
+        if (device.isThrottled()) {
+            lastActivityNanos = nowNanos;
+        }
         long pending = reportBuffered();
         long idleNanos = nowNanos - lastActivityNanos;
         if (director != null) {

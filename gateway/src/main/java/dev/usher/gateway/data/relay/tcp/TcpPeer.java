@@ -30,6 +30,8 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter {
     private boolean closeNotified;
     private boolean outputEnding;
     private boolean closed;
+    private boolean readingWanted = true;
+    private boolean throttled;
     private boolean abandoned;
 
     /// Receives the events of one peer.
@@ -93,9 +95,23 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter {
     }
 
     public void setReading(boolean enabled) {
+        readingWanted = enabled;
         if (!closed) {
-            connected().reading.set(enabled);
+            connected().reading.set(enabled && !throttled);
         }
+    }
+
+    /// Pauses reading whatever [#setReading] says. A connection that is being closed is read to its end.
+    public void setThrottled(boolean wanted) {
+        boolean next = wanted && !outputEnding;
+        if (next != throttled) {
+            throttled = next;
+            setReading(readingWanted);
+        }
+    }
+
+    public boolean isThrottled() {
+        return throttled;
     }
 
     public boolean isPaused() {

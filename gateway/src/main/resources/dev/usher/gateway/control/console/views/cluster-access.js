@@ -1,13 +1,12 @@
 // The third tab of a cluster: who may connect.
 import { can, nullWithoutStore, send } from '../api.js';
-import { capitalised, count, date, isToday, listing, number, time } from '../format.js';
+import { capitalised, count, date, isToday, listing, number, size, time } from '../format.js';
 import { html, nothing } from '../lit.js';
 import { query, redraw } from '../page.js';
 import { isValidToken } from '../parts/cluster-actions.js';
 import {
   accessBody,
   addressCount,
-  EXPIRIES,
   restrictionSection,
   sourceKind,
   SOURCES,
@@ -16,9 +15,9 @@ import {
 } from '../parts/cluster-fields.js';
 import { ClusterForm } from '../parts/cluster-form.js';
 import { clusterPage } from '../parts/cluster-header.js';
+import { askForToken, askToEditToken, askToImport, askToRotate, attributeTexts } from '../parts/token-dialogs.js';
 import { newTokenNotice } from '../ui/copy.js';
 import { button, muted, notice, setting, status, table } from '../ui/elements.js';
-import { field } from '../ui/form.js';
 import { PagedList, searchBox } from '../ui/list.js';
 import { openDialog, toast } from '../ui/overlays.js';
 
@@ -49,7 +48,7 @@ export function clusterAccess(name) {
             ${tokens.items.length > 10 || tokens.filtered ? searchBox('Search tokens') : nothing}
             ${
               tokens.items.length
-                ? tokenTable(path, tokens.items)
+                ? tokenTable(path, tokens.items, created)
                 : tokens.filtered
                   ? list.nothingFound()
                   : muted('There is no token yet.')
@@ -59,7 +58,10 @@ export function clusterAccess(name) {
     }
   `;
   const sections = ({ cluster, tokens }) => {
-    const create = tokens && !form.readOnly ? button('Create token', () => askForToken(path, created)) : nothing;
+    const create =
+      tokens && !form.readOnly
+        ? [button('Create token', () => askForToken(path, created)), button('Import…', () => askToImport(name), 'quiet')]
+        : nothing;
     const { enabled } = cluster.access.tokens;
     const toggle = editButton(form, enabled ? 'Turn off…' : 'Turn on…', '/access/tokens/enabled', !enabled, 'quiet');
     const locksOut = form.get('/access/tokens/enabled') && hasNoValidToken(tokens);
@@ -137,20 +139,25 @@ function restrictionSummary(form, { enabled, sources }) {
   );
 }
 
-function tokenTable(path, tokens) {
-  const revoke = (token) =>
-    !isValidToken(token)
-      ? nothing
-      : html`
-          <button
-            type="button"
-            class="button quiet"
-            aria-label="Revoke ${token.name}"
-            @click=${() => askToRevoke(path, token)}
-          >
-            Revoke
-          </button>
-        `;
+function tokenTable(path, tokens, created) {
+  const action = (verb, token, ask) => html`
+    <button
+      type="button"
+      class="button quiet"
+      aria-label="${verb} ${token.name}"
+      @click=${() => ask(path, token, created)}
+    >
+      ${verb}
+    </button>
+  `;
+  const actions = (token) => {
+    const stored = token.source === 'api' && !token.revoked_at;
+    return [
+      stored && isValidToken(token) ? action('Edit', token, askToEditToken) : nothing,
+      stored && !token.replaced_by ? action('Rotate', token, askToRotate) : nothing,
+      isValidToken(token) ? action('Revoke', token, askToRevoke) : nothing,
+    ];
+  };
   return table(
     'Tokens',
     tokens.toSorted((a, b) => isValidToken(b) - isValidToken(a)),
@@ -163,10 +170,25 @@ function tokenTable(path, tokens) {
         'wide-only',
       ],
       ['Connections', (token) => number(token.connections), 'number labelled'],
-      ['Valid for', scope, 'grow'],
-      can('CLUSTER_UPDATE') && ['Actions', revoke, 'menu'],
+      ['Traffic', traffic, 'line'],
+      ['Valid for', (token) => [scope(token), details(token)], 'grow'],
+      can('CLUSTER_UPDATE') && ['Actions', actions, 'menu'],
     ],
   );
+}
+
+const traffic = ({ requests, bytes }) =>
+  requests ? html`${count(requests, 'request')}<br />${muted(size(bytes))}` : muted(requests === 0 ? 'None' : '–');
+
+function details(token) {
+  const senders = token.senders?.map((each) => `${each.address} (${time(each.last_seen_at)})`);
+  return [
+    attributeTexts(token).join(', '),
+    token.bytes_per_second && `At most ${token.bytes_per_second} a second`,
+    senders && (senders.length ? `Rotated; used by ${listing(senders)}` : 'Rotated; not used since'),
+  ]
+    .filter(Boolean)
+    .map((text) => html`<div class="muted">${text}</div>`);
 }
 
 function scope({ listeners, sources }) {
@@ -186,36 +208,6 @@ function expiry(token) {
     ? date(token.expires_at)
     : status('warning', `${date(token.expires_at)}, within ${count(days, 'day')}`);
 }
-
-const askForToken = (path, created) =>
-  openDialog({
-    title: 'Create token',
-    values: { '/expires': '3_months' },
-    body: (form) => html`
-      ${field(form, '/name', 'Token name', { hint: 'Shown in the access log, such as branch-offices' })}
-      ${field(form, '/expires', 'Expiration', { options: EXPIRIES })}
-      ${field(form, '/sources', 'Only from these sources', {
-        hint: 'Optional. Addresses, ranges or CIDR blocks, with commas',
-      })}
-      ${field(form, '/listeners', 'Only on these listeners', { hint: 'Optional. Names, with commas' })}
-    `,
-    confirm: 'Create token',
-    async run(form) {
-      // A space separates items too, but not beside the dash of a range or before a mask.
-      const items = (pointer) =>
-        form
-          .text(pointer)
-          ?.split(/\s*[,;]\s*|(?<![\s/\p{Pd}])\s+(?![\s/\p{Pd}]|255\.|0\.[\d.]+(?:$|[\s,;]))/u)
-          .filter(Boolean);
-      const body = {
-        name: form.text('/name'),
-        expires: form.get('/expires'),
-        sources: items('/sources'),
-        listeners: items('/listeners'),
-      };
-      created.add(await send('POST', path, { body }));
-    },
-  });
 
 const askToRevoke = (path, { id, name, connections }) =>
   openDialog({

@@ -34,6 +34,7 @@ import dev.usher.gateway.core.config.process.StoreSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.Permission;
 import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.gateway.core.model.TokenTraffic;
 import dev.usher.gateway.core.net.IpAllowList;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.DirectorRosterEntry;
@@ -181,6 +182,11 @@ public final class ApiServerProcess {
 
         @Override
         public CompletableFuture<Map<TokenDigest, Integer>> takeCutExchanges(Set<TokenDigest> tokens) {
+            return CompletableFuture.completedFuture(Map.of());
+        }
+
+        @Override
+        public CompletableFuture<Map<TokenDigest, TokenTraffic>> takeTraffic(long nowMillis) {
             return CompletableFuture.completedFuture(Map.of());
         }
 

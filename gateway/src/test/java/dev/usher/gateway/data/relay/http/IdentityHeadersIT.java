@@ -215,6 +215,7 @@ class IdentityHeadersIT {
                 Long.MAX_VALUE,
                 Set.of(),
                 null,
-                attributes);
+                attributes,
+                0);
     }
 }

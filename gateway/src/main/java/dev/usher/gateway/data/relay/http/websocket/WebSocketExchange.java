@@ -209,6 +209,9 @@ public final class WebSocketExchange extends RelayedExchange implements Upgraded
 
     @Override
     public void checkDeadlines(long now) {
+        if (state != State.WITHOUT_CLIENT) {
+            meterToken();
+        }
         if (slot != null) {
             slot.recordProgress(toDirector.bytes(), toClient.bytes(), false);
         }
@@ -298,7 +301,12 @@ public final class WebSocketExchange extends RelayedExchange implements Upgraded
         if (withoutClient != null) {
             clients.remove(withoutClient);
         }
-        recordEnd(toDirector.bytes(), directorFailed, reusable);
+        recordEnd(directorFailed, reusable);
+    }
+
+    @Override
+    protected long bytesFromClient() {
+        return toDirector.bytes();
     }
 
     @Override

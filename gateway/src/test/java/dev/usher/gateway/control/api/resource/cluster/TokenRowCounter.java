@@ -34,7 +34,9 @@ final class TokenRowCounter {
     private Object counting(Object transaction) {
         return proxy(ChangeTransaction.class, (_, method, arguments) -> {
             var result = method.invoke(transaction, arguments);
-            if (result instanceof List<?> list) {
+            if (method.getName().equals("tokenLastUses")) {
+                rows.addAndGet(((List<?>) arguments[0]).size());
+            } else if (result instanceof List<?> list) {
                 rows.addAndGet(list.stream().filter(TokenRow.class::isInstance).count());
             }
             return result;

@@ -1,0 +1,108 @@
+package dev.usher.gateway.app.cli;
+
+import dev.usher.foundation.configreader.ConfigReader;
+import dev.usher.foundation.configreader.YamlDocument;
+import dev.usher.gateway.control.token.TokenImport;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/// `usher import tokens`: stores tokens that senders already have, by their digests.
+@Command(
+        name = "import",
+        description = "Imports access tokens by their digests.",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "KIND",
+        subcommands = ImportCommand.ImportTokens.class)
+final class ImportCommand {
+
+    @Command(name = "tokens", description = "Imports tokens that senders already have. It can be repeated.")
+    static final class ImportTokens extends AccessTokenCommands.TokenCreation {
+
+        private static final Pattern LINE =
+                Pattern.compile("\\S+\\s+(?i:sha256:)?\\p{XDigit}{64}(?:\\s+[^\\s=]+=\\S+)*+");
+
+        @Option(
+                names = "--cluster",
+                required = true,
+                paramLabel = "CLUSTER",
+                converter = NameConverter.class,
+                description = "Their cluster.")
+        private String cluster = "";
+
+        @Option(
+                names = {"-f", "--file"},
+                required = true,
+                paramLabel = "FILE",
+                description = "Lines of NAME DIGEST [ATTRIBUTE=VALUE...], or - for standard input.")
+        private Path file = Path.of("-");
+
+        @Override
+        public Integer call() throws IOException {
+            var tokens = read();
+            int imported = 0;
+            int done = 0;
+            for (var batch : tokens.stream()
+                    .gather(Gatherers.windowFixed(TokenImport.TOKENS_MAX))
+                    .toList()) {
+                if (done > 0) {
+                    note(done + " tokens are stored; going on with "
+                            + batch.getFirst().getString("name"));
+                }
+                imported += apiClient()
+                        .post("/clusters/" + cluster + "/import-tokens", JsonObject.of("tokens", new JsonArray(batch)))
+                        .getInteger("imported");
+                done += batch.size();
+            }
+            var sentence = imported + " imported, " + (done - imported) + " unchanged; expires: "
+                    + tokens.getFirst().getString("expires") + "\n";
+            return print(JsonObject.of("imported", imported, "unchanged", done - imported), _ -> sentence);
+        }
+
+        private List<JsonObject> read() {
+            var tokens = new ArrayList<JsonObject>();
+            int number = 0;
+            for (var line : text().lines().map(String::strip).toList()) {
+                number++;
+                if (line.isEmpty() || line.startsWith("#")) {
+                    continue;
+                }
+                // The line is not shown, as it may have a token's value.
+                if (!LINE.matcher(line).matches()) {
+                    throw wrongUsage("--file: line " + number
+                            + " (expected: a name, the 64 hex digits of a SHA-256, and any ATTRIBUTE=VALUE)");
+                }
+                var words = List.of(line.split("\\s+", -1));
+                tokens.add(
+                        body(words.getFirst(), words.subList(2, words.size())).put("digest", words.get(1)));
+            }
+            if (tokens.isEmpty()) {
+                throw wrongUsage("--file: " + file + " (expected: at least one token)");
+            }
+            return tokens;
+        }
+
+        private String text() {
+            try (var in = file.toString().equals("-")
+                    ? context().terminal().in()
+                    : ConfigReader.decode(Files.newInputStream(file))) {
+                var text = ManifestEntry.readText(in);
+                if (text.length() > YamlDocument.CHARACTERS_MAX) {
+                    throw wrongUsage(
+                            "--file: " + file + " (expected: at most " + YamlDocument.CHARACTERS_MAX + " characters)");
+                }
+                return text;
+            } catch (IOException _) {
+                throw wrongUsage("--file: " + file + " (expected: a readable file in UTF-8)");
+            }
+        }
+    }
+}
