@@ -25,7 +25,12 @@ record PackageRules(String root) {
             Map.entry("gateway.core.model", List.of()),
             Map.entry("gateway.core.net", List.of()),
             Map.entry(
-                    "gateway.core.snapshot", List.of("gateway.core.config", "gateway.core.model", "gateway.core.net")),
+                    "gateway.core.snapshot",
+                    List.of(
+                            "foundation.configreader",
+                            "gateway.core.config",
+                            "gateway.core.model",
+                            "gateway.core.net")),
             Map.entry(
                     "gateway.core.exchange",
                     List.of("gateway.core.config", "gateway.core.model", "gateway.core.net", "gateway.core.snapshot")),
@@ -96,6 +101,7 @@ record PackageRules(String root) {
                     "gateway.control.token",
                     List.of(
                             "gateway.core",
+                            "gateway.control.cluster.rules",
                             "gateway.control.store",
                             "gateway.control.change",
                             "foundation.configreader",

@@ -124,6 +124,12 @@ final class UdpCopyQueue extends CopyQueue implements DatagramCopy, DatagramCall
         openFiles.release(filesPerSession);
     }
 
+    /// The rates apply to the originals.
+    @Override
+    public @Nullable String checkRate(IpAddress source, int bytes, long nowNanos) {
+        return null;
+    }
+
     @Override
     public DeviceAccount acquireAccount(IpAddress source) {
         return DeviceAccount.NOT_TRACKED;

@@ -159,7 +159,7 @@ public record UdpListenerSettings(
         return new UdpListenerSettings(
                 session == SessionMode.NONE ? session : SessionMode.SOURCE,
                 flow,
-                new Limits(limits.sessions, limits.sessionsPerSource, copy.queueBytes()),
+                new Limits(limits.sessions, limits.sessionsPerSource, copy.queueBytes(), DeviceRates.NONE),
                 timeouts,
                 flows,
                 Objects.requireNonNullElse(copy.sourceAddress(), sourceAddress),

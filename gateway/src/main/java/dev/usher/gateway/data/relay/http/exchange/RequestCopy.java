@@ -165,6 +165,12 @@ public final class RequestCopy implements ClientStream {
 
     /// Keeps copies out of the access log and the listener's metrics.
     private record Recorder(ExchangeRecorder original, Consumer<ExchangeSummary> done) implements ExchangeRecorder {
+        /// The token has paid for the original.
+        @Override
+        public boolean countForToken(AuthenticatedExchange exchange, int requests, long bytes) {
+            return false;
+        }
+
         @Override
         public boolean accessLogEnabled() {
             return false;
