@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -82,6 +83,11 @@ public record ServiceHeaders(
             }
         }
         return null;
+    }
+
+    /// Gives each text and secret with its header's name. A request whose token is waived gets null for a secret.
+    public void forEachFixed(boolean waived, BiConsumer<String, @Nullable String> action) {
+        fixed.forEach((name, value) -> action.accept(name, waived && secret.contains(name) ? null : value.reveal()));
     }
 
     public Map<String, SecretText> ofHealthChecks() {

@@ -102,6 +102,11 @@ public final class CommandTour extends CommandFixture {
         OBJECTS.lines().forEach(line -> record(line, line, "").ok());
         var id = new JsonObject(run("token create made old -o json").ok()).getString("id");
         record("token revoke made ID", "token revoke made " + id, "").ok();
+        var importLine = "import tokens --cluster made -f -";
+        record(importLine, importLine, "kept " + "ab".repeat(32) + " tenant=acme\n")
+                .ok();
+        var rotateLine = "rotate token kept --cluster made";
+        record(rotateLine, rotateLine, "").ok();
     }
 
     private void applyManifest() {

@@ -44,9 +44,7 @@ public final class IdentityFields {
         this.token = token;
         this.waived = waived;
         var text = new StringBuilder(256);
-        headers.fixed()
-                .forEach((name, value) ->
-                        append(text, name, waived && headers.secret().contains(name) ? null : value.reveal()));
+        headers.forEachFixed(waived, (name, value) -> append(text, name, value));
         for (var each : headers.fromAttributes()) {
             append(
                     text,
