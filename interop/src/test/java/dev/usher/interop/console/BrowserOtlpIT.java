@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.usher.gateway.core.model.TokenValue;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -31,7 +32,8 @@ class BrowserOtlpIT extends BrowserTestCase {
     @Test
     void chromiumExportsOtlpThroughAClusterThatRequiresTokens() throws IOException {
         var token = TokenValue.generate(new SecureRandom());
-        var collector = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", this::collect);
+        var collector =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", this::collect);
         collector.start();
         try {
             int port = collector.getAddress().getPort();
