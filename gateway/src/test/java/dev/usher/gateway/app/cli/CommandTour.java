@@ -103,7 +103,7 @@ public final class CommandTour extends CommandFixture {
         var id = new JsonObject(run("token create made old -o json").ok()).getString("id");
         record("token revoke made ID", "token revoke made " + id, "").ok();
         var importLine = "import tokens --cluster made -f -";
-        record(importLine, importLine, "kept " + "ab".repeat(32) + " tenant=acme\n")
+        record(importLine, importLine, "kept " + "5e".repeat(32) + " tenant=acme\n")
                 .ok();
         var rotateLine = "rotate token kept --cluster made";
         record(rotateLine, rotateLine, "").ok();
