@@ -37,6 +37,7 @@ errors:
   device_not_found: No Device has the name in the path.
   devices_assigned: Devices are still assigned to the Director or the cluster.
   director_configured: A Director for the new cluster is already configured.
+  devices_refused: The cluster requires tokens, and a listener whose Devices cannot send any has a route to it.
   director_count: The cluster does not have an odd number of Directors from 3 to 15.
   director_in_cluster: The Director belongs to a cluster, so the request has to address that cluster.
   director_not_connected: The sidecar of a Director for the new cluster is not connected.

@@ -28,10 +28,14 @@ class OneWayTest {
 
     @Test
     void onlyTheAuthoriserRunsTheStages() {
-        assertThat(callers(RouteStage.class, "route")).containsOnly("Authoriser.runStages");
+        assertThat(callers(RouteStage.class, "route")).containsOnly("Authoriser.runStages", "Authoriser.routeSpooled");
         assertThat(callers(AclStage.class, "checkClusterAccess")).containsOnly("Authoriser.runStages");
         assertThat(callers(TokenAuthenticationStage.class, "[a-z].*"))
-                .containsOnly("Authoriser.authenticate", "Authoriser.expiry");
+                .containsOnly(
+                        "Authoriser.authenticate",
+                        "Authoriser.expiry",
+                        "Authoriser.runStages",
+                        "Authoriser.canSetHeaders");
         assertThat(callers(ListenerRateLimiters.class, ".*Request")).containsOnly("Authoriser.checkRate");
         assertThat(callers(OverloadGuard.class, "requests")).containsOnly("Authoriser.isShed");
     }

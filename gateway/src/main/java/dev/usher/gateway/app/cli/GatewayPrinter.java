@@ -118,13 +118,14 @@ final class GatewayPrinter {
                 .forEach(spool -> lines.add("  Spool        " + BacklogPrinter.spool(spool)));
         for (var route : AdminApiClient.objects(listener, "routes")) {
             var match = route.getJsonArray("match");
-            lines.add("  Route        %s -> %s%s%s"
+            lines.add("  Route        %s -> %s%s%s%s"
                     .formatted(
                             match.isEmpty() ? "everything" : TextTable.joined(match),
                             target(route.getJsonObject("target")),
                             route.getValue("fallback") instanceof JsonObject fallback
                                     ? ", else " + target(fallback)
                                     : "",
+                            route.getValue("copy_to") instanceof JsonObject copy ? "; copied to " + target(copy) : "",
                             route.getBoolean("token_waived") ? "; needs no token" : ""));
         }
         for (var certificate : AdminApiClient.objects(listener, "certificates")) {

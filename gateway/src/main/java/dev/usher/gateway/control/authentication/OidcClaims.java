@@ -42,7 +42,8 @@ record OidcClaims(OidcSettings settings, List<Map<String, Object>> sources) {
                 .toList();
         if (groups.isEmpty()) {
             throw OidcException.refused("claim " + settings.groupsClaim() + " of " + email() + ": "
-                    + Objects.toString(value, "missing") + " (expected: a group of admin.oidc.groups)");
+                    + Objects.toString(value, "missing") + " (expected: a group of admin.oidc.groups"
+                    + (value == null ? "; check admin.oidc.scopes and groups_claim)" : ")"));
         }
         return groups;
     }

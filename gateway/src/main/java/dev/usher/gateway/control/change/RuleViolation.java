@@ -42,6 +42,7 @@ public record RuleViolation(String pointer, Code code, String detail) {
         CERTIFICATE_REFUSED(Kind.RULE),
         ASSIGNED_TWICE(Kind.RULE),
         CLUSTER_UNKNOWN(Kind.RULE),
+        /// Warning only.
         TRAFFIC_NOT_STEERED(Kind.RULE),
         LISTENER_UNKNOWN(Kind.RULE),
         NOT_SELF_MANAGED(Kind.RULE),
@@ -62,6 +63,8 @@ public record RuleViolation(String pointer, Code code, String detail) {
         OLDER_GATEWAY(Kind.CONFLICT),
         /// Warning only.
         NOBODY_ADMITTED(Kind.RULE),
+        /// Warning only.
+        DEVICES_REFUSED(Kind.RULE),
         /// Warning only.
         SOURCES_WITHOUT_EFFECT(Kind.RULE),
         /// Warning only.

@@ -24,8 +24,7 @@ record ListenerTokenCheck(ConfigSection section, ListenerSettings listener) {
         if (listener.tokenRequirement() == TokenRequirement.CLIENT_CERTIFICATE) {
             return;
         }
-        if (listener.tokenRequirement() == TokenRequirement.AS_CLUSTER
-                && !listener.protocol().carriesTokens()) {
+        if (listener.cannotMeetClusterTokens()) {
             if (tokens.enabled()) {
                 section.addMistake(
                         "token",

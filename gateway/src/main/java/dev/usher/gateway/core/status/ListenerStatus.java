@@ -35,7 +35,11 @@ public record ListenerStatus(
     /// @param match its conditions for people, as in `path_prefix: /v1/`; empty if it matches everything
     /// @param tokenWaived whether it says `token: not_required`
     public record Route(
-            List<String> match, Target target, @Nullable Target fallback, boolean tokenWaived) {}
+            List<String> match,
+            Target target,
+            @Nullable Target fallback,
+            @Nullable Target copyTo,
+            boolean tokenWaived) {}
 
     /// @param clusterExists at this gateway
     public record Target(ClusterName cluster, ServiceName service, boolean clusterExists) {}

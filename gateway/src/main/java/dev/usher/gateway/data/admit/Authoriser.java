@@ -7,11 +7,13 @@ import dev.usher.gateway.core.exchange.PresentedToken;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.RoutableRequest;
 import dev.usher.gateway.core.exchange.RoutedExchange;
+import dev.usher.gateway.core.exchange.ServerName;
 import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.core.exchange.StageResult.Passed;
 import dev.usher.gateway.core.exchange.StageResult.Rejected;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.net.IpAllowList;
+import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.data.listener.AdmittedConnection;
 import dev.usher.gateway.data.listener.ListenerContext;
@@ -103,6 +105,12 @@ public final class Authoriser implements RequestAuthoriser {
         };
     }
 
+    /// The present route of spooled messages, which passed the other stages when they arrived; null if there is none.
+    public static @Nullable RoutedExchange routeSpooled(
+            ConfigurationSnapshot snapshot, ListenerPolicy policy, IpAddress source, ServerName name) {
+        return RouteStage.route(snapshot, policy, source, source, name) instanceof Passed(var routed) ? routed : null;
+    }
+
     private StageResult<AuthenticatedExchange> authenticate(RoutedExchange routed, PresentedToken token, long now) {
         return switch (token) {
             case PresentedToken.Value sent ->
@@ -176,9 +184,13 @@ public final class Authoriser implements RequestAuthoriser {
         if (routed == null) {
             return null;
         }
-        var result = TokenAuthenticationStage.checkHeaders(
-                new Passed<>(new AuthenticatedExchange(routed, exchange.token())));
-        return result instanceof Passed(var passed) ? passed : null;
+        var atFallback = new AuthenticatedExchange(routed, exchange.token());
+        return canSetHeaders(atFallback) ? atFallback : null;
+    }
+
+    /// Whether an authorised request has what the headers of a second service need.
+    public static boolean canSetHeaders(AuthenticatedExchange exchange) {
+        return TokenAuthenticationStage.checkHeaders(new Passed<>(exchange)) instanceof Passed;
     }
 
     /// Why an exchange in flight must end although the snapshot is the same; null if it may go on.

@@ -2,14 +2,13 @@ package dev.usher.gateway.data.pipeline;
 
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.core.exchange.StageResult;
+import dev.usher.gateway.data.admit.Authoriser;
 import dev.usher.gateway.data.admit.OpenFileBudget;
 import dev.usher.gateway.data.relay.http.exchange.BodyObserver;
 import dev.usher.gateway.data.relay.http.exchange.ExchangeSummary;
 import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
 import dev.usher.gateway.data.relay.http.exchange.RequestCopy;
 import dev.usher.gateway.data.relay.http.exchange.RequestDispatcher;
-import dev.usher.gateway.data.stage.TokenAuthenticationStage;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.InFlightSlot;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
@@ -182,9 +181,7 @@ final class HttpCopyQueue extends CopyQueue implements RequestDispatcher {
 
         void send() {
             var to = route(original);
-            if (to != null
-                    && TokenAuthenticationStage.checkHeaders(new StageResult.Passed<>(to)) instanceof StageResult.Passed
-                    && openFiles.tryTakeSpare(1)) {
+            if (to != null && Authoriser.canSetHeaders(to) && openFiles.tryTakeSpare(1)) {
                 sent.add(this);
                 sinceNanos = state.http.loop.readClock();
                 all.addLast(this);

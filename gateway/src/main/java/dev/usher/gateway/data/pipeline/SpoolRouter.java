@@ -3,14 +3,13 @@ package dev.usher.gateway.data.pipeline;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.exchange.ServerName;
-import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
+import dev.usher.gateway.data.admit.Authoriser;
 import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.relay.device.RouteQueue;
 import dev.usher.gateway.data.spool.SpoolOrigin;
-import dev.usher.gateway.data.stage.RouteStage;
 import dev.usher.gateway.data.upstream.RouteSelectors;
 import dev.usher.gateway.data.upstream.ServiceDirectorSelector;
 import org.jspecify.annotations.Nullable;
@@ -44,8 +43,7 @@ final class SpoolRouter {
     /// Messages stay with the target of their queue while any route leads there, and follow their source otherwise.
     private @Nullable RoutedExchange route(ConfigurationSnapshot snapshot, ListenerPolicy policy, SpoolOrigin origin) {
         var source = origin.source();
-        var result = RouteStage.route(snapshot, policy, source, source, new ServerName(origin.serverName()));
-        var current = result instanceof StageResult.Passed(var routed) ? routed : null;
+        var current = Authoriser.routeSpooled(snapshot, policy, source, new ServerName(origin.serverName()));
         if (current != null && RouteQueue.name(policy, current.route()).equals(queue)) {
             return current;
         }

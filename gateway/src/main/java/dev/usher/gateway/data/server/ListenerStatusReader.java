@@ -58,10 +58,12 @@ final class ListenerStatusReader {
 
     private static ListenerStatus.Route route(RoutingRule rule, ConfigurationSnapshot snapshot) {
         var fallback = rule.target().fallback();
+        var copy = rule.target().copyTo();
         return new ListenerStatus.Route(
                 conditions(rule.match()),
                 target(rule.target().first(), snapshot),
                 fallback == null ? null : target(fallback, snapshot),
+                copy == null ? null : target(copy.to(), snapshot),
                 rule.token() != null);
     }
 

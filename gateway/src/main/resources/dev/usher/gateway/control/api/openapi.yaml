@@ -2343,11 +2343,12 @@ components:
           type: array
           items:
             type: object
-            required: [match, target, fallback, token_waived]
+            required: [match, target, fallback, copy_to, token_waived]
             properties:
               match: {type: array, items: {type: string}, description: "Its conditions for people, without the values of headers; empty if it matches everything"}
               target: {$ref: "#/components/schemas/GatewayRouteTarget"}
               fallback: {$ref: "#/components/schemas/GatewayRouteTarget"}
+              copy_to: {$ref: "#/components/schemas/GatewayRouteTarget"}
               token_waived: {type: boolean, description: Whether its requests need no token}
         route_count: {type: integer}
         certificates:
@@ -2379,7 +2380,7 @@ components:
         refusals: {type: object, additionalProperties: {type: integer}, description: "What was refused or cut, by cause; the most frequent first"}
     GatewayRouteTarget:
       type: [object, "null"]
-      description: Null only for a fallback that the route does not have
+      description: Null only for a fallback or copy that the route does not have
       required: [cluster, service, cluster_exists]
       properties:
         cluster: {type: string}

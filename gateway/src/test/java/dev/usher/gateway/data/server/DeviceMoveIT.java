@@ -33,6 +33,7 @@ class DeviceMoveIT {
                     address: 127.0.0.1:%d
                     routes:
                       - {match: {device_cluster: north}, target: {cluster: north, service: syslog}}
+                      - {match: {source: [10.0.0.1]}, target: {cluster: stored, service: syslog}}
                       - {target: {cluster: south, service: syslog}}
                 clusters:
                 """.formatted(listener.getPort());
@@ -62,6 +63,11 @@ class DeviceMoveIT {
             assertThat(api.patch("/api/v1/devices/fw", moved.etag(), "{\"cluster\": \"south\"}")
                             .body())
                     .contains("traffic_not_steered");
+            var needsTokens = """
+        {"name": "stored", "type": "pool", "directors": ["127.0.0.1:%d"], "access": {"tokens": {"enabled": true}}}
+        """.formatted(health.port());
+            assertThat(api.post("/api/v1/clusters", needsTokens).body())
+                    .contains("devices_refused", "listener devices");
         }
     }
 

@@ -51,6 +51,7 @@ public final class ClusterRules {
                 .toList();
         var settings = body.settings().withCoordination(body.settings().coordinationPort(), tls, directors);
         ClusterDirectorRules.check(context, settings, body, violations);
+        warnOfRefusedDevices(context, settings, violations);
         addWarnings(settings, violations);
         return violations.hasNoErrors() ? new ClusterRow(settings, 1, now) : null;
     }
@@ -83,6 +84,7 @@ public final class ClusterRules {
                 : listedDirectors(context, body, violations);
         var settings = given.withCoordination(given.coordinationPort(), tls, directors);
         ClusterDirectorRules.check(context, settings, body, violations);
+        warnOfRefusedDevices(context, settings, violations);
         addWarnings(settings, violations);
         return violations.hasNoErrors() ? before.withSettings(settings) : null;
     }
@@ -102,6 +104,22 @@ public final class ClusterRules {
         var settings = before.settings().withAccess(new ClusterAccessSettings(restriction, tokens));
         addWarnings(settings, violations);
         return before.withSettings(settings);
+    }
+
+    private static void warnOfRefusedDevices(
+            ValidationContext context, ClusterSettings settings, RuleViolationCollector violations) {
+        for (var listener : context.declared().listenerSettings()) {
+            if (settings.access().tokens().enabled()
+                    && listener.cannotMeetClusterTokens()
+                    && listener.routes().stream()
+                            .anyMatch(route -> route.cluster().equals(settings.name()))) {
+                violations.addWarning(
+                        "access.tokens.enabled",
+                        Code.DEVICES_REFUSED,
+                        "access.tokens.enabled: the Devices of listener " + listener.name()
+                                + " cannot send tokens, and are refused (expected: token: not_required there)");
+            }
+        }
     }
 
     private static void addWarnings(ClusterSettings settings, RuleViolationCollector violations) {

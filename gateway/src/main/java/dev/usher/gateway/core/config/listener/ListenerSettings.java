@@ -231,4 +231,9 @@ public record ListenerSettings(
             values.mistake("limits", RateLimitSettings.HANDSHAKES + " has no effect (expected: together with tls)");
         }
     }
+
+    /// Whether it leaves tokens to its clusters although its Devices cannot send any.
+    public boolean cannotMeetClusterTokens() {
+        return tokenRequirement() == TokenRequirement.AS_CLUSTER && !protocol().carriesTokens();
+    }
 }

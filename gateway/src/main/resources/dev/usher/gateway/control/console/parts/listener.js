@@ -7,7 +7,7 @@ import { ledgerFacts } from './backlog.js';
 
 /**
  * @typedef {{cluster: string, service: string, cluster_exists: boolean}} Target
- * @typedef {{match: string[], target: Target, fallback: ?Target, token_waived: boolean}} Route
+ * @typedef {{match: string[], target: Target, fallback: ?Target, copy_to: ?Target, token_waived: boolean}} Route
  * @typedef {{file: string, names: string[], not_after: string, expiring: boolean, expired: boolean}} Certificate
  * @typedef {object} Listener
  * @property {string} name
@@ -85,6 +85,7 @@ const numbered = (rows) => rows.map((row, id) => ({ ...row, id }));
 function destination(route) {
   return html`
     ${target(route.target)} ${route.fallback && html`<p>${muted('Fallback:')} ${target(route.fallback)}</p>`}
+    ${route.copy_to && html`<p>${muted('Copy:')} ${target(route.copy_to)}</p>`}
     ${route.token_waived ? html`<p class="muted">Needs no token</p>` : nothing}
   `;
 }
