@@ -227,13 +227,13 @@ final class SyslogForwarder implements DirectorConnection.Owner {
 
     /// Spools, or gives up and counts, all that is not confirmed.
     void abort() {
-        endCheck();
         if (connection != null) {
             connection.abort(false);
             connection = null;
         }
         reportUnconfirmedWithoutResend();
         long lost = spill == null ? queue.discard() : spill.rescue(queue);
+        endCheck();
         callbacks.onMessagesLost(lost, "no Director had confirmed them when their connection was given up");
         finishing = true;
     }

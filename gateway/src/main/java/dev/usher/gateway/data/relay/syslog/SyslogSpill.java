@@ -114,6 +114,7 @@ final class SyslogSpill {
         endTurn();
         messages.forgetConfirmed();
         messages.resendWritten();
+        messages.resendDoubted();
         while (messages.waitingBytes() > 0 && queue().isWritable()) {
             append(messages, queue());
         }
