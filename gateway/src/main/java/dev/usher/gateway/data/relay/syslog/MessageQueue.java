@@ -183,6 +183,11 @@ final class MessageQueue {
         return next.brokenConnections < BREAKS_OF_SUSPECT ? History.RESENT : History.SUSPECT;
     }
 
+    /// Whether the next batch is given up if one more connection breaks with it.
+    boolean isLastAttempt() {
+        return waiting.size > 0 && waiting.list.getFirst().brokenConnections == BREAKS_MAX - 1;
+    }
+
     /// How many messages [#takeNext] would give that were never written.
     int nextNewMessages() {
         var batch = waiting.list.peekFirst();

@@ -45,7 +45,7 @@ public final class SyslogReplay implements QueueReplay {
     private final SpoolReader reader;
     private final Environment environment;
     private final SyslogSettings settings;
-    private final boolean sharesConnections;
+    private final boolean mayShareConnections;
     private final SyslogFrameWriter writer;
     private final TimeoutClock clock;
     private final Map<SenderKey, Sender> senders = new HashMap<>();
@@ -58,6 +58,9 @@ public final class SyslogReplay implements QueueReplay {
 
     /// Delivered rounds whose confirmation is in doubt, by their numbers.
     private final TreeMap<Long, List<SpoolChunk.Receipt>> doubted = new TreeMap<>();
+
+    /// So many further chunks share no connections, as a message among them breaks Directors.
+    private int isolatedChunks;
 
     private long roundNumber;
     private long roundBytes;
@@ -88,7 +91,7 @@ public final class SyslogReplay implements QueueReplay {
         this.reader = reader;
         this.environment = environment;
         this.settings = Objects.requireNonNull(listener.syslog());
-        this.sharesConnections = listener.sourceAddress() == SourceAddressMode.NONE
+        this.mayShareConnections = listener.sourceAddress() == SourceAddressMode.NONE
                 || listener.sourceAddress() == SourceAddressMode.SYSLOG_HEADER;
         this.writer = new SyslogFrameWriter(null, settings);
         this.clock = new TimeoutClock(environment.nowNanos());
@@ -99,6 +102,11 @@ public final class SyslogReplay implements QueueReplay {
     public void check() {
         long nowNanos = environment.nowNanos();
         clock.tick(nowNanos);
+        if (senders.values().stream().anyMatch(sender -> sender.mixed && sender.forwarder.queue.isLastAttempt())) {
+            isolatedChunks = reader.chunks()
+                    + doubted.values().stream().mapToInt(List::size).sum();
+            close();
+        }
         if (senders.values().stream().anyMatch(sender -> !sender.directors.equals(reader.route(sender.origin)))) {
             close();
         }
@@ -148,6 +156,7 @@ public final class SyslogReplay implements QueueReplay {
         if (directors == null || endpoint == null) {
             return false;
         }
+        boolean sharesConnections = mayShareConnections && isolatedChunks == 0;
         var key = new SenderKey(directors, endpoint, batch.kind(), sharesConnections ? null : origin);
         var sender = senders.computeIfAbsent(key, _ -> new Sender(key, origin));
         round.computeIfAbsent(sharesConnections ? endpoint : origin.source(), _ -> new LinkedHashSet<>())
@@ -157,6 +166,7 @@ public final class SyslogReplay implements QueueReplay {
         writer.write(batch, queue, (int) before / 4);
         roundBytes += Math.max(1, queue.waitingBytes() - before);
         sender.started = false;
+        sender.mixed |= !origin.source().equals(sender.origin.source());
         return true;
     }
 
@@ -186,6 +196,7 @@ public final class SyslogReplay implements QueueReplay {
             var receipts = reader.takeReceipts();
             reader.queue.markDelivered(receipts);
             doubted.put(roundNumber++, receipts);
+            isolatedChunks = Math.max(0, isolatedChunks - receipts.size());
             roundBytes = 0;
             reader.wake();
         }
@@ -241,6 +252,9 @@ public final class SyslogReplay implements QueueReplay {
         private long oldestRound = roundNumber;
 
         private boolean started;
+
+        /// Whether it has got messages of several sources.
+        private boolean mixed;
 
         Sender(SenderKey key, SpoolOrigin origin) {
             this.origin = origin;
