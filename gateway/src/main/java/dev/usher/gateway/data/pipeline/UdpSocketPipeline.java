@@ -22,6 +22,7 @@ import dev.usher.gateway.data.relay.datagram.DatagramCallbacks.SessionSummary;
 import dev.usher.gateway.data.relay.datagram.DatagramCopy;
 import dev.usher.gateway.data.relay.datagram.DatagramRelay;
 import dev.usher.gateway.data.relay.datagram.DatagramRelayContext;
+import dev.usher.gateway.data.relay.datagram.ReplayFiles;
 import dev.usher.gateway.data.relay.datagram.UdpSocket;
 import dev.usher.gateway.data.relay.device.DirectorSelector;
 import dev.usher.gateway.data.spool.Spool;
@@ -114,7 +115,8 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
             throw new UncheckedIOException(failure);
         }
         state.register(this);
-        SpoolReplays.start(listener, state, relay::newReplay);
+        var files = new ReplayFiles(openFiles::tryTakeSpare, openFiles::take, openFiles::release);
+        SpoolReplays.start(listener, state, reader -> relay.newReplay(reader, files));
     }
 
     /// Waits until the socket is no longer read. Not for an event loop.

@@ -210,6 +210,26 @@ class CopyIT {
     }
 
     @Test
+    void datagramsAboveARateAreCopiedOnlyForTheirNewTemplates() {
+        time.setSpeed(0);
+        var listener = "protocol: udp, flow: ipfix, limits: {messages_per_second_per_source: 1}, ";
+        try (var a = new UdpPeer();
+                var b = new UdpPeer();
+                var device = new UdpPeer();
+                var gateway = start(options(listener, ""), a.port(), b.port())) {
+            for (int i = 0; i < 20; i++) {
+                var set = i < 18 ? FlowDatagrams.set(256, "0a000001") : FlowDatagrams.set(2, "0100000100080004");
+                device.send(gateway, FlowDatagrams.ipfix(i, 1, set));
+            }
+            ConnectionFaults.await("all are read", () -> gateway.messages(MessageCounters.Outcome.RECEIVED) == 20);
+            gateway.awaitReauthorised();
+
+            assertThat(count(gateway, "offered")).isEqualTo(gateway.messages(MessageCounters.Outcome.RELAYED) + 1);
+            gateway.dataPlane().cutAll().join();
+        }
+    }
+
+    @Test
     void aNewCopyOfFlowsBeginsWithTheTemplatesAndADeadOneIsCounted() {
         var flows = "protocol: udp, flow: ipfix, ";
         var template = "0100000100080004";

@@ -11,6 +11,7 @@ import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.status.SpoolStatus;
+import dev.usher.gateway.data.admit.OpenFileBudget;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.testkit.ConnectionFaults;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -281,6 +283,97 @@ class SpoolRelayIT {
             collector.await(2);
             assertThat(collector.texts()).containsExactly("a", "a", "b");
             assertThat(gateway.messages(Outcome.POSSIBLY_DUPLICATED)).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void datagramsThatAreGivenUpAfterFiveFailuresAreCounted() {
+        time.setSpeed(0);
+        try (var gateway = start(UDP, collector.port())) {
+            device.send(gateway, "a");
+            await("it is spooled", () -> status(gateway).messages() == 1);
+            for (int attempt = 0; attempt < 15 && gateway.messages(Outcome.POSSIBLY_LOST) == 0; attempt++) {
+                gateway.setHealth("a", DirectorHealth.UP);
+                collector.await(attempt);
+                gateway.publish(same -> same);
+                gateway.awaitReauthorised();
+                time.skip(Duration.ofSeconds(1));
+                gateway.setHealth("a", DirectorHealth.SLOW);
+                await("the replay has left it", () -> gateway.directorState("a").inFlight() == 0);
+                gateway.awaitReauthorised();
+            }
+
+            awaitEmpty(gateway);
+            assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isOne();
+            assertThat(gateway.ledger().possiblyLost()).isOne();
+        }
+    }
+
+    @Test
+    void aShutdownSpoolsMessagesWhoseConfirmationIsInDoubt() throws IOException {
+        time.setSpeed(0);
+        try (var gateway = start(TCP, director.port());
+                var sender = Sockets.connect(gateway.port())) {
+            gateway.setHealth("a", DirectorHealth.UP);
+            Sockets.write(sender, "a\n");
+            sender.shutdownOutput();
+            try (var late = director.accept()) {
+                assertThat(Sockets.readToEnd(late)).isEqualTo("a\n");
+                gateway.awaitReauthorised();
+                time.skip(Duration.ofMillis(300));
+            }
+            director.accept();
+
+            gateway.dataPlane().cutAll().join();
+
+            await("it is spooled", () -> status(gateway).messages() == 1);
+        }
+    }
+
+    @Test
+    void aMessageThatBreaksDirectorsCostsOtherDevicesNothing() throws IOException {
+        try (var gateway = start(TCP, director.port())) {
+            spool(gateway, "127.0.0.2", "poison\n");
+            spool(gateway, "127.0.0.3", "harmless\n");
+            time.setSpeed(10);
+            gateway.setHealth("a", DirectorHealth.UP);
+
+            var text = "";
+            while (!text.equals("harmless\n")) {
+                try (var connection = director.accept()) {
+                    text = Sockets.readToEnd(connection);
+                    connection.setSoLinger(text.contains("poison"), 0);
+                }
+            }
+            assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isZero();
+            gateway.dataPlane().cutAll().join();
+        }
+    }
+
+    @Test
+    void aReplaySetsFilesAsideAndSharesASocketWhenNoneIsSpare() {
+        time.setSpeed(0);
+        try (var gateway = start(UDP, collector.port())) {
+            for (int i = 2; i <= 4; i++) {
+                try (var source = new UdpPeer("127.0.0." + i, 0)) {
+                    source.send(gateway, "a");
+                }
+            }
+            await("all are spooled", () -> status(gateway).messages() == 3);
+            var files = (OpenFileBudget)
+                    assertThat(gateway.dataPlane()).extracting("openFiles").actual();
+            IntStream.iterate(1 << 30, count -> count > 0, count -> count / 2).forEach(files::tryTakeSpare);
+            files.release(1);
+
+            gateway.setHealth("a", DirectorHealth.UP);
+            awaitEmpty(gateway);
+
+            collector.await(2);
+            assertThat(collector.received().stream()
+                            .map(UdpPeer.Datagram::sender)
+                            .distinct())
+                    .hasSize(2);
+            await("the file is returned", () -> files.tryTakeSpare(1));
         }
     }
 

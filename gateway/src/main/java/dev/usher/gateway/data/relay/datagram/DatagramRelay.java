@@ -57,8 +57,8 @@ public final class DatagramRelay {
         listener.start();
     }
 
-    public QueueReplay newReplay(SpoolReader reader) {
-        return new DatagramReplay(context.forReplay(), reader);
+    public QueueReplay newReplay(SpoolReader reader, ReplayFiles files) {
+        return new DatagramReplay(context.forReplay(), reader, files);
     }
 
     private int readRound() {
@@ -100,8 +100,7 @@ public final class DatagramRelay {
         if (session == null) {
             onFirstDatagram(key, datagram, index, templates);
         } else {
-            relay(session, datagram);
-            session.offerCopy(index);
+            relay(session, datagram, index);
         }
     }
 
@@ -129,8 +128,7 @@ public final class DatagramRelay {
             if (templates != null && session.templates != null && session.templates.restore(templates.get())) {
                 session.repeatTemplates();
             }
-            relay(session, datagram);
-            session.offerCopy(index);
+            relay(session, datagram, index);
         } else if (context.settings.allowsSharedSockets()) {
             relayWithoutSession(key, datagram, index);
         } else {
@@ -142,9 +140,11 @@ public final class DatagramRelay {
         context.callbacks.onDropped(null, key.source(), cause, 1, detail);
     }
 
-    private void relay(DatagramSession session, ByteBuf datagram) {
-
-        session.relay(datagram, session.forwarder == null ? sharedOf(session).next() : session.forwarder);
+    private void relay(DatagramSession session, ByteBuf datagram, int index) {
+        if (session.relay(
+                datagram, session.forwarder == null ? sharedOf(session).next() : session.forwarder)) {
+            session.offerCopy(index);
+        }
     }
 
     private SharedForwarders sharedOf(DatagramSession session) {
@@ -160,12 +160,10 @@ public final class DatagramRelay {
 
     private void relayWithoutSession(SessionKey key, ByteBuf datagram, int index) {
         var once = new DatagramSession(context, key, false);
-        once.relay(
-                datagram,
-                hasSessions
-                        ? sharedOf(once).of(key.source().hashCode())
-                        : sharedOf(once).next());
-        once.offerCopy(index);
+        var forwarders = sharedOf(once);
+        if (once.relay(datagram, hasSessions ? forwarders.of(key.source().hashCode()) : forwarders.next())) {
+            once.offerCopy(index);
+        }
         once.end(null);
         context.counters.sessionless.add(hasSessions ? 1 : 0);
     }

@@ -63,10 +63,10 @@ final class DatagramReplay implements QueueReplay {
 
     private record Sent(List<SpoolChunk.Receipt> receipts, long datagrams, long nanos) {}
 
-    DatagramReplay(DatagramRelayContext context, SpoolReader reader) {
+    DatagramReplay(DatagramRelayContext context, SpoolReader reader, ReplayFiles files) {
         this.context = context;
         this.reader = reader;
-        this.sessions = new ReplaySessions(context);
+        this.sessions = new ReplaySessions(context, files);
         this.failureNanos = context.ticker.nanos();
         this.pace = new ReplayPace(reader.queue.appendedMessages(), failureNanos);
         reader.onRead(this::step);
@@ -122,7 +122,7 @@ final class DatagramReplay implements QueueReplay {
             return;
         }
         lastSentNanos = context.nowNanos;
-        pace.refill(context.callbacks.replayRate(), context.nowNanos);
+        pace.refill(context.callbacks.replayRate(), reader.queue.appendedMessages(), context.nowNanos);
         for (var batch = reader.peek(); batch != null && send(batch); batch = reader.peek()) {
             reader.remove();
             offset = 0;
@@ -205,6 +205,9 @@ final class DatagramReplay implements QueueReplay {
         if (failures >= FAILURES_MAX) {
             failures = 0;
             context.failed = null;
+            if (lastDirectors != null) {
+                context.count(lastDirectors, Outcome.POSSIBLY_LOST, context.sent.onGivenUp(takeUnconfirmedCount()));
+            }
             confirmOlderThan(0);
             return;
         }
@@ -213,6 +216,13 @@ final class DatagramReplay implements QueueReplay {
             confirmOlderThan(KEEP_NANOS_MIN);
         }
         close();
+    }
+
+    /// The caller has to empty `kept`.
+    private long takeUnconfirmedCount() {
+        long count = withoutReceipt + kept.stream().mapToLong(Sent::datagrams).sum();
+        withoutReceipt = 0;
+        return count;
     }
 
     /// Returns whether there were any.
@@ -240,9 +250,7 @@ final class DatagramReplay implements QueueReplay {
     @Override
     public void close() {
         sessions.close();
-        context.sent.onKeptInSpool(
-                withoutReceipt + kept.stream().mapToLong(Sent::datagrams).sum());
-        withoutReceipt = 0;
+        context.sent.onKeptInSpool(takeUnconfirmedCount());
         kept.clear();
         offset = 0;
         context.failed = null;

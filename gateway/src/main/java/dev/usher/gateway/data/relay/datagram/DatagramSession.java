@@ -101,7 +101,9 @@ final class DatagramSession {
     }
 
     /// Queues a datagram of the Device at `target`.
-    void relay(ByteBuf datagram, DatagramForwarder target) {
+    ///
+    /// @return whether to copy it: above a rate only for new templates, which the copy's later data needs
+    boolean relay(ByteBuf datagram, DatagramForwarder target) {
         if (exporter != null) {
             exporter.onDatagram(this);
         }
@@ -114,13 +116,12 @@ final class DatagramSession {
         uncountedBytes += length;
         var exceeded = context.callbacks.checkRate(key.source(), length, context.nowNanos);
         if (exceeded != null) {
-            drop(datagram, RejectionCause.RATE_LIMITED, exceeded);
-            return;
+            return drop(datagram, RejectionCause.RATE_LIMITED, exceeded);
         }
         int total = origin == null ? prefix.length + length : origin.prepare(datagram, start, length);
         if (total > DatagramWriter.DATAGRAM_BYTES_MAX) {
             drop(datagram, RejectionCause.BODY_TOO_LARGE, total + " bytes to send (expected: at most 65507)");
-            return;
+            return true;
         }
         var out = target.append(total, this);
         if (out == null) {
@@ -133,6 +134,7 @@ final class DatagramSession {
         } else {
             origin.write(datagram, start, length, out);
         }
+        return true;
     }
 
     /// Offers the datagram at `index` of the reader to its copy, if it has one.
@@ -152,17 +154,21 @@ final class DatagramSession {
         return out != null;
     }
 
-    private void drop(ByteBuf datagram, RejectionCause cause, String detail) {
+    /// Returns whether it has changed the templates.
+    private boolean drop(ByteBuf datagram, RejectionCause cause, String detail) {
+        boolean changed = false;
         if (templates != null) {
             long changes = templates.cache.changes();
             templates.learn(datagram, datagram.readerIndex(), datagram.readableBytes());
+            changed = changes != templates.cache.changes();
             // Otherwise all templates would precede each datagram that a rate lets pass.
-            if (cause != RejectionCause.RATE_LIMITED || changes != templates.cache.changes()) {
+            if (cause != RejectionCause.RATE_LIMITED || changed) {
                 repeatTemplates();
             }
         }
         countLost(1);
         context.drop(directors, key.source(), cause, 1, detail);
+        return changed;
     }
 
     void countLost(long count) {

@@ -15,15 +15,23 @@ final class ReplayPace {
     /// A pause is made up for only up to this time, as a burst overflows a Director's receive buffer.
     private static final double BURST_SECONDS = 0.01;
 
+    /// A busy event loop comes by less often. Its bursts may outgrow what was spooled meanwhile, so as to catch up.
+    private static final int BUSY_BURST_MAX = 2048;
+
+    /// After a longer time the replay has paused.
+    private static final double BUSY_SECONDS_MAX = 0.25;
+
     private double backlogRate;
     private double inflowRate;
     private long appended;
     private long sampleNanos;
     private long creditNanos;
+    private long appendedAtRefill;
     private double credit = 1;
 
     ReplayPace(long appended, long nowNanos) {
         this.appended = appended;
+        this.appendedAtRefill = appended;
         this.sampleNanos = nowNanos;
         this.creditNanos = nowNanos;
     }
@@ -46,11 +54,15 @@ final class ReplayPace {
     }
 
     /// @param fixedRate datagrams a second; null to follow the Devices
-    void refill(@Nullable Integer fixedRate, long nowNanos) {
+    void refill(@Nullable Integer fixedRate, long appendedNow, long nowNanos) {
         double rate = fixedRate == null
                 ? Math.max(RATE_MIN, Math.max(BACKLOG_FACTOR * backlogRate, INFLOW_FACTOR * inflowRate))
                 : fixedRate;
-        credit = Math.min(credit + rate * (nowNanos - creditNanos) / 1e9, 1 + rate * BURST_SECONDS);
+        double seconds = (nowNanos - creditNanos) / 1e9;
+        long spooled = fixedRate == null && seconds <= BUSY_SECONDS_MAX ? appendedNow - appendedAtRefill : 0;
+        double burst = Math.max(rate * BURST_SECONDS, Math.min(BUSY_BURST_MAX, INFLOW_FACTOR * spooled));
+        credit = Math.min(credit + rate * seconds, 1 + burst);
+        appendedAtRefill = appendedNow;
         creditNanos = nowNanos;
     }
 

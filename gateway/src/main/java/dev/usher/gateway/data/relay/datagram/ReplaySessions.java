@@ -25,13 +25,15 @@ final class ReplaySessions {
     private static final int OWN_SOCKETS_MAX = 256;
 
     private final DatagramRelayContext context;
+    private final ReplayFiles files;
 
     /// The least recently used first.
     private final SequencedMap<SessionKey, DatagramSession> sessions = new LinkedHashMap<>(16, 0.75f, true);
 
     private final Map<DirectorSelector, SharedForwarders> shared = new HashMap<>();
 
-    ReplaySessions(DatagramRelayContext context) {
+    ReplaySessions(DatagramRelayContext context, ReplayFiles files) {
+        this.files = files;
         this.context = context;
     }
 
@@ -45,11 +47,9 @@ final class ReplaySessions {
                 if (sessions.firstEntry().getValue().isBusy()) {
                     return null;
                 }
-                sessions.pollFirstEntry().getValue().end(null);
+                end(sessions.pollFirstEntry().getValue());
             }
-            boolean shares = context.settings.session() == SessionMode.NONE
-                    || context.settings.allowsSharedSockets() && sessions.size() >= OWN_SOCKETS_MAX;
-            session = new DatagramSession(context, key, !shares, directors);
+            session = new DatagramSession(context, key, takeOwnSocket(), directors);
             session.markEstablished();
             sessions.put(key, session);
         }
@@ -58,6 +58,23 @@ final class ReplaySessions {
             session.exporter.onDatagram(session);
         }
         return session;
+    }
+
+    /// Sources that cannot share a socket get a file in any case, as ending a session would forget its templates.
+    private boolean takeOwnSocket() {
+        if (context.settings.session() == SessionMode.NONE) {
+            return false;
+        }
+        if (context.settings.allowsSharedSockets()) {
+            return sessions.size() < OWN_SOCKETS_MAX && files.tryTakeSpare().test(1);
+        }
+        files.take().accept(1);
+        return true;
+    }
+
+    private void end(DatagramSession session) {
+        session.end(null);
+        files.release().accept(session.forwarder == null ? 0 : 1);
     }
 
     private SessionKey keyOf(SpoolBatch batch) {
@@ -99,7 +116,7 @@ final class ReplaySessions {
     }
 
     void close() {
-        sessions.values().forEach(session -> session.end(null));
+        sessions.values().forEach(this::end);
         sessions.clear();
         shared.values().forEach(each -> each.close(RejectionCause.SHUTTING_DOWN));
         shared.clear();

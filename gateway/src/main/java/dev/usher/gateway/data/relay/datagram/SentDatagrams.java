@@ -82,6 +82,13 @@ final class SentDatagrams {
         unmatchedLosses -= datagrams;
     }
 
+    /// Notes that the spool will not send datagrams again, and returns how many of them no failure has reported.
+    long onGivenUp(long datagrams) {
+        long reported = Math.clamp(unmatchedLosses, 0, datagrams);
+        unmatchedLosses -= reported;
+        return datagrams - reported;
+    }
+
     void runPeriodicTasks(long nowNanos) {
         changed = !failures.isEmpty();
         spoolUnread();

@@ -1,0 +1,25 @@
+package dev.usher.gateway.data.relay.datagram;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ReplayPaceTest {
+    @ParameterizedTest
+    @CsvSource({"50, 500, , 1000", "200, 2000, , 2048", "1000, 10000, , 350", "50, 0, , 350", "50, 500, 20000, 200"})
+    void aBusyEventLoopReplaysMoreInATurnThanItSpools(long millis, long spooled, @Nullable Integer rate, int expected) {
+        var pace = new ReplayPace(0, 0);
+        pace.observe(100_000, 10_000, 0, 0);
+
+        pace.refill(rate, spooled, Duration.ofMillis(millis).toNanos());
+
+        int sent = 0;
+        while (pace.tryTake()) {
+            sent++;
+        }
+        assertThat(sent).isBetween(expected, expected + 1);
+    }
+}
