@@ -59,7 +59,7 @@ final class ReplayPace {
                 ? Math.max(RATE_MIN, Math.max(BACKLOG_FACTOR * backlogRate, INFLOW_FACTOR * inflowRate))
                 : fixedRate;
         double seconds = (nowNanos - creditNanos) / 1e9;
-        long spooled = fixedRate == null && seconds <= BUSY_SECONDS_MAX ? appendedNow - appendedAtRefill : 0;
+        double spooled = fixedRate == null && seconds <= BUSY_SECONDS_MAX ? appendedNow - appendedAtRefill : 0;
         double burst = Math.max(rate * BURST_SECONDS, Math.min(BUSY_BURST_MAX, INFLOW_FACTOR * spooled));
         credit = Math.min(credit + rate * seconds, 1 + burst);
         appendedAtRefill = appendedNow;
