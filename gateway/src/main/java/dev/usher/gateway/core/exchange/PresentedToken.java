@@ -13,6 +13,11 @@ public sealed interface PresentedToken {
         int start();
 
         int length();
+
+        /// Turns to another value that the client has sent, after this one was unknown; false if there is none.
+        default boolean advance() {
+            return false;
+        }
     }
 
     /// A token whose value is not at hand, such as the one that a connection was accepted with.

@@ -113,8 +113,15 @@ public final class Authoriser implements RequestAuthoriser {
 
     private StageResult<AuthenticatedExchange> authenticate(RoutedExchange routed, PresentedToken token, long now) {
         return switch (token) {
-            case PresentedToken.Value sent ->
-                state.tokenStage.authenticate(routed, sent.bytes(), sent.start(), sent.length(), now);
+            case PresentedToken.Value sent -> {
+                StageResult<AuthenticatedExchange> result;
+                do {
+                    result = state.tokenStage.authenticate(routed, sent.bytes(), sent.start(), sent.length(), now);
+                } while (result instanceof Rejected(var cause, var _)
+                        && cause == RejectionCause.TOKEN_UNKNOWN
+                        && sent.advance());
+                yield result;
+            }
             case PresentedToken.Known(var known) -> TokenAuthenticationStage.authenticateAgain(routed, known, now);
         };
     }

@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -54,6 +55,7 @@ class IdentityHeadersIT {
             for (var credential : List.of(
                     "Authorization: Token key-a",
                     "Authorization: ApiKey key-a",
+                    "Authorization: Bearer forged\r\nDD-API-KEY: key-a",
                     "DD-API-KEY: key-a\r\nDD-API-KEY: key-a",
                     "X-API-Key: key-a\r\nAuthorization: forged\r\nConnection: X-Scope-OrgID, X-Usher-Token-Name")) {
                 client.send("POST / HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n" + credential + "\r\n"
@@ -63,6 +65,24 @@ class IdentityHeadersIT {
                 assertIdentity(director.received().getLast());
                 assertThat(director.received().getLast().trailers()).containsExactly("Checksum: 1");
             }
+        }
+    }
+
+    @Test
+    void anElasticKeyMayBeKnownInItsEncodedForm() throws IOException {
+        var encoded = Base64.getEncoder().encodeToString("id:key".getBytes(StandardCharsets.US_ASCII));
+        try (var director = StubDirector.answering("d");
+                var gateway = TestGatewayOptions.withPooledBuffers()
+                        .director("d", director.port())
+                        .token("a", encoded, Long.MAX_VALUE)
+                        .start();
+                var client = RawClient.connect(gateway.port())) {
+            client.send("GET / HTTP/1.1\r\nHost: a\r\nAuthorization: ApiKey " + encoded + "\r\n\r\n");
+            assertThat(client.reply().status()).isEqualTo(200);
+            assertThat(director.received().getLast().fields()).noneMatch(field -> field.contains(encoded));
+
+            client.send("GET / HTTP/1.1\r\nHost: a\r\nX-API-Key: b\r\nAuthorization: ApiKey YTpi\r\n\r\n");
+            assertThat(client.reply().status()).isEqualTo(401);
         }
     }
 

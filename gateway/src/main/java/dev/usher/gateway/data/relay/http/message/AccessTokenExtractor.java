@@ -34,6 +34,12 @@ public final class AccessTokenExtractor implements PresentedToken.Value {
     private int start;
     private int length;
     private @Nullable String listenersHeader;
+    private @Nullable HttpHead searched;
+    private @Nullable Place place;
+    private boolean foundUsherToken;
+
+    /// Elasticsearch hands out its keys in base64, and one may have been imported in that form.
+    private boolean decodesApiKey;
 
     /// Token in the field that is being examined.
     private byte[] candidate = NONE;
@@ -61,12 +67,33 @@ public final class AccessTokenExtractor implements PresentedToken.Value {
     /// @param tokenHeader the folded name of a further header to search; null for none
     public void find(HttpHead head, @Nullable String tokenHeader) {
         listenersHeader = tokenHeader;
+        searched = head;
+        decodesApiKey = true;
+        search(head, null);
+    }
+
+    /// Tries the later places, and then `ApiKey` as it was sent. An imported token has no prefix that would tell it
+    /// from a credential for the Director.
+    @Override
+    public boolean advance() {
+        if (searched == null || foundUsherToken) {
+            return false;
+        }
+        search(searched, place);
+        if (length == 0 && decodesApiKey) {
+            decodesApiKey = false;
+            search(searched, Place.SUBPROTOCOL);
+        }
+        return length > 0;
+    }
+
+    private void search(HttpHead head, @Nullable Place after) {
         length = 0;
-        Place place = null;
-        boolean foundUsherToken = false;
+        place = null;
+        foundUsherToken = false;
         for (int i = 0; i < head.fieldCount; i++) {
             var found = examine(head, i);
-            if (found == null) {
+            if (found == null || after != null && found.compareTo(after) <= 0) {
                 continue;
             }
             boolean usherToken = isUsherToken();
@@ -142,7 +169,7 @@ public final class AccessTokenExtractor implements PresentedToken.Value {
         }
         if (findAfter("apikey ", head, from, to)) {
             // A raw key may happen to be base64, but hardly that of a text with a colon.
-            if (!isUsherToken()) {
+            if (decodesApiKey && !isUsherToken()) {
                 decodeCandidate(true);
             }
             return Place.VENDOR_AUTHORIZATION;
