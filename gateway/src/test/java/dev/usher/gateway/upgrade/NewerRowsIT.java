@@ -75,7 +75,7 @@ class NewerRowsIT {
             cluster  | managed  | settings = json_set(settings, '$.balancing.policy', 'by_moon')       | by_moon
             cluster  | managed  | settings = json_set(settings, '$.health.check', 'quic')              | quic
             cluster  | managed  | settings = 'no JSON'                                                 | settings
-            cluster  | managed  | type = 'POOL'                                                        | POOL
+            cluster  | managed  | type = 'RING'                                                        | RING
             director | m-2      | type = 'DISCOVERED'                                                  | DISCOVERED
             director | spare    | services = '{"http": {"port": 80}}'                                  | services
             device   | firewall | cluster = 'tenants/acme'                                             | tenants/acme
