@@ -103,7 +103,8 @@ public final class Pem {
     /// The certificates of a file that may also have keys and comments. One that is cut off is an error.
     public static List<X509Certificate> certificatesAmongOtherBlocks(String text) throws CertificateException {
         var begin = "-----BEGIN " + CERTIFICATE + "-----";
-        var bytes = text.getBytes(US_ASCII);
+        // Files without a last line end may have been joined.
+        var bytes = text.replace("----------BEGIN", "-----\n-----BEGIN").getBytes(US_ASCII);
         var ascii = new String(bytes, US_ASCII);
         var found = new ArrayList<X509Certificate>();
         for (int at = ascii.indexOf(begin); at >= 0; at = ascii.indexOf(begin, at + 1)) {

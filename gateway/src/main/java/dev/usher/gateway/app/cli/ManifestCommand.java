@@ -134,9 +134,9 @@ abstract class ManifestCommand extends ApiCommand {
         }
 
         private String sentence(PlannedChange change, JsonObject object) {
-            var value = object.getString("value");
+            var value = object.getString("value", "");
             return change.entry() + " " + change.result()
-                    + (value != null ? "; its value, shown this once: " + escapeLine(value) : "")
+                    + (!value.isEmpty() ? "; its value, shown this once: " + escapeLine(value) : "")
                     + "\n" + (object.containsKey("enrolment_key") ? CreateCommand.setupCommands(this, object) : "");
         }
     }

@@ -2291,8 +2291,9 @@ components:
       allOf:
         - $ref: "#/components/schemas/Token"
         - type: object
+          required: [value]
           properties:
-            value: {type: string, description: Absent only if the request had a digest}
+            value: {type: string, description: Empty if the request had a digest}
             replaces: {type: object, description: The rotated token, properties: {id: {type: string}, name: {type: string}, expires_at: {$ref: "#/components/schemas/Time"}}}
     Revoked:
       type: object

@@ -48,6 +48,7 @@ class OpensslFilesIT {
             cat leaf issuer root leaf.key > key-last
             cat root issuer leaf.key leaf > reversed
             cat leaf.key leaf leaf root issuer > repeated
+            for file in leaf issuer root leaf.key; do head -c -1 $file; done > glued
             openssl pkcs12 -export -in key-last -passout pass: | openssl pkcs12 -noenc -passin pass: -out converted
             { cat leaf.key leaf; head -n 3 issuer; } > cut
             p12() { name=$1; shift; openssl pkcs12 -export -in key-last -out $name "$@"; }
@@ -93,7 +94,7 @@ class OpensslFilesIT {
     @Test
     void blocksMayHaveAnyOrderButMustBeWhole() throws Exception {
 
-        for (var name : List.of("key-last", "reversed", "repeated", "converted")) {
+        for (var name : List.of("key-last", "reversed", "repeated", "converted", "glued")) {
             assertThat(load(directory.resolve(name)).chain())
                     .as(name)
                     .map(each -> each.getSubjectX500Principal().getName())

@@ -78,7 +78,7 @@ public record TokenApiHandlers(
 
     private record OldToken(String id, TokenName name, long expiresEpochMillis) {}
 
-    /// A dry run has no id, value or note.
+    /// A dry run has no id, value or note. The value of an imported token is empty.
     private record NewToken(
             @OmittedIfNull @Nullable String id,
             TokenName name,
@@ -205,10 +205,11 @@ public record TokenApiHandlers(
     private static JsonResponse created(AccessTokenLifecycle.CreatedToken created, @Nullable TokenRow old) {
         var token = created.token();
         var value = created.value();
+        var shown = value == null ? "" : value.reveal();
         var body = new NewToken(
                 created.dryRun() ? null : token.id(),
                 token.name(),
-                value == null ? null : value.reveal(),
+                created.dryRun() ? null : shown,
                 token.createdEpochMillis(),
                 token.expiresEpochMillis(),
                 new TreeSet<>(token.listeners()),
