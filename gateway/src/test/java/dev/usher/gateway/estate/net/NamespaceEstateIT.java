@@ -32,7 +32,7 @@ class NamespaceEstateIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("soak")
     void oneFailureOfEachKindHasOnlyItsExpectedEffects() {
         runScenarios(3, FailureScenarios::representative);
     }

@@ -36,12 +36,16 @@ abstract class AnyStoreActivityLogIT extends StoreTestCase {
     @Test
     void aPageExaminesALimitedNumberOfEntries() throws Exception {
         change(entry("Director", "d0", "CreatedDirector", "needle"), changes -> changes.put(director("d0")));
-        change(created("d1"), changes -> {
-            changes.put(director("d1"));
-            for (int i = 1; i < SqlActivityQuery.SCANNED_ENTRIES_MAX; i++) {
-                changes.logActivity(created("d1"));
-            }
-        });
+        // PostgreSQL gets slower with each update of the counter within one transaction.
+        int batch = 100;
+        for (int logged = 0; logged < SqlActivityQuery.SCANNED_ENTRIES_MAX; logged += batch) {
+            change(created("d1"), changes -> {
+                changes.put(director("d1"));
+                for (int i = 1; i < batch; i++) {
+                    changes.logActivity(created("d1"));
+                }
+            });
+        }
 
         var first = page(query(Set.of("Director"), "", "", "needle", Long.MAX_VALUE, 10));
 
