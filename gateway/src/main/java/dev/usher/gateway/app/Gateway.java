@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.BiConsumer;
@@ -200,6 +201,10 @@ final class Gateway {
 
     Map<String, String> discoveryAnswers() {
         return control.discovery().answers();
+    }
+
+    Optional<String> takeoverProblem() {
+        return control.discovery().takeoverProblem();
     }
 
     GatewayMeters meters() {

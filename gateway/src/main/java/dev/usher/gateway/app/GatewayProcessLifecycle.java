@@ -34,7 +34,12 @@ final class GatewayProcessLifecycle {
         this.systemd = systemd;
         this.takingOver = startupSockets.predecessor() != null;
         this.handover = new SocketHandover(
-                startupSockets.sockets(), systemd, gateway::setBeingReplaced, replaced, gateway::discoveryAnswers);
+                startupSockets.sockets(),
+                systemd,
+                gateway::setBeingReplaced,
+                replaced,
+                gateway::discoveryAnswers,
+                gateway::takeoverProblem);
         this.commandSocket = new CommandSocket(
                 CommandSocket.pathOf(options.configuration().gateway()),
                 new CommandSocketClient.Status(

@@ -93,10 +93,14 @@ public final class GatewayProcess implements AutoCloseable {
 
     /// Starts a process with the same file and the same [#adminApi], and waits until it has taken over.
     public GatewayProcess takeOver() {
-        var successor = new GatewayProcess(folder, adminApi, token, environment, "--takeover");
+        var successor = startSuccessor();
         var message = "took over from process " + process.pid();
         Eventually.holds(message, START_TIMEOUT, () -> process.output().contains(message));
         return successor;
+    }
+
+    public GatewayProcess startSuccessor() {
+        return new GatewayProcess(folder, adminApi, token, environment, "--takeover");
     }
 
     public AdminApi adminApi() {

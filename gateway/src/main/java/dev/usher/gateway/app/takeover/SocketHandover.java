@@ -12,6 +12,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -43,6 +44,7 @@ public final class SocketHandover {
     private final Consumer<Boolean> beingReplaced;
     private final CompletableFuture<Void> replaced;
     private final Supplier<Map<String, String>> discoveryAnswers;
+    private final Supplier<Optional<String>> obstacle;
 
     /// The process that is taking over, or has; 0 for none.
     private long successor;
@@ -52,12 +54,15 @@ public final class SocketHandover {
 
     /// @param beingReplaced gets true when a takeover begins, and false when it has failed
     /// @param replaced is completed when the new process serves; then this one must stop
+    /// @param obstacle why a new process would serve less than this one
     public SocketHandover(
             ServerSockets sockets,
             SystemdNotifier systemd,
             Consumer<Boolean> beingReplaced,
             CompletableFuture<Void> replaced,
-            Supplier<Map<String, String>> discoveryAnswers) {
+            Supplier<Map<String, String>> discoveryAnswers,
+            Supplier<Optional<String>> obstacle) {
+        this.obstacle = obstacle;
         this.discoveryAnswers = discoveryAnswers;
         this.sockets = sockets;
         this.systemd = systemd;
@@ -67,7 +72,10 @@ public final class SocketHandover {
 
     void serve(CommandConnection connection, JsonObject request) throws IOException {
         long pid = request.getLong("pid");
-        var refusal = begin(pid, request.getBoolean("systemd"));
+        var refusal = obstacle.get().orElse(null);
+        if (refusal == null) {
+            refusal = begin(pid, request.getBoolean("systemd"));
+        }
         if (refusal != null) {
             connection.send(JsonObject.of("error", refusal));
             return;

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -182,6 +183,17 @@ public final class PoolDiscovery implements AutoCloseable {
             }
         });
         return answers;
+    }
+
+    /// Why another process cannot replace this one now: it would not know the former Directors that still serve a pool.
+    public synchronized Optional<String> takeoverProblem() {
+        return pools.entrySet().stream()
+                .filter(pool -> pool.getValue().members.isEmpty()
+                        && !statuses.leaving(pool.getKey()).isEmpty())
+                .map(pool -> "pool " + pool.getKey() + " has no answer from DNS for "
+                        + pool.getValue().watch.settings.name()
+                        + ", and only this process knows its former Directors (expected: a name that resolves)")
+                .findFirst();
     }
 
     @Override

@@ -148,7 +148,7 @@ public final class ClusterBalancingState {
 
     /// Whether no Director has been checked yet, so that the cluster's health is unknown.
     public boolean allUnchecked() {
-        return Long.bitCount(unchecked()) == directorStates.length;
+        return directorStates.length > 0 && Long.bitCount(unchecked()) == directorStates.length;
     }
 
     private long unchecked() {

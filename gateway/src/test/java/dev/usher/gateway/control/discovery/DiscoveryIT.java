@@ -139,6 +139,26 @@ class DiscoveryIT {
     }
 
     @Test
+    void aTakeoverIsRefusedWhileOnlyFormerDirectorsServeAPool() {
+        var api = gateway.adminApi();
+        var created = api.post(CLUSTERS, "{\"name\": \"typo\", \"directors\": [\"127.0.8.1:" + fleet.httpPort + "\"]}");
+        Eventually.holds("it is up", LIMIT, () -> pool("typo").getInteger("directors_up") == 1);
+        var changed = api.patch(CLUSTERS + "/typo", created.etag(), """
+                {"discover": {"dns": "typo.test", "services": {"default": 1}, "resolvers": ["%s"]}}""".formatted(dns.address()));
+        assertThat(changed.status()).as(changed.body()).isEqualTo(200);
+        Eventually.holds(
+                "it is leaving",
+                LIMIT,
+                () -> pool("typo").getJsonArray("leaving").size() == 1);
+
+        try (var successor = gateway.startSuccessor().process()) {
+            assertThat(successor.exitCode(60)).isNotZero();
+            assertThat(successor.output()).contains("pool typo has no answer from DNS");
+        }
+        api.delete(CLUSTERS + "/typo", changed.etag());
+    }
+
+    @Test
     void aSpreadConnectionReachesANewcomerOfALargePool() throws Exception {
         scale(1, 30);
         try (var _ = fleet.send(agents, devices)) {

@@ -35,7 +35,7 @@ public final class PoolKeys {
     /// What is expected in place of `count` Directors; null if a cluster of that type can have them.
     public static @Nullable String sizeProblem(ManagementMode type, int count, boolean discovers) {
         if (discovers && type == ManagementMode.POOL) {
-            return count == 0 ? null : "(expected: none with discover, which finds them)";
+            return count == 0 ? null : "(expected: none with discover, which finds them; or discover: null)";
         }
         boolean fitsPool = count >= 1 && count <= SIZE_MAX;
         if (type == ManagementMode.POOL) {
