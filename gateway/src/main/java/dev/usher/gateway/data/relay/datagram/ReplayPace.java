@@ -5,7 +5,9 @@ import org.jspecify.annotations.Nullable;
 /// Says how many spooled datagrams may be sent now. UDP has no back-pressure, so the only sign of what Directors can
 /// take is what Devices have sent. *Confined to one event loop.*
 final class ReplayPace {
-    private static final double RATE_MIN = 5000;
+    /// A collector with the kernel's default receive buffer takes this, even if it pauses for half a second.
+    private static final double RATE_MIN = 500;
+
     private static final double BACKLOG_FACTOR = 3.5;
     private static final int INFLOW_FACTOR = 2;
 
