@@ -252,6 +252,33 @@ class CopyIT {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"session: none", "session: source", "flow: ipfix"})
+    void aTargetThatReturnsGetsTheTemplatesButNoBurstOfOldDatagrams(String mode) {
+        time.setSpeed(0);
+        var template = FlowDatagrams.ipfix(0, 1, FlowDatagrams.set(2, "0100000100080004"));
+        var data = FlowDatagrams.ipfix(0, 1, FlowDatagrams.set(256, "0a000001"));
+        var expected = mode.startsWith("flow") ? List.of(template, data) : List.of(data);
+        try (var a = new UdpPeer();
+                var b = new UdpPeer();
+                var device = new UdpPeer();
+                var gateway = start(options("protocol: udp, " + mode + ", ", ""), a.port(), b.port())) {
+            gateway.setHealth("b", DirectorHealth.DOWN);
+            device.send(gateway, template);
+            await(gateway, "offered", 1);
+            gateway.awaitReauthorised();
+            gateway.setHealth("b", DirectorHealth.UP);
+            gateway.awaitReauthorised();
+            device.send(gateway, data);
+            b.await(expected.size() - 1);
+            gateway.dataPlane().cutAll().join();
+
+            assertThat(count(gateway, "dropped")).isOne();
+            assertThat(count(gateway, "copied")).isOne();
+            assertThat(b.received()).map(UdpPeer.Datagram::bytes).containsExactlyElementsOf(expected);
+        }
+    }
+
     private TestGatewayOptions options(String listener, String copy) {
         return TestGatewayOptions.with()
                 .ticker(time)

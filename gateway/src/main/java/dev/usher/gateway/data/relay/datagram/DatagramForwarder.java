@@ -147,6 +147,10 @@ final class DatagramForwarder {
         if (!isBehindSpool()) {
             sendQueued();
         }
+        if (context.isCopy && hasQueued() && isTargetDown()) {
+            // They would overflow the receive buffer of the first Director that returns, and be lost uncounted.
+            drop(queue.size(), waitCause(), openFailure);
+        }
         if (spill != null
                 && hasQueued()
                 && (context.closing
@@ -154,6 +158,10 @@ final class DatagramForwarder {
                         || !spill.mayWait(directors(), context.nowNanos - waitingSinceNanos))) {
             spill(false);
         }
+    }
+
+    private boolean isTargetDown() {
+        return directors().selectable().isEmpty() && !directors().hasUnchecked();
     }
 
     private boolean isBehindSpool() {

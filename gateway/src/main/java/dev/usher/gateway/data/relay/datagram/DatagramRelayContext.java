@@ -72,6 +72,9 @@ public final class DatagramRelayContext {
     /// Whether its datagrams come from the spool, which keeps them until they are confirmed.
     boolean replays;
 
+    /// Whether its datagrams are copies.
+    boolean isCopy;
+
     /// The last endpoint that has failed with datagrams; a replay resets it.
     @Nullable
     EndpointHealth failed;
@@ -130,7 +133,7 @@ public final class DatagramRelayContext {
 
     /// The same for a copy, which has its own counters too.
     public DatagramRelayContext forCopy(CopyTarget target, DatagramCallbacks ofCopy, CopyCounters copies) {
-        return new DatagramRelayContext(
+        var copy = new DatagramRelayContext(
                 listener,
                 settings.forCopy(target),
                 socket,
@@ -139,6 +142,8 @@ public final class DatagramRelayContext {
                 ofCopy,
                 copies.messages,
                 copies.datagrams);
+        copy.isCopy = true;
+        return copy;
     }
 
     /// Closes the retiring sockets whose Directors have had their time.
