@@ -58,12 +58,40 @@ class IdentityHeadersIT {
                     "Authorization: Bearer forged\r\nDD-API-KEY: key-a",
                     "DD-API-KEY: key-a\r\nDD-API-KEY: key-a",
                     "X-API-Key: key-a\r\nAuthorization: forged\r\nConnection: X-Scope-OrgID, X-Usher-Token-Name")) {
-                client.send("POST / HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n" + credential + "\r\n"
-                        + FORGED + "\r\n1\r\nx\r\n0\r\n" + FORGED + "Checksum: 1\r\n\r\n");
+                client.send("POST /?api_key=key-a&b=1 HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n"
+                        + credential + "\r\n" + FORGED + "\r\n1\r\nx\r\n0\r\n" + FORGED + "Checksum: 1\r\n\r\n");
 
                 assertThat(client.reply().status()).isEqualTo(200);
                 assertIdentity(director.received().getLast());
+                assertThat(director.received().getLast().toString())
+                        .contains("/?b=1")
+                        .doesNotContain("key-a");
                 assertThat(director.received().getLast().trailers()).containsExactly("Checksum: 1");
+            }
+        }
+    }
+
+    @Test
+    void aTokenIsWithheldFromTheQueryAlsoOfRepeatedHeads() throws IOException {
+        var forwarded = Map.of(
+                "/?api_key=key-a", "/",
+                "/?k=key-a&a=%&&k=key%2da&b", "/?a=%&&b",
+                "/?a=key-ab&b=key-&c=key%2&", "/?a=key-ab&b=key-&c=key%2&",
+                "/?", "/?");
+        try (var listener = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
+                var gateway = start(listener.getLocalPort(), ServiceSettings.Protocol.H2C);
+                var client = RawHttp2Connection.connect(gateway.port());
+                var director = connectThrough(client, listener)) {
+            int id = 3;
+            for (var target : forwarded.entrySet()) {
+                for (int i = 0; i < 5; i++, id += 2) {
+                    client.request(id, "GET", target.getKey(), true, "dd-api-key: key-a");
+                    var head = director.nextRequest();
+
+                    assertThat(director.decode(head)).containsEntry(":path", target.getValue());
+                    director.respond(head.streamId(), 200, true);
+                    client.response(id);
+                }
             }
         }
     }

@@ -110,6 +110,7 @@ public final class AccessTokenExtractor implements PresentedToken.Value {
 
     /// Withholds the fields with a token from the Director: all with the one that authorised the request or with one
     /// that starts with `usher_`, and the listener's. Of WebSocket subprotocols, those beside the token remain.
+    /// Query parameters that repeat a withheld token are removed too.
     ///
     /// @param authorised whether the token that was found authorised the request
     public void hideFromDirector(HttpHead head, boolean authorised) {
@@ -117,6 +118,10 @@ public final class AccessTokenExtractor implements PresentedToken.Value {
             var found = examine(head, i);
             if (found != null && (authorised && isFoundToken() || found == Place.LISTENERS_HEADER || isUsherToken())) {
                 head.withheld[i] = true;
+                if (head.queryEnd > head.pathEnd) {
+                    QueryParameterRemover.removeWithValue(
+                            head, candidate, candidateStart, candidateStart + candidateLength);
+                }
                 if (head.field[i] == KnownHeader.SEC_WEBSOCKET_PROTOCOL) {
                     keepOtherSubprotocols(head, i);
                 }
