@@ -93,7 +93,7 @@ public record AccessTokenLifecycle(
                 AccessTokenRules.checkGateways(body.newKeys(), transaction, violations);
                 if (body.digest() != null) {
                     new TokenImport(transaction, configuration.clusters(), configuration.listeners(), violations)
-                            .checkDigest("", body.digest());
+                            .checkDigest("", body.digest(), "");
                 }
             }
             if (body == null || body.name() == null || !violations.hasNoErrors()) {

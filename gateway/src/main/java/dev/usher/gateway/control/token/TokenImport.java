@@ -78,7 +78,7 @@ public final class TokenImport {
             if (!isStored(body, row)) {
                 boolean nameTaken = !names.add(row.name()) || records.hasUnrevokedToken(cluster, row.name());
                 AccessTokenRules.check(body, at, nameTaken, listeners, violations);
-                checkDigest(at, row.digest());
+                checkDigest(at, row.digest(), "; to import the others, remove the line or entry of " + row.name());
                 rows.add(row);
             }
         }
@@ -95,20 +95,21 @@ public final class TokenImport {
                 .isPresent();
     }
 
-    void checkDigest(String at, TokenDigest digest) {
+    void checkDigest(String at, TokenDigest digest, String remedy) {
         var owner = owner(digest);
         if (owner != null) {
             violations.addAt(
                     at + "digest",
                     Code.INVALID_VALUE,
-                    "that of " + owner + " (expected: the digest of a token that is new here)");
+                    "that of " + owner + " (expected: the digest of a token that is new here)" + remedy);
         }
     }
 
     private @Nullable String owner(TokenDigest digest) {
         var stored = records.tokenWithDigest(digest).orElse(null);
         if (stored != null) {
-            return (stored.revokedEpochMillis() == null ? "token " : "the revoked token ") + stored.name()
+            var unrevoked = stored.replacedBy() == null ? "token " : "the rotated token ";
+            return (stored.revokedEpochMillis() == null ? unrevoked : "the revoked token ") + stored.name()
                     + " of cluster " + stored.cluster();
         }
         if (records.isRetiredToken(digest)) {
