@@ -164,8 +164,10 @@ public final class AccessTokenCommands {
 
         @Override
         public Integer call() throws IOException {
-            return print(
+            int code = print(
                     apiClient().delete("/clusters/" + cluster + "/tokens/" + id), response -> sentence(id, response));
+            TokenPredecessors.noteValid(this, cluster, List.of(id));
+            return code;
         }
 
         static String sentence(String id, JsonObject response) {

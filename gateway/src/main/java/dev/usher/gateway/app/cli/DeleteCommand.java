@@ -43,6 +43,13 @@ final class DeleteCommand extends NamedObjectsCommand {
                             ? AccessTokenCommands.Revoke.sentence(label, response)
                             : label + " deleted\n");
         }
+        if (kind == ResourceKind.TOKEN) {
+            objects.stream()
+                    .collect(Collectors.groupingBy(
+                            token -> token.getString("cluster"),
+                            Collectors.mapping(token -> token.getString("id"), Collectors.toList())))
+                    .forEach((owner, ids) -> TokenPredecessors.noteValid(this, owner, ids));
+        }
         return 0;
     }
 

@@ -2,6 +2,7 @@ package dev.usher.gateway.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.control.store.ActivityLogEntry;
 import dev.usher.gateway.core.model.TokenTraffic;
 import dev.usher.gateway.core.model.TokenValue;
@@ -111,6 +112,34 @@ class TokenLifeIT extends CommandFixture {
         assertThat(token(id).getMap()).containsEntry("requests", 4).containsEntry("bytes", 100);
         assertThat(run("describe token " + id).ok()).contains("hec.old-", "Still used by", "10.0.0.1", "10.0.0.2");
         assertThat(run("rotate token " + id).failed(1)).contains("rotated already");
+    }
+
+    @Test
+    void aRevocationNamesThePredecessorsThatStillWork() {
+        run(IMPORT, LINE).ok();
+        var first = token("hec").getString("id");
+        run("rotate token hec").ok();
+        var expired = token("hec").getString("id");
+        run("rotate token hec --overlap 0s").ok();
+        commandTime = new FakeTicker();
+        commandTime.advance(
+                Duration.ofMillis(token(expired).getInstant("expires_at").toEpochMilli() - commandTime.epochMillis()));
+        var remedy = "delete token " + token(first).getString("name") + " --cluster made";
+
+        assertThat(run("delete token hec -y").err())
+                .contains(remedy, token(first).getString("expires_at"))
+                .hasLineCount(1);
+        assertThat(run("token revoke made " + expired).err()).contains(remedy);
+        assertThat(run(remedy + " -y").err()).isEmpty();
+    }
+
+    @Test
+    void anImportSaysToRemoveARotatedToken() {
+        run(IMPORT, LINE).ok();
+        run("rotate token hec").ok();
+
+        assertThat(run(IMPORT, LINE).failed(1))
+                .contains("the rotated token hec.old-", "remove the line or entry of hec");
     }
 
     @Test
