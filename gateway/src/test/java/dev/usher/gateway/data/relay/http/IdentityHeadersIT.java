@@ -74,10 +74,16 @@ class IdentityHeadersIT {
     @Test
     void aTokenIsWithheldFromTheQueryAlsoOfRepeatedHeads() throws IOException {
         var forwarded = Map.of(
-                "/?api_key=key-a", "/",
-                "/?k=key-a&a=%&&k=key%2da&b", "/?a=%&&b",
-                "/?a=key-ab&b=key-&c=key%2&", "/?a=key-ab&b=key-&c=key%2&",
-                "/?", "/?");
+                "/?api_key=key-a",
+                "/",
+                "/?channel=key-a",
+                "/?channel=key-a",
+                "/?k=key-a&a=%&&k=key%2da&b",
+                "/?a=%&&b",
+                "/?a=key-ab&b=key-&c=key%2&",
+                "/?a=key-ab&b=key-&c=key%2&",
+                "/?",
+                "/?");
         try (var listener = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
                 var gateway = start(listener.getLocalPort(), ServiceSettings.Protocol.H2C);
                 var client = RawHttp2Connection.connect(gateway.port());

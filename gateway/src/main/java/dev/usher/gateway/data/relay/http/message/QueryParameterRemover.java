@@ -6,6 +6,9 @@ import java.util.HexFormat;
 /// Takes parameters out of a request's query in place, and leaves the others as they were sent. *Stateless.*
 final class QueryParameterRemover {
 
+    /// Some HEC clients use their token as their channel too, and Splunk refuses them without one.
+    private static final String HEC_CHANNEL = "channel=";
+
     private QueryParameterRemover() {}
 
     /// Removes the parameters whose value is `value[from..to)`, as it is or percent-encoded.
@@ -16,7 +19,9 @@ final class QueryParameterRemover {
         while (separator < head.queryEnd) {
             int end = find(bytes, '&', separator + 1, head.queryEnd);
             int start = Math.min(find(bytes, '=', separator, end) + 1, end);
-            if (Arrays.equals(bytes, start, end, value, from, to) || decodesTo(bytes, start, end, value, from, to)) {
+            boolean hasValue =
+                    Arrays.equals(bytes, start, end, value, from, to) || decodesTo(bytes, start, end, value, from, to);
+            if (hasValue && !HttpCharacters.startsWith(bytes, separator + 1, end, HEC_CHANNEL)) {
                 // A cached block has the query, and the same head may keep its parameter after a change of tokens.
                 head.encoded = null;
             } else {
