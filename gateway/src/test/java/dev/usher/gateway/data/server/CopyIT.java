@@ -68,7 +68,7 @@ class CopyIT {
                 var gateway = start(options, a.port(), b.port());
                 var client = RawClient.connect(gateway.port())) {
             client.send("""
-                    POST /in?db=1&api%5Fkey=hidden&p=hidden&other=TOKEN&z=2 HTTP/1.1
+                    POST /in?db=1&api%5Fkey=hidden&p=hidden&other=of-TOKEN&z=2 HTTP/1.1
                     Host: h
                     X-Mine: TOKEN
                     Authorization: Digest hidden
@@ -87,7 +87,7 @@ class CopyIT {
 
             assertThat(client.reply().status()).isEqualTo(200);
             await(gateway, "copied", 1);
-            assertThat(a.received().toString()).contains("other=" + TOKEN, "Digest hidden", "X-Main-value");
+            assertThat(a.received().toString()).contains("other=of-" + TOKEN, "Digest hidden", "X-Main-value");
             assertThat(b.received().toString())
                     .contains("POST /in?db=1&z=2 ", "X-Kept: yes", "X-Trial-value", "body=hi")
                     .doesNotContain(TOKEN, "hidden", "X-Main");
