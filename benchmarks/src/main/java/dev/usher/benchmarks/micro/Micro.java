@@ -27,7 +27,7 @@ public final class Micro {
     private static final double ALLOCATED_BYTES_LIMIT = 1;
 
     /// A pick leaves one object behind, for `explain`.
-    private static final int CHOICE_BYTES = 80;
+    private static final int CHOICE_BYTES = 48;
 
     private static final String ALLOCATION_METRIC = "gc.alloc.rate.norm";
     private static final Map<String, Integer> TARGET_NANOS =

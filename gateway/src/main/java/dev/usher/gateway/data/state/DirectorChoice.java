@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// immutable from then on.
 public final class DirectorChoice {
     private static final ExclusionReason[] REASONS = ExclusionReason.values();
+    private static final int CODE_BITS = 5;
+    private static final int PACKED_DIRECTORS = Long.SIZE / CODE_BITS;
 
     /// Not the cluster, whose tokens must not stay in memory with old choices.
     private final List<Director> directors;
@@ -21,12 +23,11 @@ public final class DirectorChoice {
     private final int[] shares;
     private long remaining;
 
-    // Each Director has a code of five bits: 0, or its reason's ordinal plus one. A field holds one bit of all codes.
-    private long codeBit0;
-    private long codeBit1;
-    private long codeBit2;
-    private long codeBit3;
-    private long codeBit4;
+    /// A code for each of the first Directors: 0, or its reason's ordinal plus one.
+    private long packedCodes;
+
+    /// The codes of the others, by index; null until one of them is excluded.
+    private byte @Nullable [] furtherCodes;
 
     private int picked = -1;
     private int runnerUp = -1;
@@ -49,16 +50,28 @@ public final class DirectorChoice {
     /// A Director that is already excluded keeps its first reason.
     @SuppressWarnings("EnumOrdinal") // Never leaves this object.
     public void excludeAllBut(long kept, ExclusionReason reason) {
-        long excluded = remaining & ~kept;
-        if (excluded != 0) {
-            int code = reason.ordinal() + 1;
-            codeBit0 |= (code & 1) == 0 ? 0 : excluded;
-            codeBit1 |= (code & 2) == 0 ? 0 : excluded;
-            codeBit2 |= (code & 4) == 0 ? 0 : excluded;
-            codeBit3 |= (code & 8) == 0 ? 0 : excluded;
-            codeBit4 |= (code & 16) == 0 ? 0 : excluded;
+        for (long excluded = remaining & ~kept; excluded != 0; excluded &= excluded - 1) {
+            setCode(Long.numberOfTrailingZeros(excluded), reason.ordinal() + 1);
         }
         remaining &= kept;
+    }
+
+    private void setCode(int index, long code) {
+        if (index < PACKED_DIRECTORS) {
+            packedCodes |= code << (CODE_BITS * index);
+            return;
+        }
+        if (furtherCodes == null) {
+            furtherCodes = new byte[Long.SIZE];
+        }
+        furtherCodes[index] = (byte) code;
+    }
+
+    private int code(int index) {
+        if (index < PACKED_DIRECTORS) {
+            return (int) (packedCodes >>> (CODE_BITS * index)) & ((1 << CODE_BITS) - 1);
+        }
+        return furtherCodes == null || index >= Long.SIZE ? 0 : furtherCodes[index];
     }
 
     /// Excludes all but `preferred`, unless none would remain.
@@ -86,12 +99,8 @@ public final class DirectorChoice {
 
     /// Null if the Director was not excluded.
     public @Nullable ExclusionReason reason(int index) {
-        long code = (codeBit0 >>> index & 1)
-                | (codeBit1 >>> index & 1) << 1
-                | (codeBit2 >>> index & 1) << 2
-                | (codeBit3 >>> index & 1) << 3
-                | (codeBit4 >>> index & 1) << 4;
-        return code == 0 ? null : REASONS[(int) code - 1];
+        int code = code(index);
+        return code == 0 ? null : REASONS[code - 1];
     }
 
     /// Whether `reason` was the first against some Director.
